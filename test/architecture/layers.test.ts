@@ -43,34 +43,34 @@ describe('the imports in src', () => {
     expect(breaches(rule, imports)).toEqual([])
   })
 
-  test('no files import each other in a circle', () => {
+  test('there are no import cycles', () => {
     expect(cycles(imports)).toEqual([])
   })
 
-  test('a relative import names a file with its extension', () => {
+  test('every relative import names a file with its extension', () => {
     const unresolved = imports.filter(({ to }) => to.startsWith('src/') && !isFile(to))
     expect(unresolved.map(({ from, to }) => `${from} imports ${to}`)).toEqual([])
   })
 })
 
 describe('the files in src', () => {
-  test('every file stands in a layer', () => {
+  test('every file belongs to a layer', () => {
     const outside = sources.filter(({ path }) => !layerOf(path) && !path.endsWith('.d.ts'))
     expect(outside.map(({ path }) => path)).toEqual([])
   })
 
-  test('engine and protocols ask no clock, roll no dice and set no timer of the machine', () => {
+  test('engine and protocols use no real clock, random numbers or timers', () => {
     const found = sources
       .filter(({ path }) => layerOf(path) === 'engine' || layerOf(path) === 'protocols')
       .flatMap(({ path, impurities }) => impurities.map((one) => `${path}: ${one}`))
     expect(found).toEqual([])
   })
 
-  test('nothing goes round the type checker', () => {
+  test('no file bypasses the type checker', () => {
     expect(sources.flatMap(({ path, escapes }) => escapes.map((one) => `${path}: ${one}`))).toEqual([])
   })
 
-  test('no index file only re-exports', () => {
+  test('no index file consists only of re-exports', () => {
     const barrels = sources.filter(({ path, onlyReExports }) => /\/index\.tsx?$/.test(path) && onlyReExports)
     expect(barrels.map(({ path }) => path)).toEqual([])
   })
@@ -122,7 +122,7 @@ describe('the rules themselves', () => {
     expect(breaches(rule, [{ from, to, typeOnly }])).toEqual([])
   })
 
-  test('a circle of three files is found', () => {
+  test('a cycle of three files is detected', () => {
     const circle = [
       { from: 'a.ts', to: 'b.ts' },
       { from: 'b.ts', to: 'c.ts' },
@@ -132,7 +132,7 @@ describe('the rules themselves', () => {
     expect(cycles(circle.slice(1))).toEqual([])
   })
 
-  test('every form of import is read, and none from a comment or a string', () => {
+  test('every form of import is detected, except in comments and strings', () => {
     const text = `
       import type { A } from '../a.ts'
       import b from './b.ts?worker'
@@ -156,7 +156,7 @@ describe('the rules themselves', () => {
     ])
   })
 
-  test('clock, dice and timers are found, and the context’s own timers are not', () => {
+  test('real clocks, random numbers and timers are detected, but the context’s simulated timers are not', () => {
     const text = `Math.random(); Date.now(); new Date(); performance.now(); setTimeout(f, 1); setInterval(f, 1)
       requestAnimationFrame(f); globalThis.setTimeout(f); ctx.setTimer('a', 1); ctx.setTimeout(f); Math.max(1)`
     expect(readSource('src/engine/a.ts', text).impurities).toEqual([
@@ -171,13 +171,13 @@ describe('the rules themselves', () => {
     ])
   })
 
-  test('escapes from the type checker are found', () => {
+  test('bypasses of the type checker are detected', () => {
     const text = `const a: any = 1 as any\nlet b: any[]\n// @ts-expect-error\nb = 1 // any\n/* @ts-ignore */`
     const { escapes } = readSource('src/engine/a.ts', text)
     expect(escapes).toEqual(['any', 'any', 'any', '@ts-expect-error', '@ts-ignore'])
   })
 
-  test('a file that only re-exports is told from one that does more', () => {
+  test('a file that only re-exports is distinguished from a file with its own code', () => {
     expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport { b } from './b.ts'`).onlyReExports).toBe(true)
     expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport const c = 1`).onlyReExports).toBe(false)
   })

@@ -2,15 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { parseSync } from 'vite'
 import { expect, test } from 'vitest'
 
-// Browser specs find controls through test/e2e/locators and take sentences from the model, so that a rewording of
-// the page changes no spec.
+// Browser specs find controls through test/e2e/locators and take sentences from the model, so rewording the page
+// requires no change to a spec.
 
 const testFolder = new URL('../', import.meta.url)
 const specs = readdirSync(testFolder, { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))
   .filter((path) => /\.spec\.ts$|^e2e\/support\/.*\.ts$/.test(path))
 
-/** Texts that look like wording but are data of a scenario: counted words and the name of a client. */
+/** Texts that look like page wording but are scenario data: counted words and the name of a client. */
 const SCENARIO_DATA = [
   'be 4',
   'let 2',
@@ -19,9 +19,9 @@ const SCENARIO_DATA = [
   'reader',
 ]
 
-/** A word, unless it is the name of a call such as `notify(50)`. Identifiers such as `N1` and `k14` have none. */
+/** Matches a word, except the name of a call such as `notify(50)` or an identifier such as `N1` or `k14`. */
 const WORD = /(?<![A-Za-z])[A-Za-z]{2,}(?![A-Za-z]*(\\?\(|\d))/
-/** A single word in an expectation is usually data of the scenario: a key, a value or the name of a node. */
+/** A single word in an expectation is usually scenario data, such as a key, a value or a node name. */
 const TWO_WORDS = /[A-Za-z]{2}[,:;.]? (\S+ )?[A-Za-z]{2}/
 const NAME_IN_SELECTOR = /\[(aria-label|title|placeholder)[\^$*~]?=["']?[A-Za-z]|:(has-)?text(-is)?\(/
 
@@ -29,7 +29,7 @@ const FINDS_BY_NAME = /^(getByLabel|getByTitle|getByPlaceholder|getByAltText|but
 const COMPARES_TEXT =
   /^(getByText|byText|toHaveText|toContainText|toHaveTitle|toHaveAccessible\w+|toContain|toMatch|stringContaining|stringMatching)$/
 
-/** The literal texts that an expression consists of. Calls are opaque: their result comes from elsewhere. */
+/** Returns the literal texts in an expression. Calls are skipped, because their results come from elsewhere. */
 function literalsIn(node): string[] {
   switch (node?.type) {
     case 'Literal':
@@ -90,6 +90,6 @@ test.each([
   ["page.getByRole('button', { name: 'N1' })", 0],
   ["expect(one).toContainText('notify(50)')", 0],
   ["test('a title in English', () => {})", 0],
-])('%s counts as %i', (source, count) => {
+])('in %s, the number of hard-coded texts is %i', (source, count) => {
   expect(findWording(source)).toHaveLength(count)
 })

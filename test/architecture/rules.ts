@@ -1,6 +1,6 @@
 import type { Import } from './sources.ts'
 
-/** What an import breaks in a rule; undefined when it keeps it. */
+/** Returns a message if an import violates the rule, and undefined otherwise. */
 export type Rule = (one: Import) => string | undefined
 
 export const layers = ['engine', 'protocols', 'experiments', 'scene', 'store', 'ui', 'labs', 'app', 'cli'] as const
@@ -8,10 +8,13 @@ export type Layer = (typeof layers)[number]
 
 export const layerOf = (path: string) => layers.find((layer) => path.startsWith(`src/${layer}/`))
 
-/** `chord` for src/protocols/chord/node.ts; undefined for a file right in the layer's folder. */
+/**
+ * Returns the subfolder within the layer, such as `chord` for src/protocols/chord/node.ts. Undefined for a file
+ * directly in the layer's folder.
+ */
 const folderOf = (path: string) => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1]
 
-/** A layer may import from these layers, itself included. */
+/** The layers that each layer may import from, including itself. */
 export const mayImport: Record<Layer, readonly Layer[]> = {
   engine: ['engine'],
   protocols: ['protocols', 'engine'],
@@ -32,7 +35,7 @@ export const importsOnlyLayersBelow =
     return target && mayImport[layer].includes(target) ? undefined : `${layer} may not import ${target ?? one.to}`
   }
 
-/** What only some folders share, and who they are. */
+/** Maps each shared folder to the sibling folders that may import it. */
 const SHARED: Readonly<Record<string, readonly string[]>> = {
   dht: ['chord', 'overlays', 'stack'],
   chord: ['stack'],
@@ -41,7 +44,9 @@ const SHARED: Readonly<Record<string, readonly string[]>> = {
   mapreduce: ['stack'],
 }
 
-/** Folders of a layer stand side by side; what all of them share lies right in the layer's folder. */
+/**
+ * Subfolders of a layer must not import each other. Code that they all share belongs directly in the layer's folder.
+ */
 const keepsFoldersApart =
   (layer: Layer): Rule =>
   (one) => {
@@ -88,7 +93,10 @@ export const drawsNothingItself: Rule = (one) =>
     ? `scene may not know ${one.to}`
     : undefined
 
-/** d3-zoom hears gestures through a selection: the file that attaches it to a figure, and no other. */
+/**
+ * d3-zoom needs a d3 selection to receive gestures. Only this file, which attaches it to a figure, may import either
+ * package.
+ */
 const hearsGestures = 'src/ui/useStageCamera.ts'
 
 export const leavesTheDocumentToReact: Rule = (one) =>
@@ -108,7 +116,7 @@ export const breaches = (rule: Rule, imports: readonly Import[]) =>
     return breach ? [`${one.from} imports ${one.to}: ${breach}`] : []
   })
 
-/** The first way round that each file closes, as `a.ts → b.ts → a.ts`. */
+/** Returns the import cycles that a depth-first search finds, each formatted as `a.ts → b.ts → a.ts`. */
 export function cycles(imports: readonly Import[]): string[] {
   const targets = new Map<string, Set<string>>()
   for (const { from, to } of imports) targets.set(from, (targets.get(from) ?? new Set()).add(to))

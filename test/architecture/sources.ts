@@ -5,7 +5,10 @@ import { parseSync } from 'vite'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** An import as written in `from`; `to` is a path from the root for a relative one, else the package. */
+/**
+ * An import in the file `from`. For a relative import, `to` is a path from the project root. Otherwise it is the
+ * package name.
+ */
 export interface Import {
   from: string
   to: string
@@ -15,9 +18,9 @@ export interface Import {
 export interface Source {
   path: string
   imports: Import[]
-  /** Uses of the clock, of chance and of timers outside the kernel's own. */
+  /** Uses of the real clock, random numbers or timers, instead of the kernel's simulated versions. */
   impurities: string[]
-  /** Ways round the type checker. */
+  /** Bypasses of the type checker, such as `any` and ignore directives. */
   escapes: string[]
   onlyReExports: boolean
 }
@@ -44,7 +47,10 @@ const nameOf = (node: unknown) => (isNode(node) && node.type === 'Identifier' ? 
 const literalOf = (node: unknown) =>
   isNode(node) && node.type === 'Literal' && typeof node.value === 'string' ? node.value : undefined
 
-/** The specifier that a node imports, whatever the form: statement, re-export, call, type, worker. */
+/**
+ * Returns the specifier that a syntax node imports through a statement, re-export, dynamic import, type import or
+ * worker URL.
+ */
 function specifierIn(node: Node): string | undefined {
   switch (node.type) {
     case 'ImportDeclaration':
@@ -74,7 +80,7 @@ const clocksAndTimers = new Set([
 ])
 const globalObjects = new Set(['globalThis', 'window', 'self', 'global'])
 
-/** The name of the clock, the dice or the timer that a node reaches for. */
+/** Returns the name of the clock, random number or timer API that a syntax node uses. */
 function impurityIn(node: Node): string | undefined {
   if (node.type === 'MemberExpression') {
     const object = nameOf(node.object)
@@ -123,13 +129,13 @@ export function readSource(path: string, text: string): Source {
   return source
 }
 
-/** Without the query by which Vite is told how to load a file. */
+/** Resolves a specifier, and removes the query string that tells Vite how to load the file. */
 function resolve(from: string, specifier: string) {
   const path = specifier.replace(/\?.*$/, '')
   return path.startsWith('.') ? posix.join(dirname(from).split(sep).join('/'), path) : path
 }
 
-/** Relative to the root, and a file. */
+/** Returns whether a path, relative to the project root, is an existing file. */
 export const isFile = (path: string) => existsSync(join(root, path)) && statSync(join(root, path)).isFile()
 
 export function readAllSources(): Source[] {

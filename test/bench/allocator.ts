@@ -6,7 +6,7 @@ import { compare, type Ratio } from './measure.ts'
 
 const AGENT: Resources = { cpus: 8, mem_gb: 16 }
 
-/** The same cluster for both: agents with something free, frameworks that hold nothing yet. */
+/** Builds the cluster that both allocators use: agents with free resources, and frameworks with no allocation yet. */
 function cluster(agents: number, frameworks: number): { parts: Part[]; claims: Claim[]; total: Resources } {
   const parts = Array.from({ length: agents }, (_, i) => ({ agent: `S${i + 1}`, ...AGENT }))
   const claims = Array.from({ length: frameworks }, (_, i) => ({
@@ -21,14 +21,14 @@ function cluster(agents: number, frameworks: number): { parts: Part[]; claims: C
   return { parts, claims, total: sum(parts) }
 }
 
-/** One allocation as the master makes it. Returns how many agents each framework got. */
+/** Runs one allocation round as the master does. Returns how many agents each framework received. */
 function sorted({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
   const sorter = new Sorter(allocators.drf, claims, () => 1, total)
   const round = { sorter, agents: parts, free: total, quotas: {}, refuses: () => undefined }
   return new Map(allocationRound(round).map(({ framework, parts }) => [framework, parts.length]))
 }
 
-/** The same by looking at every framework for each agent. */
+/** The baseline: runs the same round by scanning every framework for each agent. */
 function scanned({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
   const { drf } = allocators
   const standing = claims.map(({ framework }) => ({ framework, allocated: NOTHING, allocations: 0 }))
@@ -45,7 +45,7 @@ function scanned({ parts, claims, total }: ReturnType<typeof cluster>): Map<stri
   return new Map(standing.map(({ framework, allocations }) => [framework, allocations]))
 }
 
-/** An allocation of everything, in nanoseconds an agent, against the scan. */
+/** Compares the time to allocate the whole cluster with the baseline, in nanoseconds per agent. */
 export function compareAllocation(agents: number, frameworks: number): Ratio {
   const world = cluster(agents, frameworks)
   const [ours, theirs] = [sorted(world), scanned(world)]

@@ -6,7 +6,10 @@ import { BareHeap } from './yardstick.ts'
 
 const SIZE = 2 ** BITS
 
-/** What a message is: a lookup on its way, one told to the owner, its answer; then those of stabilize. */
+/**
+ * Message kinds. A lookup uses the first three: a forwarded query, a query sent to the owner, and the answer. Stabilize
+ * uses the rest.
+ */
 const QUERY = 0
 const TOLD = 1
 const ANSWER = 2
@@ -15,9 +18,9 @@ const PREDECESSOR = 4
 const NOTIFY = 5
 
 /**
- * The yardstick of lookups: the same messages on typed arrays, in a queue that is a circle, because every delay is the
- * same. About the least work that routing them can be in this language. With `periodic` it does the same rounds of
- * stabilize beside them; their timers, whose periods differ, stand in a bare heap.
+ * The baseline for lookups, which routes the same messages with about the least work possible in JavaScript. It uses
+ * typed arrays and a circular queue, because every delay is the same. With `periodic`, it also runs the same rounds of
+ * stabilize. Their timers have different periods, so they are kept in a minimal heap.
  */
 export function bareLookups({ live, kernel }: Ring, periodic = false): (pairs: Pairs) => Outcome {
   const count = live.length
@@ -37,11 +40,11 @@ export function bareLookups({ live, kernel }: Ring, periodic = false): (pairs: P
   const kinds = new Uint8Array(capacity)
   let head = 0
   let length = 0
-  /** Messages of lookups among them. */
+  /** The number of lookup messages in the queue. */
   let waiting = 0
   let now = 0
 
-  /** When each node stabilizes next. */
+  /** The time of each node's next stabilize. */
   const timers = new BareHeap(count)
   const dice = new RandomStream(1, 'choices')
   const drawn = () => 1000 * (PERIOD_ms.min + dice.below(PERIOD_ms.max - PERIOD_ms.min + 1))
@@ -59,7 +62,7 @@ export function bareLookups({ live, kernel }: Ring, periodic = false): (pairs: P
     if (kind <= ANSWER) waiting++
   }
 
-  /** Where a message goes next from node `n`; what it is then is in `kind`. */
+  /** Returns the next hop from node `n`, and sets `kind` to the kind of message to send. */
   let kind = QUERY
   function next(n: number, key: number): number {
     const self = ids[n] as number

@@ -6,7 +6,10 @@ import type { QuorumCommand, QuorumMessage, QuorumState, QuorumTimer } from '../
 import { quorum } from '../../src/protocols/quorum/protocol.ts'
 import { cpu_ns, median, type Ratio } from './measure.ts'
 
-/** N = 3, W = R = 2; a put and two gets by three clients: so many states that neither search comes to an end. */
+/**
+ * N = 3 and W = R = 2, with one put and two gets by three clients. The state space is so large that neither search
+ * finishes.
+ */
 const scenario = {
   schema: 'clusterscope/1',
   lab: 'quorum',
@@ -42,7 +45,7 @@ const scenario = {
   expect: [],
 } as unknown as Scenario
 
-/** States of the world as whoever writes such a search first would keep them. */
+/** A system state, as a naive search would store it. */
 interface Plain {
   readonly nodes: Record<string, QuorumState>
   readonly messages: readonly {
@@ -54,7 +57,10 @@ interface Plain {
   readonly operations: number
 }
 
-/** The yardstick: breadth first over the same handlers, each state copied whole, and known by its JSON. */
+/**
+ * The baseline: a breadth-first search over the same handlers that copies each state in full and identifies it by its
+ * JSON.
+ */
 function plain(states: number): void {
   const behaviour = quorum.behaviour(scenario) as Behaviour<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
   const run = new Run(quorum, scenario)
@@ -120,10 +126,10 @@ function explored(states: number): void {
   explorer.goOn()
 }
 
-/** How many times as fast the explorer finds states as the plain search, over as many states of each. */
+/** Measures how many times faster the model checker is than the baseline search, over the same number of states. */
 export function compareExploring(states: number, rounds = 3): Ratio {
   const pairs: { yardstick: number; subject: number }[] = []
-  // The first round warms up and does not count.
+  // The first round is a warm-up and does not count.
   for (let round = 0; round <= rounds; round++) {
     const start = cpu_ns()
     plain(states)

@@ -1,27 +1,26 @@
 import { buildRing, type Ring } from '../../src/experiments/chord/ring.ts'
 import type { Answer } from '../../src/protocols/dht/answers.ts'
 
-/** Lookups that are under way at a time. */
+/** The number of lookups in flight at the same time. */
 export const BATCH = 1000
-/** Identifiers are small integers then, which a node holds without an object for each. */
+/** With 30 bits, identifiers are small integers, which V8 stores without allocating an object for each. */
 export const BITS = 30
 /** One-way delay of a message. */
 export const DELAY_us = 10_000
 /** Time between two rounds of stabilize of one node. */
 export const PERIOD_ms = { min: 500, max: 1500 }
 
-/** Lookups to run: which node is asked for which key. */
+/** The lookups to run, each as a starting node and a key. */
 export type Pairs = readonly (readonly [from: number, key: number])[]
 
-/** What came of running lookups. */
 export interface Outcome {
-  /** Forwardings in all. */
+  /** The total number of hops. */
   readonly hops: number
-  /** Commands, messages and timers, maintenance included. */
+  /** The number of commands, messages and timers, including maintenance. */
   readonly events: number
 }
 
-/** A ring of the engine; with `periodic` every node stabilizes again and again. */
+/** Builds a ring in the engine. With `periodic`, every node runs stabilize repeatedly. */
 export async function fingerRing(nodes: number, periodic = false): Promise<Ring> {
   const ring = await buildRing(
     {
@@ -38,7 +37,7 @@ export async function fingerRing(nodes: number, periodic = false): Promise<Ring>
   return ring
 }
 
-/** Runs lookups through the engine, one event a message. */
+/** Runs lookups through the engine, with one event per message. */
 export function engineLookups({ kernel }: Ring, pairs: Pairs): Outcome {
   let hops = 0
   const before = kernel.steps
@@ -53,7 +52,6 @@ export function engineLookups({ kernel }: Ring, pairs: Pairs): Outcome {
   return { hops, events: kernel.steps - before }
 }
 
-/** Random lookups on a ring. */
 export function randomPairs(ring: Ring, count: number): [from: number, key: number][] {
   return Array.from({ length: count }, () => [ring.someone(), ring.identifier(BITS)])
 }

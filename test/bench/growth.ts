@@ -6,14 +6,14 @@ import { chord } from '../../src/protocols/chord/protocol.ts'
 import { cpu_ns, timed } from './measure.ts'
 import { bareHold } from './yardstick.ts'
 
-/** A way to use a ring, from scenario to last event; the number of events comes back. */
+/** A workload on a ring, from reading the scenario to the last event. `run` returns the number of events. */
 export interface Use {
   readonly name: string
   readonly sizes: readonly number[]
   readonly run: (nodes: number) => number
 }
 
-/** A ring on which some actions are done. */
+/** Builds the scenario of a ring with the given actions. */
 function ringOf(nodes: number, actions: readonly object[], config: object = {}): Scenario {
   const document = {
     schema: 'clusterscope/1',
@@ -29,7 +29,7 @@ function ringOf(nodes: number, actions: readonly object[], config: object = {}):
 
 const MAINTAIN = { do: 'maintain', rounds: 1 }
 const HALF_FAILS = { do: 'failPart', percent: 50, seed: 2 }
-/** Of a recording; more say nothing new. */
+/** Recording more steps than this adds no information. */
 const MOST_STEPS = 100_000
 
 function recorded(scenario: Scenario): number {
@@ -56,7 +56,10 @@ export const uses: readonly Use[] = [
   },
 ]
 
-/** What an event of a use costs at one size, also in events of a bare loop that is timed right after it. */
+/**
+ * Measures the cost per event of a workload at one size, in nanoseconds and relative to a baseline loop that is timed
+ * right afterward.
+ */
 export function costOf({ run }: Use, nodes: number): { events: number; event_ns: number; bare: number } {
   const start = cpu_ns()
   const events = run(nodes)

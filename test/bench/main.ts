@@ -1,13 +1,13 @@
 /**
- * `npm run bench [-- PART ...] [--json FILE]`: what the engine costs.
+ * `npm run bench [-- PART ...] [--json FILE]`: benchmarks the engine.
  *
- * Speeds are ratios to a yardstick that is timed in the same run, in turn with its subject: a bare loop over a
- * packed-key 4-ary heap (yardstick.ts). A ratio of 2 means twice the bare loop's time for an event. Time is the
- * processor's, so that a busy machine changes little. The nanoseconds beside it are of this machine at this moment and
- * say nothing elsewhere.
+ * Speeds are ratios to a baseline that is timed in the same run, alternating with the measured code. The baseline is a
+ * minimal loop over a 4-ary heap with packed keys (baseline.ts). A ratio of 2 means that an event takes twice as long
+ * as in the baseline. Times are CPU times, so a busy machine has little effect. The absolute nanoseconds apply only to
+ * this machine at this moment.
  *
- * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, wordcount, page. Without one, all of them. `page` drives the
- * built page, which `npm run build` makes.
+ * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, wordcount, page. By default,
+ * all parts run. `page` needs the page built by `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -51,7 +51,7 @@ function printRatio(part: string, name: string, pending: number, { yardstick_ns,
   note({ part, name, pending, ratio, subject_ns, yardstick_ns }, row.join('  '))
 }
 
-/** Target: at most 3 times the bare loop. */
+/** Target: at most 3 times the time of the baseline loop. */
 function simulation(): void {
   console.log('\nSimulation, per event')
   for (const [name, model] of MODELS) {
@@ -73,7 +73,7 @@ function recorderOf(model: Model, nodes: number): Recorder<unknown, unknown, unk
   return recorder
 }
 
-/** Target: at most 15 times the bare loop. */
+/** Target: at most 15 times the time of the baseline loop. */
 function recording(): void {
   console.log('\nRecorder, per step')
   for (const [name, model] of MODELS) {
@@ -85,11 +85,11 @@ function recording(): void {
   }
 }
 
-/** Target: ten times the nodes make an event at most 1.5 times as dear. */
+/** Target: with ten times as many nodes, an event costs at most 1.5 times as much. */
 function growth(): void {
   console.log('\nGrowth: an event of a whole use of a ring, from its scenario on')
   for (const use of uses) {
-    // The first run warms up and does not count.
+    // The first run is a warm-up and does not count.
     use.run(use.sizes[0] as number)
     let before: number | undefined
     for (const nodes of use.sizes) {
@@ -108,7 +108,7 @@ function growth(): void {
   }
 }
 
-/** Target: does not grow with the number of nodes. */
+/** Target: the memory per step does not grow with the number of nodes. */
 function memory(): void {
   console.log('\nMemory of a recorded step, in bytes')
   const steps = 40_000
@@ -121,7 +121,7 @@ function memory(): void {
   }
 }
 
-/** Target: at least 3 times the states a second of a plain search that keeps each state as JSON. */
+/** Target: at least 3 times as many states per second as a naive search that stores each state as JSON. */
 function exploring(): void {
   console.log('\nExplorer: states a second, a put and two gets by three clients')
   for (const states of [10_000, 40_000]) {
@@ -167,7 +167,7 @@ function seek(): void {
   }
 }
 
-/** Target: at least a third of the throughput of the same messages on typed arrays, and the same hops. */
+/** Target: at least a third of the throughput of the typed-array baseline, with the same number of hops. */
 async function fingers(): Promise<void> {
   for (const periodic of [false, true]) {
     console.log(`\nChord: lookups by fingers, an event a message${periodic ? ', beside periodic stabilize' : ''}`)
@@ -181,7 +181,7 @@ async function fingersOf(nodes: number, periodic: boolean): Promise<void> {
   const ring = await fingerRing(nodes, periodic)
   const build_ms = performance.now() - start
   const heap_MB = (heapUsed() - before) / 1e6
-  // Maintenance goes on all the time, so that fewer lookups take as many events.
+  // Periodic maintenance adds events, so fewer lookups are needed to reach the same number of events.
   const pairs = randomPairs(ring, periodic ? 2000 : 20_000)
   const bare = bareLookups(ring, periodic)
   const { hops, events } = bare(pairs)
@@ -204,7 +204,7 @@ async function fingersOf(nodes: number, periodic: boolean): Promise<void> {
   )
 }
 
-/** Target: at least half the trials per second of a bare loop with the same draws. */
+/** Target: at least half as many trials per second as a baseline loop that draws the same random numbers. */
 async function pbs(): Promise<void> {
   console.log('\nPBS: quorum/pbs, N = 3, W = R = 1, with progress, against a bare loop')
   const trials = 1_000_000
@@ -216,7 +216,7 @@ async function pbs(): Promise<void> {
   )
 }
 
-/** Target: at most a fifth of a scan of all frameworks for each agent. */
+/** Target: at most a fifth of the time of scanning all frameworks for each agent. */
 function allocator(): void {
   console.log('\nMesos: one allocation of everything, against a scan of the frameworks for each agent')
   for (const [agents, frameworks] of [
@@ -234,7 +234,7 @@ function allocator(): void {
   }
 }
 
-/** Targets: at least 5 times the plain loop on two cores, and under 300 MB of memory for any length. */
+/** Targets: at least 5 times as fast as a naive loop on two cores, and under 300 MB of memory for any file size. */
 function wordcount(): void {
   console.log('\nwordcount on all cores, against reading, splitting and a Map')
   for (const [megabytes, rounds] of [
@@ -252,7 +252,7 @@ function wordcount(): void {
   }
 }
 
-/** Targets: the next step's picture within 2 frames, the frames of an idle page while it plays. */
+/** Targets: the next step is painted within 2 frames, and playback has the frame rate of an idle page. */
 async function page(): Promise<void> {
   console.log('\nThe page in Chromium: a scenario is dropped on it, recorded, stepped through and played')
   await measurePage((figures) => {

@@ -1,13 +1,13 @@
-/** The processor's time that this process has taken so far, in nanoseconds: what others do beside it does not count. */
+/** Returns the CPU time that this process has used so far, in nanoseconds. Other processes do not affect it. */
 export function cpu_ns(): number {
   const { user, system } = process.cpuUsage()
   return 1000 * (user + system)
 }
 
-/** The processor's time is counted in steps of up to some milliseconds: less than this is timed again. */
+/** CPU time has a resolution of up to a few milliseconds, so shorter work is repeated until it has taken this long. */
 const SHORTEST_ns = 30e6
 
-/** Nanoseconds of the processor that `work(events)` takes for each event. */
+/** Returns the CPU time per event of `work(events)`, in nanoseconds. */
 export function timed(work: (events: number) => void, events: number): number {
   const start = cpu_ns()
   let done = 0
@@ -18,12 +18,14 @@ export function timed(work: (events: number) => void, events: number): number {
   return (cpu_ns() - start) / done
 }
 
-/** The median; of an even number of values the upper one. */
+/** Returns the median. For an even number of values, returns the upper of the two middle values. */
 export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[values.length >> 1] as number
 }
 
-/** A subject against its yardstick, both in nanoseconds an event, and how many times as long it takes. */
+/**
+ * The nanoseconds per event of the measured code (`subject_ns`) and of the baseline (`yardstick_ns`), and their ratio.
+ */
 export interface Ratio {
   readonly yardstick_ns: number
   readonly subject_ns: number
@@ -31,8 +33,8 @@ export interface Ratio {
 }
 
 /**
- * Times subject and yardstick in turn, so that a machine that gets slower is slower for both. Figures are
- * medians over the rounds; the ratio is the median of the rounds' ratios.
+ * Times the measured code and the baseline alternately, so that a slowdown of the machine affects both. Returns the
+ * median times and the median of the rounds' ratios.
  */
 export function compare(
   yardstick: (events: number) => void,
@@ -41,7 +43,7 @@ export function compare(
   rounds = 7,
 ): Ratio {
   const pairs: { yardstick: number; subject: number }[] = []
-  // The first round warms up and does not count.
+  // The first round is a warm-up and does not count.
   for (let round = 0; round <= rounds; round++) {
     const pair = { yardstick: timed(yardstick, events), subject: timed(subject, events) }
     if (round > 0) pairs.push(pair)
@@ -53,7 +55,7 @@ export function compare(
   }
 }
 
-/** Bytes in use on the heap after a collection; needs `--expose-gc`. */
+/** Returns the heap bytes in use after a garbage collection. Needs `--expose-gc`. */
 export function heapUsed(): number {
   if (globalThis.gc === undefined) throw new Error('Run this with node --expose-gc')
   globalThis.gc()

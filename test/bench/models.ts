@@ -6,7 +6,10 @@ import type { Protocol } from '../../src/engine/run/protocol.ts'
 import { SCHEMA, type Scenario } from '../../src/engine/scenario/scenario.ts'
 import { LONGEST_us } from './yardstick.ts'
 
-/** A node of both models. It draws its delays itself, because a role has no dice. */
+/**
+ * The state of a node in both models. `dice` is the state of its own random generator, which it uses to draw delays and
+ * receivers.
+ */
 export interface BenchState {
   dice: number
 }
@@ -19,7 +22,7 @@ type BenchKernel = Kernel<BenchState, Message, Timer, Command>
 const nextDice = (dice: number) => (Math.imul(dice, 1_664_525) + 1_013_904_223) | 0
 const delayOf = (dice: number) => (dice >>> 8) & (LONGEST_us - 1)
 
-/** The hold model: every node has one timer, which sets itself again. */
+/** The hold model: every node has one timer, and sets it again each time it fires. */
 const holding: Role<BenchState, Message, Timer, Command> = {
   onMessage() {},
   onTimer(state, _timer, ctx) {
@@ -32,7 +35,7 @@ const holding: Role<BenchState, Message, Timer, Command> = {
   },
 }
 
-/** Messages between roles: every node passes what it gets on to a node that its state chooses. */
+/** The message model: every node forwards each message to a pseudo-random node. */
 function passing(nodes: number): Role<BenchState, Message, Timer, Command> {
   return {
     onMessage(state, message, _from, ctx) {
@@ -54,7 +57,7 @@ function behaviourOf(model: Model, nodes: number): Behaviour<BenchState, Message
   return { role: () => role, spawn: () => undefined }
 }
 
-/** The Simulation of a model with `pending` events, through the kernel's public interface. */
+/** Returns a function that simulates a model with `pending` pending events, through the kernel's public interface. */
 export function simulated(model: Model, pending: number): (events: number) => void {
   const latency_ms = model.name === 'messages' ? model.latency_ms : 10
   const kernel: BenchKernel = new Kernel(behaviourOf(model, pending), { latency_ms, loss: 0, duplication: 0 }, 1)
@@ -65,7 +68,7 @@ export function simulated(model: Model, pending: number): (events: number) => vo
   }
 }
 
-/** Both models as a protocol, for the Recorder. */
+/** Wraps a model in a protocol, so that the Recorder can run it. */
 export function benchProtocol(model: Model, nodes: number): Protocol<BenchState, Message, Timer, Command> {
   return {
     lab: 'bench',

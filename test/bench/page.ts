@@ -11,7 +11,7 @@ import { loadAllProtocols, protocolOf } from '../../src/protocols/registry.ts'
 import { read } from '../support/scenarios.ts'
 import { median } from './measure.ts'
 
-/** A scenario of a lab in three sizes: what a lecture shows, what a student tries, and near the most that the page takes. */
+/** A lab's scenario in three sizes: a lecture example, a student's experiment, and close to the page's limit. */
 type Sized = readonly [lab: string, unit: string, sizes: readonly number[], document: (size: number) => object]
 
 const LABS: readonly Sized[] = [
@@ -67,23 +67,23 @@ const LABS: readonly Sized[] = [
   ],
 ]
 
-/** What a size of a lab costs on the page. */
+/** The measurements for one lab at one size. */
 export interface PageFigures {
   readonly lab: string
   readonly size: number
   readonly unit: string
   readonly steps: number
-  /** From the file to the last step. */
+  /** The time from dropping the file until the last step is recorded. */
   readonly record_ms: number
-  /** The same run without being recorded, in Node. */
+  /** The time of the same run in Node.js, without recording. */
   readonly run_ms: number
-  /** From a key to the picture of the next step, in frames of an idle page. */
+  /** The time from a key press until the next step is painted, in frames of an idle page. */
   readonly keyToPicture: number
-  /** While the run plays, as a share of those of an idle page. */
+  /** The frame rate during playback, as a fraction of an idle page's frame rate. */
   readonly framesPlaying: number
 }
 
-/** Drives the built page in Chromium: each lab in three sizes. */
+/** Measures the built page in Chromium, with each lab in three sizes. */
 export async function measurePage(report: (figures: PageFigures) => void): Promise<void> {
   if (!existsSync(builtPage)) throw new Error('There is no built page: npm run build makes it')
   await loadAllProtocols()
@@ -118,7 +118,7 @@ async function measured(
   address: string,
   text: string,
 ): Promise<Omit<PageFigures, 'lab' | 'size' | 'unit'>> {
-  // tsx names functions by a helper of its own, which functions that are sent to the page do not find there.
+  // tsx wraps functions in a `__name` helper, which does not exist in the page that the functions are sent to.
   await page.addInitScript('globalThis.__name = (named) => named')
   await page.goto(`${address}#/chord/chord-new`)
   await page.locator('main[data-ready="true"][data-recording="false"]').waitFor()
@@ -129,7 +129,7 @@ async function measured(
   const run_ms = performance.now() - begun
   const record_ms = await page.evaluate(dropAndRecord, text)
   await page.locator('main[data-ready="true"]').focus()
-  // What moves within a step takes the time that it is meant to: here it lands at once.
+  // Turn off animations, so that their intended duration is not measured.
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const waits: number[] = []
   for (let i = 0; i < 15; i++) waits.push(await page.evaluate(pressAndPaint))
@@ -145,7 +145,7 @@ async function measured(
   }
 }
 
-/** Frames a second, over two seconds. */
+/** Returns the frames per second, averaged over two seconds. */
 function framesIn(page: Page): Promise<number> {
   return page.evaluate(
     () =>
@@ -164,9 +164,9 @@ function framesIn(page: Page): Promise<number> {
   )
 }
 
-// What follows runs in the page.
+// The functions below run in the browser.
 
-/** Drops a scenario's file on the page; resolves with the time until all of its run is recorded. */
+/** Drops a scenario file on the page. Resolves with the time until the whole run is recorded. */
 function dropAndRecord(text: string): Promise<number> {
   const start = performance.now()
   const data = new DataTransfer()
@@ -183,7 +183,7 @@ function dropAndRecord(text: string): Promise<number> {
   })
 }
 
-/** Presses the key of the next step; resolves with the time until its picture is painted. */
+/** Presses the right arrow key. Resolves with the time until the next step is painted. */
 async function pressAndPaint(): Promise<number> {
   const frame = () => new Promise<number>((painted) => requestAnimationFrame(painted))
   await frame()
@@ -194,7 +194,7 @@ async function pressAndPaint(): Promise<number> {
     new KeyboardEvent('keydown', { key: 'ArrowRight', code: 'ArrowRight', bubbles: true, cancelable: true }),
   )
   while (step() === before) await frame()
-  // The next frame begins when this one is painted.
+  // The next frame begins only after this frame has been painted.
   await frame()
   return performance.now() - start
 }

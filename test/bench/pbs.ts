@@ -4,12 +4,15 @@ import { pbs } from '../../src/experiments/quorum/pbs.ts'
 import { valuesOf } from '../../src/experiments/values.ts'
 import { cpu_ns, median, type Ratio } from './measure.ts'
 
-/** N of both loops; W = R = 1. */
+/** The number of replicas N in both loops. W = R = 1. */
 const REPLICAS = 3
-/** Mean of every leg, in milliseconds. */
+/** The mean delay of every message, in milliseconds. */
 const MEAN_ms = 10
 
-/** The experiment as the page and the command line run it: progress, rests, sorting, curves. Its share of fresh gets. */
+/**
+ * Runs the experiment as the page and the command line do, with progress reports, pauses, sorting and curves. Returns
+ * the fraction of fresh gets.
+ */
 async function experiment(trials: number): Promise<number> {
   const checked = valuesOf(pbs, { n: REPLICAS, w: 1, r: 1, fit: 'exponential', trials })
   if ('faults' in checked) throw new Error(JSON.stringify(checked.faults))
@@ -19,8 +22,8 @@ async function experiment(trials: number): Promise<number> {
 }
 
 /**
- * The yardstick: the same number of draws from the same generator, and from them the same three figures of each trial,
- * in typed arrays. No more than that: nothing is sorted, and nobody can stop it.
+ * The baseline: draws as many numbers from the same generator, and stores the same three results per trial in typed
+ * arrays. It sorts nothing and cannot be canceled.
  */
 function bare(trials: number): number {
   const random = xoroshiro128plus(1)
@@ -59,10 +62,13 @@ function bare(trials: number): number {
   return fresh / trials
 }
 
-/** Both in turn, over trials of both; throws where their shares of fresh gets are further apart than chance allows. */
+/**
+ * Times the experiment and the baseline alternately. Throws if their fractions of fresh gets differ by more than chance
+ * allows.
+ */
 export async function comparePbs(trials: number, rounds = 5): Promise<Ratio> {
   const pairs: { yardstick: number; subject: number }[] = []
-  // The first round warms up and does not count.
+  // The first round is a warm-up and does not count.
   for (let round = 0; round <= rounds; round++) {
     const start = cpu_ns() / 1e6
     const expected = bare(trials)

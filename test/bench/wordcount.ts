@@ -8,7 +8,7 @@ import { median } from './measure.ts'
 const WORDS = 50_000
 const LETTERS = 'etaoinshrdlucmfwypvbgkjqxz'
 
-/** Writes a text of so many megabytes: few words are frequent and most are rare, as in a language. */
+/** Writes a text of the given size. As in natural language, a few words are frequent and most are rare. */
 function writeText(file: string, megabytes: number): void {
   const dice = new RandomStream(1, 'workload')
   const letter = () => LETTERS[Math.floor(LETTERS.length * dice.float() * dice.float())] as string
@@ -24,7 +24,7 @@ function writeText(file: string, megabytes: number): void {
   closeSync(output)
 }
 
-/** What anybody would write first. */
+/** The baseline: reads the whole file, splits it and counts in a Map. */
 function plainly(file: string): { seconds: number; top: [string, number] } {
   const start = performance.now()
   const counts = new Map<string, number>()
@@ -47,11 +47,11 @@ export interface Counting {
   readonly megabytes: number
   readonly MB_per_s: number
   readonly peak_MB: number
-  /** How many times as fast as the plain loop, which cannot hold a longer text. */
+  /** The speedup over the baseline. Omitted for texts that are too long for the baseline to hold in memory. */
   readonly ratio?: number
 }
 
-/** Counts a text by the command line, and a short one by a plain loop, too, in turn. */
+/** Counts a text with the command line. With `isCompared`, alternates with the baseline. */
 export function measureCounting(megabytes: number, rounds: number, isCompared: boolean): Counting {
   const folder = mkdtempSync(join(tmpdir(), 'wordcount-'))
   const file = join(folder, 'text.txt')

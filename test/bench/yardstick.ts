@@ -1,13 +1,13 @@
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
 
-/** Longest delay of the hold model, in microseconds; delays are uniform below it. */
+/** Delays in the hold model are uniformly distributed below this limit, in microseconds. */
 export const LONGEST_us = 1 << 20
 
 const SLOTS = 2 ** 20
 
 /**
- * A 4-ary heap over a typed array. A key holds time and event in one number, so this is about the least work that
- * keeping events in order can be in this language. At most 2^20 events.
+ * A 4-ary heap in a typed array, for at most 2^20 events. Each key packs the time and the event into one number, so
+ * this is about the cheapest event queue possible in JavaScript.
  */
 export class BareHeap {
   readonly #keys: Float64Array
@@ -31,7 +31,7 @@ export class BareHeap {
     this.#up(this.#length++, time * SLOTS + event)
   }
 
-  /** Takes out the earliest event. */
+  /** Removes the earliest event. */
   pop(): void {
     const last = this.#keys[--this.#length] as number
     if (this.#length > 0) this.#down(last)
@@ -70,8 +70,8 @@ export class BareHeap {
 }
 
 /**
- * The yardstick: the hold model on a bare loop. It takes the earliest of `pending` events out of a heap and puts it
- * back at a later time.
+ * The baseline: the hold model as a minimal loop. It removes the earliest of `pending` events from a heap and reinserts
+ * it at a later time.
  */
 export function bareHold(pending: number): (events: number) => void {
   const heap = new BareHeap(pending)

@@ -7,7 +7,7 @@ const EXPORT_SCALE = 2
 /** In CSS pixels. A space with the margins of the letters beside it is about 9 px wide. */
 const MAX_GAP = 12
 
-/** The widest run of columns of white pixels between the first and the last letter in a region. */
+/** Returns the width of the widest run of blank pixel columns between the first and the last letter in a region. */
 function widestGap(file: Buffer, { x, y, width, height }: Region): number {
   const image = PNG.sync.read(file)
   const range = (start: number, length: number) =>

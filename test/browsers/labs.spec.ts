@@ -22,7 +22,10 @@ async function openAndStep(app: App, route: string): Promise<number[]> {
 
 inEachBrowser(() => {
   for (const { id, first } of labs) {
-    test(`${id} steps, exports and presents as in Chromium, and has Node's hash`, async ({ app, reference }) => {
+    test(`${id} steps, exports and presents as in Chromium, and has the same hash as in Node.js`, async ({
+      app,
+      reference,
+    }) => {
       const apps = [app, reference]
 
       await test.step('arrow keys step through the run', async () => {
@@ -31,7 +34,7 @@ inEachBrowser(() => {
         expect(await app.text(selectors.narration)).toBe(await reference.text(selectors.narration))
       })
 
-      await test.step("the hash equals Node's", async () => {
+      await test.step('the hash is the same as in Node.js', async () => {
         const hash = await hashOf(first)
         await app.runCommand('about-run')
         expect(await app.text(selectors.runHash)).toBe(hash)

@@ -10,7 +10,7 @@ async function present(app: App, route: string, content: string): Promise<void> 
   await app.present()
 }
 
-/** Between the sentence and the slider, which browsers draw differently. */
+/** The area between the sentence and the slider. Those two are excluded because browsers draw them differently. */
 const region = { x: 0, y: 145, width: Infinity, height: 555 }
 
 inEachBrowser(() => {

@@ -11,7 +11,7 @@ import { expect, open, present, setHash, test } from './support/fixtures.ts'
 import { questionAt } from './support/lectures.ts'
 import { plainNarration } from './support/model.ts'
 
-// Reduced motion, so that colours are read at rest and not halfway through a fade.
+// Use reduced motion so that colors are not measured halfway through a fade.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const runs = samplesByLab(
@@ -35,7 +35,7 @@ const runs = samplesByLab(
   (first) => [`${first}/5`],
 )
 
-/** The quick tier checks this place on the page, so the sweep checks it only in presenter mode. */
+/** The quick tier already checks this route in normal mode, so the sweep checks it only in presenter mode. */
 const QUICK_PLACE = 'chord-join-50/8'
 
 test('the home page has no accessibility violation', { tag: '@quick' }, async ({ page }) => {
@@ -49,7 +49,7 @@ test('join(50) has no accessibility violation', { tag: '@quick' }, async ({ page
 })
 
 for (const [lab, places] of runs) {
-  test(`runs of ${lab}, on the page and presented, have no accessibility violation`, async ({ page }) => {
+  test(`runs of ${lab} have no accessibility violation in normal mode and in presenter mode`, async ({ page }) => {
     test.slow()
     for (const place of places) {
       await open(page, `#/${lab}/${place}`)
@@ -75,13 +75,13 @@ test('the history of a run has no accessibility violation', async ({ page }) => 
   }
 })
 
-/** Pages of labs besides runs, and what is there when they have worked. */
+/** The lab pages other than runs, each with a locator that appears when the page has finished computing. */
 const pages: readonly (readonly [place: string, done: string | ((page: Page) => Locator)])[] = [
   ['#/chord/directory/keys/32/1/14/1/+50-15', '[data-page="chord/directory"] [data-moved-by]'],
   ['#/chord/directory/queries/6/fingers/crashed', '[data-measured="true"]'],
   ['#/chord/variants/chord-broken-two-rings/34', '[data-recorded="true"]'],
   ['#/chord/experiments/path-length/nodes=64&lookups=200', '[data-page="chord/experiments"] h1'],
-  // With every pair of sets and a lost copy, and with sets too many to list.
+  // One case that lists every pair of quorums and has a lost replica, and one with too many quorums to list.
   ['#/quorum/explore/n=5&w=3&r=3&lost=1', '[data-choice^="n=5&w=3"]'],
   ['#/quorum/explore/n=100&w=30&r=30&show=bothAvailable', '[data-choice^="n=100&w=30"]'],
   ['#/overlays/compare/fail=33&step=3', '[data-computed] svg[role=img]'],
@@ -99,7 +99,7 @@ const pages: readonly (readonly [place: string, done: string | ((page: Page) => 
   ],
 ]
 
-test('pages beside the runs have no accessibility violation', async ({ page }) => {
+test('lab pages other than runs have no accessibility violation', async ({ page }) => {
   await open(page, pages[0][0])
   const others = unlistedPages(pages.map(([place]) => place)).map(
     (place) => [place, `main[data-page="${place.slice(2)}"] :is(svg, textarea)`] as const,
@@ -113,7 +113,7 @@ test('pages beside the runs have no accessibility violation', async ({ page }) =
   }
 })
 
-test('a lecture and a presented page of it have no accessibility violation', async ({ page }) => {
+test('a lecture, and one of its pages in presenter mode, have no accessibility violation', async ({ page }) => {
   await open(page, '#/lecture-1')
   await expect(lecture.start(page)).toBeVisible()
   await expectNoViolations(page, 'lecture 1')
@@ -126,7 +126,7 @@ test('a lecture and a presented page of it have no accessibility violation', asy
 test('experiments with a result have no accessibility violation', async ({ page }) => {
   for (const [place, button] of [
     ['chord/experiments/path-length/nodes=64&lookups=200', labPages.runExperiment],
-    // A sweep that is soon done.
+    // This sweep finishes quickly.
     ['quorum/experiments/pbs/seed=2', labPages.runSweep],
   ] as const) {
     await open(page, `#/${place}`)

@@ -6,7 +6,7 @@ import { expect, open, openAsUser, present, ready, test } from './support/fixtur
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep } from './support/ring.ts'
 
-test('a lecturer goes through join(50) beat by beat, one event in between, and back', async ({ page }) => {
+test('a lecturer moves through join(50) by key steps, by a single event, and backward', async ({ page }) => {
   const model = await modelOf('chord-join-50')
   const said = plainNarration(page)
   const claims = model.keySteps.map(({ claim }) => claim)
@@ -17,21 +17,21 @@ test('a lecturer goes through join(50) beat by beat, one event in between, and b
   await expectStep(page, 7)
   await expect(said).toHaveText(claims[1])
 
-  await test.step('pressed again on the way, it arrives at once and goes on', async () => {
+  await test.step('a second key press during the transition completes it and moves to the next key step', async () => {
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('ArrowRight')
     await expectStep(page, 11)
     await expect(said).toHaveText(claims[3])
   })
 
-  await test.step('with Shift by one event; between beats the event is told', async () => {
+  await test.step('Shift moves by one event, and the narration describes events between key steps', async () => {
     await page.keyboard.press('Shift+ArrowRight')
     await expectNarration(page, model, 12)
     await page.keyboard.press('ArrowLeft')
     await expectStep(page, 11)
   })
 
-  await test.step('a projection shows the beats, but not the next headline', async () => {
+  await test.step('presenter mode shows the key steps but hides the next headline', async () => {
     await present(page)
     const timeline = common.timeline(page)
     await expect(keySteps.position(timeline, 4, 6)).toBeVisible()
@@ -46,7 +46,7 @@ test('a lecturer goes through join(50) beat by beat, one event in between, and b
   })
 })
 
-test('a claim that an edited run makes false is not made: the event is told', async ({ page }) => {
+test('a key step whose claim is false in an edited run is replaced by the event narration', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/10')
   await page.keyboard.press('b')
   await actions.crash(page).first().click()
@@ -56,7 +56,7 @@ test('a claim that an edited run makes false is not made: the event is told', as
   await expect(plainNarration(page)).not.toHaveText(original[5].claim)
 })
 
-test('an edited run has the beats of its original, and its link is short enough for a code', async ({ page }) => {
+test('an edited run keeps its key steps, and its link is short enough for a QR code', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
   await parameters.increaseBits(page).click()
   await expect(page).toHaveURL(/#\/chord\/~/)
@@ -72,7 +72,7 @@ test('a long run opens at its first key step, and a reload keeps the mode and th
   await expectStep(page, steps[0])
   await page.keyboard.press('ArrowRight')
   await expectStep(page, steps[1])
-  // The URL follows after a short delay, and this change must not be mistaken for the change of mode.
+  // The URL updates after a short delay. Wait for it, so that this update is not mistaken for the change of mode.
   await expect(page).toHaveURL(new RegExp(`/mesos-drf/${steps[1]}(/|$)`))
   for (const mode of [keySteps.switchOff, keySteps.switchOn]) {
     const before = page.url()

@@ -8,14 +8,14 @@ import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-/** The model of join(50) after an action on notify(50), the one message in flight at step 10. */
+/** Returns the model of join(50) after an action on notify(50), the only message in flight at step 10. */
 async function afterMessageAction(action: object) {
   const model = await modelOf('chord-join-50')
   const [{ id }] = model.recording.inFlightAt(10)
   return model.withActions({ ...action, message: id, at_step: 10 })
 }
 
-test('dropping a message makes a branch', { tag: '@quick' }, async ({ page }) => {
+test('dropping a message creates a branch', { tag: '@quick' }, async ({ page }) => {
   await open(page, '#/chord/chord-join-50/10')
   await page.locator('[data-flying]').click()
   await common.dropItem(page).click()
@@ -23,7 +23,7 @@ test('dropping a message makes a branch', { tag: '@quick' }, async ({ page }) =>
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
 
-test('notify(50) dropped in flight: 58 keeps pred 44, a second stabilize repairs it, the first branch stays', async ({
+test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize repairs it, and the original branch is kept', async ({
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/10')
@@ -43,7 +43,7 @@ test('notify(50) dropped in flight: 58 keeps pred 44, a second stabilize repairs
   await asTable(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 50 })
 
-  // Reload shows the same frame of the same branch; the trunk is still there to go back to.
+  // A reload shows the same frame of the same branch, and the original branch is still available.
   await asTable(page, false)
   const here = await frameOf(page)
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
@@ -60,7 +60,7 @@ test('notify(50) dropped in flight: 58 keeps pred 44, a second stabilize repairs
   expect(before).not.toBe(here)
 })
 
-test('a message in flight can be met in each way of its menu, by keyboard alone', async ({ page }) => {
+test('a message in flight can be delivered, duplicated or delayed with the keyboard alone', async ({ page }) => {
   for (const [item, action] of [
     [messageMenu.deliver, { do: 'deliver' }],
     [messageMenu.duplicate, { do: 'duplicate' }],
@@ -75,10 +75,8 @@ test('a message in flight can be met in each way of its menu, by keyboard alone'
   }
 })
 
-test('by hand on nodes: crash and recover, leave and join again, join, look up and put, and what is refused', async ({
-  page,
-}) => {
-  await test.step('the menu of a node crashes it; it is crossed out, and recovers', async () => {
+test('manual node actions: crash, recover, leave, join, lookup, put, and an invalid action', async ({ page }) => {
+  await test.step('a node is crashed from its menu, is shown as down, and recovers', async () => {
     await open(page, '#/chord/chord-join-50/16')
     await page.locator('svg [data-node="15"]').click({ button: 'right' })
     await common.crashItem(page).click()
@@ -89,7 +87,7 @@ test('by hand on nodes: crash and recover, leave and join again, join, look up a
     await expect(page.locator('[data-property="Ideal"]')).toHaveAttribute('data-holds', 'true')
   })
 
-  await test.step('an action that is not possible is refused with its reason and changes nothing', async () => {
+  await test.step('an invalid action is rejected with a reason and changes nothing', async () => {
     await open(page, '#/chord/chord-join-50/16')
     const before = await frameOf(page)
     await actions.join(page).click()
@@ -102,7 +100,7 @@ test('by hand on nodes: crash and recover, leave and join again, join, look up a
     expect(await frameOf(page)).toBe(before)
   })
 
-  await test.step('a node that leaves says goodbye, goes, and can join again', async () => {
+  await test.step('a node leaves gracefully and can join again', async () => {
     await open(page, '#/chord/chord-join-50/16')
     await page.locator('svg [data-node="15"]').click()
     await actions.leave(page).click()
@@ -119,7 +117,7 @@ test('by hand on nodes: crash and recover, leave and join again, join, look up a
     await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'joining')
   })
 
-  await test.step('Join, Look up and Put by hand open branches', async () => {
+  await test.step('manual put, lookup and join actions create branches', async () => {
     await open(page, '#/chord/chord-key-mapping')
     await clickMoreAction(page, actions.put(page))
     const put = forms.put(page)

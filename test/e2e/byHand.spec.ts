@@ -14,7 +14,7 @@ for (const viewport of [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ]) {
-  test(`a run that is stuck says why and offers the remedy, ${viewport.width} px wide; the figure stays`, async ({
+  test(`at ${viewport.width} px, a stuck run shows the reason and a remedy without moving the figure`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport)
@@ -36,7 +36,9 @@ for (const viewport of [
   })
 }
 
-test('what is done at the end of a branch extends it; Undo takes it back, Back and Forward agree', async ({ page }) => {
+test('an action at the end of a branch extends it, and Undo, Back and Forward restore the right states', async ({
+  page,
+}) => {
   await open(page, '#/chord/chord-join-50/16')
   const crash = async (node: number) => {
     await page.locator(`svg [data-node="${node}"]`).click({ button: 'right' })

@@ -12,14 +12,16 @@ import { expectStep, pressTo } from './support/ring.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-/** The shortest trace from a step to a violation, and the branch that replays it. */
+/** Returns the shortest trace from a step to a violation, and the branch that replays it. */
 function counterexample({ protocol, scenario }: RunModel, property: string, step: number) {
   const { way } = new Search(protocol, { scenario, step, property, bounds: {} }).goOn(Number.POSITIVE_INFINITY)
   const tree = BranchTree.of(protocol, scenario).grow({ parent: 0, ...way.origin })
   return { way, branch: new RunModel(tree.branch(1).scenario) }
 }
 
-test('join(50) without succ.notify(n): what breaks, the way there, and the line put back', async ({ page }) => {
+test('join(50) without succ.notify(n): the violated invariant, its counterexample, and restoring the line', async ({
+  page,
+}) => {
   await open(page, '#/chord/chord-join-50/10')
   const model = await modelOf('chord-join-50')
   const code = findLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
@@ -30,7 +32,7 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
   await page.keyboard.press('Enter')
   await page.keyboard.press('Enter')
 
-  await test.step('the run is at the same event, the line is struck through, the ends are compared', async () => {
+  await test.step('the run stays at the same event, the line is struck through, and the final verdicts are compared', async () => {
     await expect(line.locator('s')).toHaveText(code)
     await expectNarration(page, mutated, 10)
     await showInvariants(page)
@@ -46,7 +48,7 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
     await page.setViewportSize({ width: 1440, height: 900 })
   })
 
-  await test.step('the shortest way to a ring that stays broken, played as a branch', async () => {
+  await test.step('the shortest counterexample to a correct ring replays as a branch', async () => {
     await modelChecker.check(page, labelOf(model, 'Ideal')).click()
     await expect(result).toHaveAttribute('data-outcome', 'violated')
     await expect(result.locator('p[role="status"]')).toContainText(/\b3\b/)
@@ -59,11 +61,11 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
     expect(way.steps).toHaveLength(3)
     await expect(result.getByRole('listitem').nth(2)).toHaveAttribute('aria-current', 'step')
     await expectNarration(page, branch, 13)
-    // 44 points past 50, and the figure says so.
+    // The successor pointer of node 44 skips node 50, and the figure marks it as wrong.
     await expect(page.locator('[data-tone="wrong"]')).toHaveAttribute('data-pointer', 'successor 44 58')
   })
 
-  await test.step('the link opens the way again', async () => {
+  await test.step('the link reopens the counterexample', async () => {
     await page.waitForFunction(() => location.hash.split('/')[3] === '13')
     await page.reload()
     await ready(page)
@@ -72,7 +74,7 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
     await showInvariants(page)
   })
 
-  await test.step('with the line there is no such way', async () => {
+  await test.step('with the line restored, there is no counterexample', async () => {
     await modelChecker.check(page, labelOf(model, 'Ideal')).click()
     await page.locator('[data-sidebar-tab="step"]').click()
     await modelChecker.restoreLine(page, code).click()
@@ -84,7 +86,9 @@ test('join(50) without succ.notify(n): what breaks, the way there, and the line 
   })
 })
 
-test('three clients, W = R = 2: a run in which the second get is older, and how far one looks', async ({ page }) => {
+test('with three clients and W = R = 2, the model checker finds a stale second get, and a search can be stopped and resumed', async ({
+  page,
+}) => {
   await open(page, '#/quorum/quorum-new-then-old/0')
   await showInvariants(page)
   const model = await modelOf('quorum-new-then-old')
@@ -107,6 +111,6 @@ test('three clients, W = R = 2: a run in which the second get is older, and how 
   release()
   await expect(result).toHaveAttribute('data-outcome', 'unfinished')
   await modelChecker.resume(page).click()
-  // Thousands, whether it still looks or has come to its end.
+  // The state count is in the thousands, whether the search is still running or has finished.
   await expect(page.locator('div[data-outcome]:not([data-outcome="unfinished"])')).toContainText(/\d,\d{3}/)
 })

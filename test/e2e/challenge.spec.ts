@@ -12,7 +12,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('the first challenge: a try that fails, a hint, the solution, by keyboard', async ({ page }) => {
+test('the first challenge is played by keyboard: a failed attempt, hints, and a solution', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
   const { scenario, protocol, recording } = await modelOf('chord-challenge-unheard')
   const messageAt = (step: number) => protocol.label(recording.inFlightAt(step)[0].message)
@@ -34,7 +34,7 @@ test('the first challenge: a try that fails, a hint, the solution, by keyboard',
   await expect(challenge.failed(pane.getByRole('status'))).toBeVisible()
   await expectNoViolations(page, 'a challenge that is not solved')
 
-  // Nothing else may be done: the page says what may.
+  // Other actions are rejected, and the page lists the allowed ones.
   await clickMoreAction(page, actions.maintain(page))
   await expect(page.getByRole('article')).toContainText(allowed)
 
@@ -51,7 +51,7 @@ test('the first challenge: a try that fails, a hint, the solution, by keyboard',
   await expect(challenge.attempt(pane, 2, messageAt(6), 1)).toBeVisible()
 })
 
-test('a solution is shown on request, once something was tried', async ({ page }) => {
+test('a solution is shown on request, but only after a first attempt', async ({ page }) => {
   await open(page, '#/quorum/quorum-challenge-new-then-old/8')
   const pane = challenge.pane(page)
   const solution = challenge.showSolution(pane)

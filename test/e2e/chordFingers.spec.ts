@@ -32,7 +32,7 @@ test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', { ta
   await expect(page.locator('[data-lit-finger]')).toHaveAttribute('data-lit-finger', '80 112')
 })
 
-test('the full table of node 80 is two clicks from the home page, and a typed ring has its own tables', async ({
+test('the full finger table of node 80 is two clicks from the home page, and a custom ring gets its own tables', async ({
   page,
 }) => {
   const entries = page.locator('[data-finger-row] [data-field="node"] b')
@@ -50,7 +50,7 @@ test('the full table of node 80 is two clicks from the home page, and a typed ri
 })
 
 test('successor lists, the menu of a node, the protocol settings and the finger layer', async ({ page }) => {
-  await test.step('C5 (CS162 slide 30): a successor list is in the inspector, and its changes are highlighted', async () => {
+  await test.step('C5 (CS162 slide 30): the inspector shows a successor list and its changes', async () => {
     await open(page, '#/chord/chord-replicas-15')
     await dht.node(page, 8).click()
     const list = page.locator('[data-inspected="8"] [data-field="successors"]')
@@ -59,7 +59,7 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
     await expect(list).toHaveAttribute('title', /\b20, 32, 35$/)
   })
 
-  await test.step('lookup(54) takes 5 steps by fingers, and more when the routing is changed to successors', async () => {
+  await test.step('lookup(54) takes 5 steps with fingers, and more when the routing is changed to successors', async () => {
     await open(page, '#/chord/chord-lookup-54')
     await expect(page.locator('main')).toHaveAttribute('data-steps', '5')
     await page.keyboard.press('End')
@@ -71,7 +71,7 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
     await page.keyboard.press('Escape')
   })
 
-  await test.step('one ring that becomes two stays one in the corrected protocol', async () => {
+  await test.step('a ring that splits in two stays intact with the corrected protocol', async () => {
     await open(page, '#/chord/chord-broken-two-rings')
     await page.keyboard.press('End')
     await expect(dht.property(page, 'AtMostOneRing')).toHaveAttribute('data-holds', 'false')
@@ -98,7 +98,7 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
     await expect(page.locator('[data-fingers]')).toHaveCount(0)
   })
 
-  await test.step('the menu of a node has the maintenance of its variant', async () => {
+  await test.step('the menu of a node lists the maintenance actions of the protocol variant', async () => {
     await open(page, '#/chord/chord-fingers-80/0')
     await dht.node(page, 45).click({ button: 'right' })
     await expect(chord.reconcileItem(page)).toHaveCount(0)
@@ -117,7 +117,7 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
   })
 })
 
-test('frames with fingers and with compared lookups are the same forward and back', async ({ page }) => {
+test('frames with fingers and with compared lookups are identical when stepping forward and back', async ({ page }) => {
   for (const [name, first] of [
     ['chord-fingers-80', 12],
     ['chord-lookup-42', 4],
@@ -138,7 +138,7 @@ test('frames with fingers and with compared lookups are the same forward and bac
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the settings hold the protocol, and the finger table is below the ring', async ({ page }) => {
+  test('the protocol options are in Settings, and the finger table is below the ring', async ({ page }) => {
     await open(page, '#/chord/chord-lookup-54/2')
     await expect(page.locator('[data-fingers]')).toBeInViewport({ ratio: 1 })
     await common.settings(page).click()

@@ -25,7 +25,7 @@ async function expectLookup(page: Page, routing: string, state: string, hops: nu
   await expect(lookup(page, routing)).toHaveAttribute('data-hops', String(hops))
 }
 
-test('C4 (CS162 slide 29): a lookup by fingers beside one by successors, hop by hop', {
+test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a lookup with successors', {
   tag: '@quick',
 }, async ({ page }) => {
   const { recording, scenario, lastStep } = await modelOf('chord-lookup-42')
@@ -58,7 +58,7 @@ test('C4 (CS162 slide 29): a lookup by fingers beside one by successors, hop by 
 })
 
 test('a lookup is started from a menu, from a form, and in iterative mode', async ({ page }) => {
-  await test.step('a lookup is repeated by successors from the menu of its node, and both are compared', async () => {
+  await test.step('the menu of a node repeats a lookup with successors, and the two lookups are compared', async () => {
     await open(page, '#/chord/chord-lookup-54/5')
     await expect(page.locator('[data-lookup]')).toHaveCount(0)
     await dht.node(page, 8).click({ button: 'right' })
@@ -70,7 +70,7 @@ test('a lookup is started from a menu, from a form, and in iterative mode', asyn
     await expectLookup(page, 'successor', 'found', 8)
   })
 
-  await test.step('the form of a lookup asks by which pointers', async () => {
+  await test.step('the lookup form lets the user choose the routing', async () => {
     await open(page, '#/chord/chord-lookup-37')
     await page.keyboard.press('End')
     await dht.lookup.opener(page).click()
@@ -84,14 +84,14 @@ test('a lookup is started from a menu, from a form, and in iterative mode', asyn
     await common.stepSlider(page).focus()
     await page.keyboard.press('End')
     await expectLookup(page, 'finger', 'found', 4)
-    // The next one begins with the values of this one.
+    // The form reopens with the values of the previous lookup.
     await dht.lookup.opener(page).click()
     await expect(dht.keyField(form)).toHaveValue('37')
     await expect(dht.startField(form)).toHaveValue('4')
     await expect(chord.lookupRoutingField(form)).toHaveValue('finger')
   })
 
-  await test.step('iterative: the node that was asked first asks each one itself', async () => {
+  await test.step('in iterative mode, the starting node contacts every hop itself', async () => {
     await open(page, '#/chord/chord-lookup-42/1')
     await dht.protocolButton(page).click()
     await chord.modeField(page).selectOption({ value: 'iterative' })
@@ -103,10 +103,10 @@ test('a lookup is started from a menu, from a form, and in iterative mode', asyn
   })
 })
 
-test('C5 to C7 (CS162 slides 30 to 32): successor lists and copies, and what half of a ring costs', async ({
+test('C5 to C7 (CS162 slides 30 to 32): successor lists, replicas, and the failure of half of the ring', async ({
   page,
 }) => {
-  await test.step('C6 and C7 (CS162 slides 31 and 32): copies of key 14 stand beside their nodes', async () => {
+  await test.step('C6 and C7 (CS162 slides 31 and 32): the replicas of key 14 are drawn beside their nodes', async () => {
     const copies = page.locator('[data-copy]')
     await open(page, '#/chord/chord-replicas-15')
     await expect(copies).toHaveCount(3)
@@ -117,7 +117,7 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists and copies, and what hal
     await expect(page.locator('[data-found]')).toHaveAttribute('data-found', '1.0000')
   })
 
-  await test.step('half of a ring fails at once, as actions of the scenario, and the page says what lookups come to', async () => {
+  await test.step('half of the ring crashes at once, and the page shows the share of lookups that succeed', async () => {
     await open(page, '#/chord/chord-lookup-54')
     await clickMoreAction(page, dht.failHalf.opener(page))
     await dht.failHalf.submit(page).click()
@@ -130,7 +130,7 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists and copies, and what hal
     await expect(page.locator('[data-found]')).toHaveAttribute('data-found', '1.0000')
   })
 
-  await test.step('C5 (CS162 slide 30): the list in the answer, and what becomes of it on arrival', async () => {
+  await test.step('C5 (CS162 slide 30): the inspector shows how the successor list in a reply is merged', async () => {
     await open(page, '#/chord/chord-replicas-15/17')
     const pane = page.locator('[data-inspected="8"]')
     await expect(pane.locator('[data-field="concatenation"]')).toHaveText(/^20 \+ 32, 35\D+20\D*$/)
@@ -140,7 +140,7 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists and copies, and what hal
   })
 })
 
-test('an answer from a node that does not own the key is called wrong, on a projection, too', async ({ page }) => {
+test('an answer from a node that does not own the key is marked as wrong, also in presenter mode', async ({ page }) => {
   await open(page, '#/chord/chord-lookup-54/5')
   await dht.protocolButton(page).click()
   await chord.variantField(page).selectOption({ value: 'paper' })
@@ -165,10 +165,10 @@ test('an answer from a node that does not own the key is called wrong, on a proj
   await expect(wrong).toBeVisible()
 })
 
-test('the code beside a finger table, machines of virtual nodes, the checks of a version, the ring as a table', async ({
+test('the pseudocode beside a finger table, virtual nodes, invariants per variant, and the table view', async ({
   page,
 }) => {
-  await test.step('the code keeps its lines beside a finger table', async () => {
+  await test.step('the pseudocode stays visible beside a finger table', async () => {
     await open(page, '#/chord/chord-lookup-42/1')
     const box = await common.pseudocode(page).boundingBox()
     expect(box?.height).toBeGreaterThanOrEqual(160)
@@ -185,7 +185,7 @@ test('the code beside a finger table, machines of virtual nodes, the checks of a
     await expect(page.locator('[data-machine-arc^="A "]')).toHaveCount(4)
   })
 
-  await test.step('the checks are those of the version that runs', async () => {
+  await test.step('the listed invariants depend on the protocol variant', async () => {
     const principals = page.locator('[data-property="SufficientPrincipals"]')
     await open(page, '#/chord/chord-broken-two-rings')
     await showInvariants(page)
@@ -195,7 +195,7 @@ test('the code beside a finger table, machines of virtual nodes, the checks of a
     await expect(principals).toBeVisible()
   })
 
-  await test.step('the table that stands for the ring has the fingers of the selected node', async () => {
+  await test.step('the table view lists the fingers of the selected node', async () => {
     await open(page, '#/chord/chord-lookup-54')
     await dht.node(page, 8).click()
     await asTable(page)

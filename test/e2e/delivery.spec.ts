@@ -1,17 +1,20 @@
 import { expect, test } from './support/fixtures.ts'
 
-test('the built page holds a policy that lets no text run as code, and nothing inline', async ({ page, request }) => {
+test('the built page has a Content Security Policy that forbids eval, and has no inline scripts or styles', async ({
+  page,
+  request,
+}) => {
   await page.goto('./')
   const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content')
   expect(policy).toContain("default-src 'none'")
-  // Functions of a user's own run in an interpreter, which is WebAssembly.
+  // User-defined functions run in an interpreter that is compiled to WebAssembly.
   expect(policy?.replace("'wasm-unsafe-eval'", '')).not.toContain('unsafe')
   const html = await (await request.get('./')).text()
   expect(html).not.toMatch(/<script(?![^>]*\ssrc=)|<style|\sstyle=|\son[a-z]+=/)
 })
 
-test('the policy is in force: an inline script and an inline style are refused', async ({ browser, baseURL }) => {
-  // A page without the watch, since the refusals are complaints on the console.
+test('the Content Security Policy blocks an inline script and an inline style', async ({ browser, baseURL }) => {
+  // Use a page without the console watcher, because the blocked elements log console errors.
   const page = await browser.newPage({ baseURL })
   await page.goto('./')
   const refused = await page.evaluate(
@@ -39,7 +42,7 @@ test('the theme is set before the app starts', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 })
 
-test('the licences name every part of Workbox that the service worker has', async ({ request }) => {
+test('the license file lists every Workbox module in the service worker', async ({ request }) => {
   const read = async (file: string) => (await request.get(`./${file}`)).text()
   const library = /workbox-\w{8}/.exec(await read('sw.js'))?.[0]
   const parts = (await read(`${library}.js`)).match(/(?<=workbox:)[\w-]+(?=:\d)/g) ?? []

@@ -11,7 +11,9 @@ import { updates } from './locators/updates.ts'
 import { test as base, expect, open, ready } from './support/fixtures.ts'
 import { lastStep, pressTo } from './support/ring.ts'
 
-/** Writes a next version of the site: every script and style has a new name, and one scenario has a new title. */
+/**
+ * Writes a newer version of the site, in which every script and style has a new name and one scenario has a new title.
+ */
 function writeNextVersion(folder: string) {
   cpSync(builtPage, folder, { recursive: true })
   const assets = readdirSync(join(folder, 'assets'))

@@ -30,15 +30,18 @@ async function expectQueriesNarration(page: Page, place) {
   await expect(plainNarration(page)).toHaveText(plain(queriesSentence(place, now, base)))
 }
 
-/** The moved keys of all keys and their percentage, then the expected fraction and its percentage. */
+/**
+ * Returns the numbers shown for a rule: moved keys, total keys and percentage, then the expected fraction and its
+ * percentage.
+ */
 async function numbersOf(page: Page, rule: 'modulo' | 'hashing') {
   return (await counted(page, rule).innerText()).match(/\d+/g).map(Number)
 }
 
-test('D1 to D3 (CS162 slides 8 to 10): a node joins, the counts are read, the step is taken back, and as a table', async ({
+test('D1 to D3 (CS162 slides 8 to 10): the keys page counts moved keys, steps back, and has a table view', async ({
   page,
 }) => {
-  await test.step('D1 and D2 (CS162 slides 8 and 9): a node joins, the counts are read, the step is taken back', async () => {
+  await test.step('D1 and D2 (CS162 slides 8 and 9): a join shows how many keys move, and stepping back undoes it', async () => {
     await open(page, '#/chord/directory/keys/64/1/14/0/+50-15')
     await expectKeysNarration(page, 'keys/64/1/14/0/+50-15')
     await expect(directory.side(page, 'modulo').locator('[data-state="up"]')).toHaveCount(8)
@@ -55,11 +58,11 @@ test('D1 to D3 (CS162 slides 8 to 10): a node joins, the counts are read, the st
     await page.keyboard.press('End')
     await expectKeysNarration(page, 'keys/64/1/14/2/+50-15')
     expect((await numbersOf(page, 'hashing')).slice(0, 2)).toEqual([7, 64])
-    // The next step must not navigate before the page has written the URL of this one.
+    // Wait until the page has written this URL, before the next test step navigates away.
     await expect(page).toHaveURL(/keys\/64\/1\/14\/2\//)
   })
 
-  await test.step('the way into the lab: lookup(37) step by step', async () => {
+  await test.step('a link opens lookup(37) in the Chord lab, and Back returns to the page', async () => {
     await open(page, '#/chord/directory')
     await expectKeysNarration(page, '')
     await directory.labLink(page).click()
@@ -68,13 +71,13 @@ test('D1 to D3 (CS162 slides 8 to 10): a node joins, the counts are read, the st
     await expectKeysNarration(page, '')
   })
 
-  await test.step('a bad address is said, and what can be shown is shown', async () => {
+  await test.step('an invalid URL shows an error, and its valid part is displayed', async () => {
     await open(page, '#/chord/directory/keys/32/1/14/1/+50+50')
     await expect(common.errorNotices(page)).toBeVisible()
     await expectKeysNarration(page, 'keys/32/1/14/1/+50')
   })
 
-  await test.step('D3 (CS162 slide 10): the table says what each node maps, and where each key was and is', async () => {
+  await test.step('D3 (CS162 slide 10): the table shows the range of each node, and the old and new node of each key', async () => {
     await open(page, '#/chord/directory/keys/64/1/14/0/+50')
     await common.tableViewToggle(page).check()
     const ranges = page.locator('[data-range] td:nth-child(2)')
@@ -97,8 +100,8 @@ test('D1 to D3 (CS162 slides 8 to 10): a node joins, the counts are read, the st
   })
 })
 
-test('nodes come and go: by chance, by a click, by an identifier that a reload keeps', async ({ page }) => {
-  await test.step('nodes come and go by chance, and by a click on the ring and on a node', async () => {
+test('nodes are added and removed at random, by a click, and by identifier', async ({ page }) => {
+  await test.step('nodes are added and removed at random, and by clicking the ring or a node', async () => {
     await open(page, '#/chord/directory/keys/32/1/14/0/')
     await directory.addRandomNode(page).click()
     await expect(directory.changeList(page)).toHaveCount(2)
@@ -111,7 +114,7 @@ test('nodes come and go: by chance, by a click, by an identifier that a reload k
     const box = await ring.boundingBox()
     const node = await ring.locator('[data-node="32"] circle').first().boundingBox()
     if (box === null || node === null) throw new Error('The ring is not drawn')
-    // 32 is at the bottom of the ring, 0 at its top.
+    // Identifier 32 is at the bottom of the ring, and identifier 0 is at the top.
     const middle = box.y + box.height / 2
     await ring.click({
       position: { x: box.width / 2, y: 2 * (middle - box.y) - (node.y + node.height / 2 - box.y) },
@@ -122,7 +125,7 @@ test('nodes come and go: by chance, by a click, by an identifier that a reload k
     await expectKeysNarration(page, 'keys/32/1/14/2/+0-20')
   })
 
-  await test.step('a node is added by its identifier, the rest is dropped, and a reload keeps it all', async () => {
+  await test.step('adding a node by identifier discards the later changes, and the state survives a reload', async () => {
     await open(page, '#/chord/directory')
     await directory.idField(page).fill('26')
     await directory.addNode(page, 26).click()
@@ -140,7 +143,9 @@ test('nodes come and go: by chance, by a click, by an identifier that a reload k
   })
 })
 
-test('D4 (CS162 slides 11 and 12): from one directory to a distributed lookup, step by step', async ({ page }) => {
+test('D4 (CS162 slides 11 and 12): the page steps from a central directory to a distributed lookup', async ({
+  page,
+}) => {
   await open(page, '#/chord/directory')
   await directory.queriesTab(page).click()
   await expect(page).toHaveURL(/queries\/8\/directory\/none$/)
@@ -157,7 +162,7 @@ test('D4 (CS162 slides 11 and 12): from one directory to a distributed lookup, s
   await expectQueriesNarration(page, { power: 5, design: 'fingers', trouble: 'wrecked' })
 })
 
-test('the number of nodes is a slider, and the page stays alive while it measures', async ({ page }) => {
+test('a slider sets the number of nodes, and the page stays responsive while it measures', async ({ page }) => {
   await open(page, '#/chord/directory/queries/3/directory/none')
   await measured(page)
   await directory.nodeSlider(page).focus()

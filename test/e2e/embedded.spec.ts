@@ -9,7 +9,7 @@ import { expectNarration, modelOf } from './support/model.ts'
 
 const LAST = 16
 
-/** A page of somebody else's, at an address of the same server: it holds what is given, and keeps what it is told. */
+/** Opens a third-party page, served from the same server, that contains `body` and records the messages it receives. */
 async function somebodysPage(page: Page, body: string) {
   await page.route('**/somebodys-page', (route) =>
     route.fulfill({
@@ -25,7 +25,7 @@ async function somebodysPage(page: Page, body: string) {
 
 const heard = (page: Page) => page.evaluate('heard')
 
-/** The code that "More" gives for a step of join(50). */
+/** Returns the embed code that the More menu copies for a step of join(50). */
 async function copiedCode(page: Page, step: number): Promise<string> {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', {
@@ -44,11 +44,11 @@ async function expectStep(frame: FrameLocator, step: number) {
   await expect(frame.locator('main')).toHaveAttribute('data-step', String(step))
 }
 
-test.describe('a run in a page of somebody else', () => {
+test.describe('a run embedded in another page', () => {
   test.use({ fresh: true })
 
   for (const sandbox of ['', 'sandbox="allow-scripts"']) {
-    test(`goes by button, key and message, and says where it ends ${sandbox}`, {
+    test(`steps by button, key and postMessage, and reports its start and end ${sandbox}`, {
       tag: sandbox === '' ? '@quick' : [],
     }, async ({ page }) => {
       const code = await copiedCode(page, LAST - 3)
@@ -59,7 +59,7 @@ test.describe('a run in a page of somebody else', () => {
       await expect(frame.getByRole('banner')).toHaveCount(0)
       await expect(exporting.fullAppLink(frame)).toHaveAttribute('href', /^[^?]*#\/chord\/chord-join-50\/13/)
 
-      // Nothing can be done by hand.
+      // Manual actions are not available.
       await frame.locator('svg [data-node="58"]').click({ button: 'right' })
       await expect(frame.getByRole('menu')).toHaveCount(0)
       await page.keyboard.press('ArrowRight')
@@ -83,7 +83,7 @@ test.describe('a run in a page of somebody else', () => {
     })
   }
 
-  test('keeps nothing, and is light or dark as it is told', async ({ page }) => {
+  test('stores nothing, and uses the requested light or dark theme', async ({ page }) => {
     await page.emulateMedia({ colorScheme: 'dark' })
     await page.goto('./?embed=light#/chord/chord-join-50')
     await expect(page.locator('main')).toHaveAttribute('data-step', '0')
@@ -96,7 +96,7 @@ test.describe('a run in a page of somebody else', () => {
     await expectNoViolations(page, 'embedded')
   })
 
-  test('is at its end where only routine follows, and shows the beats to those who go by them', async ({ page }) => {
+  test('ends when only routine steps remain, and shows the key steps in key step mode', async ({ page }) => {
     await page.goto('./?embed#/mesos/mesos-drf')
     const run = page.locator('main')
     await expect(run).toHaveAttribute('data-step', '0')
@@ -111,14 +111,14 @@ test.describe('a run in a page of somebody else', () => {
     await expect(keySteps.position(run, 6, 6)).toBeVisible()
   })
 
-  test('an address with only a lab shows the scenario that it was released with', async ({ page }) => {
+  test('a URL with only a lab shows the default scenario of the first release', async ({ page }) => {
     for (const name of ['quorum-put-at-3-get-at-3', 'raft-request', 'tiers-request']) {
       await page.goto(`./?embed#/${name.split('-')[0]}`)
       await expectNarration(page, await modelOf(name), 0)
     }
   })
 
-  test('a small frame has room for a long sentence', async ({ page }) => {
+  test('a long sentence fits in a small frame', async ({ page }) => {
     await page.goto('./?embed#/quorum/quorum-put-at-3-get-at-3')
     const sentence = common.narration(page)
     await expectNarration(page, await modelOf('quorum-put-at-3-get-at-3'), 0)
@@ -136,7 +136,7 @@ test.describe('a run in a page of somebody else', () => {
     }
   })
 
-  test('has the keys of a talk while its slide is shown', async ({ page }) => {
+  test('receives the key presses of a reveal.js talk while its slide is shown', async ({ page }) => {
     const code = await copiedCode(page, LAST - 1)
     const [, lines] = /```js\n(.*?)```/s.exec(readFileSync('docs/embed.md', 'utf8')) ?? []
     await page.route('**/dist/reveal.*', (route) =>
@@ -158,7 +158,7 @@ test.describe('a run in a page of somebody else', () => {
     await page.keyboard.press('ArrowRight')
     await expectStep(frame, LAST - 1)
     await expect(page.locator('iframe')).toBeFocused()
-    // A talk that is loaded again begins at the slide that was shown: its address says so a second later.
+    // A reloaded talk starts at the slide in its URL, which reveal.js updates with a delay of one second.
     await expect(page).toHaveURL(/#\/1$/)
     await page.reload()
     await expectStep(frame, LAST - 1)

@@ -9,7 +9,7 @@ import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectStep, frameOf, lastStep } from './support/ring.ts'
 import { branchActionKinds } from './support/url.ts'
 
-// What a user can do is the same in every lab, and by keyboard alone. What each lab shows is tested lab by lab.
+// Tests the interactions that all labs share, using the keyboard alone. Each lab's own spec tests what it displays.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const runs = samplesByLab<{ scenario: string; node?: string }>(
@@ -28,10 +28,10 @@ const runs = samplesByLab<{ scenario: string; node?: string }>(
   (first) => ({ scenario: first }),
 )
 
-/** Threads share one machine: no network drops their messages, and none of them crashes alone. */
+/** Threads share one machine, so no network can drop their messages and there is no node to crash. */
 const LABS_WITHOUT_FAULTS = ['threads']
 
-/** The first key step of the exported run with its delayed message, where that is not step 0. */
+/** The first key step of the exported run with its delayed message, for the labs where it is not step 0. */
 const FIRST_KEY_STEPS: Partial<Record<string, number>> = { mesos: 10, mapreduce: 35, stack: 124 }
 
 const step = async (page: Page) => Number(await page.locator('main').getAttribute('data-step'))
@@ -45,7 +45,7 @@ async function press(page: Page, key: string) {
 
 /** Steps forward until messages are in flight. */
 async function toMessages(page: Page) {
-  // MapReduce lists them only in the state of a selected node.
+  // MapReduce lists messages in flight only in the state of a selected node.
   if ((await page.locator('main[data-lab=mapreduce]').count()) > 0) await common.stage(page).press('ArrowDown')
   do await press(page, 'ArrowRight')
   while ((await page.locator('[data-flying]').count()) === 0)
@@ -67,7 +67,7 @@ for (const [lab, { scenario, node }] of runs) {
   const hasFaults = !LABS_WITHOUT_FAULTS.includes(lab)
   const start = `#/${lab}/${scenario}/0`
 
-  test(`${lab}: stepped, presented, changed by hand, and on a phone`, async ({ page }) => {
+  test(`${lab}: stepping, presenter mode, manual actions and the phone layout`, async ({ page }) => {
     await test.step('steps forward and back through the same frames, and scrubs to them', async () => {
       await open(page, start)
       const frames: string[] = []
@@ -93,7 +93,7 @@ for (const [lab, { scenario, node }] of runs) {
       expect(await frameOf(page)).toBe(frames[0])
     })
 
-    await test.step('presents: narration, figure, the way on, and the code by its key', async () => {
+    await test.step('presenter mode shows the narration, steps forward, and shows the pseudocode on a key press', async () => {
       await open(page, start)
       await press(page, 'ArrowRight')
       await press(page, 'ArrowRight')
@@ -110,7 +110,7 @@ for (const [lab, { scenario, node }] of runs) {
     })
 
     if (hasFaults)
-      await test.step('a message is dropped by keyboard; the branch is left and found again', async () => {
+      await test.step('a message is dropped by keyboard, and the branch menu returns to the original run', async () => {
         await open(page, start)
         await toMessages(page)
         const here = await step(page)
@@ -130,7 +130,7 @@ for (const [lab, { scenario, node }] of runs) {
       })
 
     if (hasFaults)
-      await test.step('a node is crashed by keyboard, and the run goes on to an end', async () => {
+      await test.step('a node is crashed by keyboard, and the run still ends', async () => {
         await open(page, start)
         await press(page, 'ArrowRight')
         await press(page, 'ArrowRight')
@@ -150,7 +150,7 @@ for (const [lab, { scenario, node }] of runs) {
         await expect(page.locator(`section[data-steps="${steps}"]`)).toHaveAttribute('data-branch', '2')
       })
 
-    await test.step('on a phone: panes under the figure, touch steps, nothing wider than the page', async () => {
+    await test.step('on a phone, the step button and the tabs work, and nothing overflows the page', async () => {
       await open(page, start)
       await page.setViewportSize({ width: 390, height: 844 })
       await common.stepForward(page).click()
@@ -162,7 +162,7 @@ for (const [lab, { scenario, node }] of runs) {
       for (const tab of await tabs.all()) {
         await tab.click()
         await expect(tab).toHaveAttribute('aria-pressed', 'true')
-        // The row of tabs, and the one pane that is chosen.
+        // The row of tabs and the selected pane.
         await expect(panes).toHaveCount(2)
         seen.add(await panes.last().innerText())
       }
@@ -179,7 +179,7 @@ for (const [lab, { scenario, node }] of runs) {
       await page.locator('[data-flying]').first().focus()
       await page.keyboard.press('Enter')
       await chooseByKeyboard(page, messageMenu.anyDelay(page).first())
-      // A link does not keep the selected node. A click beside all marks deselects it.
+      // A link does not keep the selected node, so deselect it by clicking the background.
       await page.locator('[data-stage] [role=group][tabindex="0"]').first().dispatchEvent('click')
     }
     await press(page, 'ArrowRight')

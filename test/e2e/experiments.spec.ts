@@ -11,7 +11,7 @@ import { expect, open, present, ready, test } from './support/fixtures.ts'
 const place = '#/chord/experiments/path-length'
 const SMALL_VALUES = { nodes: 64, lookups: 500, bits: 32, seed: 3 }
 const small = `${place}/nodes=64&lookups=500&bits=32&seed=3`
-/** Takes far longer than a test takes to end it. */
+/** This run takes much longer than the test needs to cancel it. */
 const endless = `${place}/nodes=100000&lookups=1000000&bits=32&seed=1`
 
 const expectWork = (page: Page, state: string, timeout?: number) =>
@@ -28,7 +28,7 @@ async function runToEnd(page: Page) {
   await expectWork(page, 'done')
 }
 
-/** Counts the pictures that the page draws from now on. */
+/** Starts counting animation frames, and returns a function that reads the count. */
 async function countFrames(page: Page): Promise<() => Promise<number>> {
   await page.evaluate(() => {
     const count = () => {
@@ -45,7 +45,7 @@ async function download(page: Page, button: Locator) {
   return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') }
 }
 
-test('the picker leads to the experiments of a lab, and back', async ({ page }) => {
+test('the picker opens the experiments of a lab, and Back returns to the run', async ({ page }) => {
   const [first, churn] = await Promise.all(['chord/path-length', 'chord/churn'].map(loadExperiment))
   await open(page, '#/chord/chord-join-50')
   await ui.scenarioMenu(page).click()
@@ -57,7 +57,9 @@ test('the picker leads to the experiments of a lab, and back', async ({ page }) 
   await expect(common.narration(page)).toBeVisible()
 })
 
-test('a small run in its worker gives its figures, its picture and its files', { tag: '@quick' }, async ({ page }) => {
+test('a small experiment runs in a worker and produces numbers, a chart and downloads', { tag: '@quick' }, async ({
+  page,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark' })
   await openExperiment(page, small)
   await runToEnd(page)
@@ -66,7 +68,7 @@ test('a small run in its worker gives its figures, its picture and its files', {
   expect(Math.abs((await figureOf(page, 'mean')) - 2.8)).toBeLessThan(0.3)
   await expect(ui.charts(page).first()).toBeVisible()
 
-  await test.step('the CSV file has every point with the values', async () => {
+  await test.step('the CSV file contains every data point and the parameter values', async () => {
     const { name, text } = await download(page, ui.downloadCsv(page))
     const result = await runExperiment('chord/path-length', SMALL_VALUES)
     expect(name).toBe('chord-path-length-1.csv')
@@ -75,7 +77,7 @@ test('a small run in its worker gives its figures, its picture and its files', {
     expect(text).toContain('"reference"')
   })
 
-  await test.step('the SVG file is well-formed and stands alone', async () => {
+  await test.step('the SVG file is well-formed and self-contained', async () => {
     const { name, text } = await download(page, ui.downloadSvg(page).first())
     expect(name).toMatch(/^chord-path-length-1(-1)?\.svg$/)
     expect(text).not.toMatch(/var\(|class=|style=|href=/)
@@ -84,12 +86,12 @@ test('a small run in its worker gives its figures, its picture and its files', {
       return { name: parsed.documentElement.nodeName, errors: parsed.querySelectorAll('parsererror').length }
     }, text)
     expect(root).toEqual({ name: 'svg', errors: 0 })
-    // Light, whatever the page is.
+    // The file uses the light theme, regardless of the page's theme.
     expect(text).toContain('fill="#fff"')
   })
 })
 
-test('a projection shows one chart after the other, by the arrows, and runs another value', async ({ page }) => {
+test('presenter mode pages through the charts with the arrow keys, and can run another value', async ({ page }) => {
   const { charts } = await loadExperiment('quorum/subsets')
   await openExperiment(page, '#/quorum/experiments/subsets')
   await expectWork(page, 'done')
@@ -110,14 +112,14 @@ test('a projection shows one chart after the other, by the arrows, and runs anot
   await expect(ui.result(page)).toHaveAttribute('data-entry', '2')
 })
 
-test('the words of a text of the page are counted, with a combiner and without', async ({ page }) => {
+test('the words of a built-in text are counted with and without a combiner', async ({ page }) => {
   await openExperiment(page, '#/mapreduce/experiments/combiner')
   await ui.field(page, 'file').selectOption('texts/sonnets.txt')
   await runToEnd(page)
   expect(await figureOf(page, 'bytesWith')).toBeLessThan(await figureOf(page, 'bytesWithout'))
 })
 
-test('a link with bad values shows an error and is corrected; a reload shows the same values and starts nothing', async ({
+test('a link with invalid values shows an error and is corrected, and a reload keeps the values without starting a run', async ({
   page,
 }) => {
   const query = 'nodes=-5&seed=4&shape=round'
@@ -137,7 +139,7 @@ test('a link with bad values shows an error and is corrected; a reload shows the
   await expectWork(page, 'none')
 })
 
-test('a long run leaves the page free, and ends when it is cancelled or the page is left', async ({ page }) => {
+test('a long run keeps the page responsive, and stops when it is canceled or the user leaves', async ({ page }) => {
   await openExperiment(page, endless)
   await ui.run(page).click()
   await expectWork(page, 'running')
@@ -149,14 +151,14 @@ test('a long run leaves the page free, and ends when it is cancelled or the page
   await expectWork(page, 'running')
   await ui.cancel(page).click()
   await expectWork(page, 'cancelled')
-  // The thread is gone, and the next run has its own.
+  // The worker has been terminated, and the next run starts a new one.
   await expect.poll(() => page.workers().length).toBe(0)
   await ui.field(page, 'nodes').fill('64')
   await ui.field(page, 'lookups').fill('200')
   await runToEnd(page)
   const entry = await ui.result(page).getAttribute('data-entry')
 
-  await test.step('earlier results are there on the way back', async () => {
+  await test.step('earlier results are still shown after navigating back', async () => {
     await ui.field(page, 'nodes').fill('100000')
     await ui.field(page, 'lookups').fill('1000000')
     await ui.run(page).click()
@@ -168,19 +170,19 @@ test('a long run leaves the page free, and ends when it is cancelled or the page
   })
 })
 
-test('100,000 nodes: the page stays free while it runs, and it finishes', async ({ page }) => {
+test('a run with 100,000 nodes finishes and keeps the page responsive', async ({ page }) => {
   test.slow()
   await openExperiment(page, `${place}/nodes=100000&lookups=1000&bits=32&seed=1`)
   const frames = await countFrames(page)
   await ui.run(page).click()
   await expectWork(page, 'done', 90_000)
-  // A page that computes by itself draws none.
+  // A page that computed on the main thread would draw no frames.
   expect(await frames()).toBeGreaterThan(20)
   // Half of log2 of 100,000 is 8.3.
   expect(Math.abs((await figureOf(page, 'mean')) - 8.2)).toBeLessThan(0.4)
 })
 
-test('a sweep is drawn over what was published, and read off with the keys', async ({ page }) => {
+test('a sweep is plotted over the published results, and its values can be read by keyboard', async ({ page }) => {
   await openExperiment(page, '#/quorum/experiments/fan-out/trials=1000')
   await ui.runSweep(page).first().click()
   await expectWork(page, 'done')
@@ -193,7 +195,7 @@ test('a sweep is drawn over what was published, and read off with the keys', asy
   expect(await page.locator('figure tbody tr').count()).toBeGreaterThan(2)
 })
 
-test('on a phone the result comes into sight, and nothing is wider than the screen', async ({ page }) => {
+test('on a phone, the result scrolls into view and nothing is wider than the screen', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openExperiment(page, small)
   await runToEnd(page)

@@ -28,7 +28,7 @@ const fiveMistakes = {
 
 const fivePaths = ['colour', 'config.nodes[2]', 'actions[1].do', 'actions[2].node', 'actions[3].key']
 
-/** Gives the page a file as a person's file dialog would. */
+/** Opens a file as if the user had chosen it in the file dialog. */
 async function choose(page: Page, name: string, content: Buffer | string) {
   await page.locator('input[type="file"]').setInputFiles({
     name,
@@ -52,8 +52,8 @@ async function drop(page: Page, name: string, content: string) {
   await page.dispatchEvent('body', 'drop', { dataTransfer: transfer })
 }
 
-test('files that are refused say what is wrong, and the page keeps what it had', async ({ page }) => {
-  await test.step('a file with five mistakes is refused with five lines that name them; the page keeps what it had', async () => {
+test('invalid files are rejected with an explanation, and the open run is kept', async ({ page }) => {
+  await test.step('a file with five errors is rejected with one line per error, and the open run is kept', async () => {
     await open(page, '#/chord/chord-join-50/10')
     const before = await frameOf(page)
     await drop(page, 'mistakes.json', JSON.stringify(fiveMistakes))
@@ -65,10 +65,10 @@ test('files that are refused say what is wrong, and the page keeps what it had',
     expect(await frameOf(page)).toBe(before)
   })
 
-  await test.step('a file of 70 MB is refused by its size, without being read', async () => {
+  await test.step('a file of 70 MB is rejected because of its size, without being read', async () => {
     await open(page, '#/chord/chord-join-50/10')
     const before = await frameOf(page)
-    // Playwright hands over at most 50 MB in memory; the page does the rest of the work itself.
+    // Playwright can pass at most 50 MB in memory, so the file is created inside the page.
     await page.evaluate(() => {
       const data = new DataTransfer()
       data.items.add(new File([new Uint8Array(70_000_000)], 'big.json', { type: 'application/json' }))
@@ -78,7 +78,7 @@ test('files that are refused say what is wrong, and the page keeps what it had',
     expect(await frameOf(page)).toBe(before)
   })
 
-  await test.step('a file that is not JSON is refused with the place of the mistake', async () => {
+  await test.step('a file that is not JSON is rejected with the position of the error', async () => {
     await open(page, '#/chord/chord-join-50/3')
     const broken = '{\n  "schema": clusterscope\n}'
     await choose(page, 'broken.json', broken)
@@ -89,7 +89,7 @@ test('files that are refused say what is wrong, and the page keeps what it had',
   })
 })
 
-test('export, then import: the same run, with everything done by hand', async ({ page, browser, baseURL }) => {
+test('exporting and importing a run preserves its manual actions', async ({ page, browser, baseURL }) => {
   await open(page, '#/chord/chord-join-50/10')
   await page.locator('[data-flying]').click()
   await common.dropItem(page).click()
@@ -112,7 +112,7 @@ test('export, then import: the same run, with everything done by hand', async ({
   await other.close()
 })
 
-/** The address of a run with a branch: it holds compressed parts. */
+/** Returns the URL fragment of a run with a branch, which contains compressed parts. */
 async function linkWithBranch(page: Page): Promise<string> {
   await open(page, '#/chord/chord-join-50/10')
   await page.locator('[data-flying]').click()
@@ -131,7 +131,7 @@ test('a link opens the same frame in another browser', { tag: '@quick' }, async 
   await other.close()
 })
 
-test('a truncated link, a garbled link and a link of a newer version are refused, and the page stays', async ({
+test('truncated links, garbled links and links from a newer version are rejected, and the open run is kept', async ({
   page,
 }) => {
   const link = await linkWithBranch(page)
@@ -174,18 +174,18 @@ test('a link to a missing step, scenario or lab shows an error and the nearest p
   await expect(errorAbout('paxos')).toBeVisible()
 })
 
-test('the scenario can be changed by its parameters, and Back returns to it with its branches', async ({ page }) => {
+test('changing a parameter edits the scenario, and Back restores the original with its branches', async ({ page }) => {
   const link = await linkWithBranch(page)
   await changeSettings(page, () => parameters.increaseSeed(page).click())
   await expect(common.editedBadge(page)).toBeVisible()
   await page.goBack()
   await expect.poll(() => page.evaluate(() => location.hash)).toBe(link)
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
-  // Fewer bits would not hold the identifiers.
+  // The node identifiers would not fit in fewer bits.
   await expect(parameters.decreaseBits(page)).toBeDisabled()
 })
 
-test('a link whose # was encoded leads to its place, where the server has the page for what it does not find', async ({
+test('a link with a percent-encoded # opens the right step if the server responds with 404.html', async ({
   page,
   baseURL,
 }) => {
@@ -195,7 +195,7 @@ test('a link whose # was encoded leads to its place, where the server has the pa
   await expectStep(page, 8)
 })
 
-test('a link that mail or chat has changed opens, and its address is whole again', async ({ page }) => {
+test('a link that was damaged by email or chat still opens, and its URL is repaired', async ({ page }) => {
   for (const [harm, hash] of [
     ['a full stop and a bracket at the end', '#/chord/chord-join-50/8).'],
     ['percent-encoding, twice', '#%252Fchord%252Fchord-join-50%252F8'],

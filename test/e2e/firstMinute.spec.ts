@@ -11,7 +11,7 @@ import { expectStep, pressTo } from './support/ring.ts'
 
 const START = '#/chord/chord-join-50/0'
 
-/** Where a newcomer finds each part, in the order in which they appear. */
+/** Returns the locators of the parts that the tour reveals, in the order in which they appear. */
 const parts = (page: Page) =>
   [
     { name: 'code', at: 1, part: common.pseudocode(page) },
@@ -22,7 +22,7 @@ const parts = (page: Page) =>
     { name: 'header', at: 16, part: page.getByRole('banner') },
   ].map((entry) => ({ ...entry, says: PARTS.find(({ name }) => name === entry.name).words }))
 
-/** Somebody who has never been here, on the way into the first run that the home page shows. */
+/** Opens the home page as a first-time visitor, and returns its Start link. */
 async function newcomer(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}) {
   const context = await browser.newContext({ reducedMotion: 'reduce', ...options })
   const page = await context.newPage()
@@ -32,7 +32,9 @@ async function newcomer(browser: Browser, options: Parameters<Browser['newContex
 
 const boxOf = (part: Locator) => part.evaluate((one) => JSON.stringify(one.getBoundingClientRect()))
 
-test('by keys: the ring alone, then each part when it is first of use; once', async ({ browser }) => {
+test('the tour starts with only the ring, reveals each part when it becomes useful, and runs only once', async ({
+  browser,
+}) => {
   const { context, page } = await newcomer(browser)
   await page.keyboard.press('ArrowRight')
   await expectStep(page, 0)
@@ -70,7 +72,7 @@ test('by keys: the ring alone, then each part when it is first of use; once', as
   await context.close()
 })
 
-test('on a phone, by touch: the tabs appear; Skip shows everything', async ({ browser }) => {
+test('on a phone, the tour reveals the tabs one by one, and Skip shows everything', async ({ browser }) => {
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
   const { context, page, start } = await newcomer(browser, phone)
   await start.tap()
@@ -85,7 +87,7 @@ test('on a phone, by touch: the tabs appear; Skip shows everything', async ({ br
   const panes = common.phoneTabs(page).getByRole('button')
   const paneIds = () => panes.evaluateAll((tabs) => tabs.map((tab) => tab.dataset.tab))
   await expect.poll(paneIds).toEqual(['Code', 'State'])
-  // The numbers of keys are small, as on every phone.
+  // Ignore the small text: key numbers are always small on a phone.
   const faults = await page.evaluate(findLayoutFaults)
   expect(faults.filter((fault) => !fault.startsWith('words of'))).toEqual([])
   await tour.skip(page).tap()
@@ -93,7 +95,10 @@ test('on a phone, by touch: the tabs appear; Skip shows everything', async ({ br
   await context.close()
 })
 
-test('who comes by a link to another place, or has been here, sees the whole page', async ({ browser, page }) => {
+test('returning visitors, and visitors who follow a link to another step or lab, skip the tour', async ({
+  browser,
+  page,
+}) => {
   await open(page, START)
   await expect(page.getByRole('banner')).toBeVisible()
   for (const place of ['#/chord/chord-join-50/8', '#/mesos']) {

@@ -35,7 +35,7 @@ async function resize(page: Page, size: typeof PHONE) {
   await ready(page)
 }
 
-/** On a phone the key object may be taller than its pane, so half of it must show without scrolling. */
+/** On a phone, the key object may be taller than its pane, so only half of it must be visible without scrolling. */
 async function isKeyObjectOneTapAway(page: Page): Promise<boolean> {
   const isShown = async () => (await page.evaluate(keyObjectVisibility)).some((share) => share >= 0.5)
   if (await isShown()) return true
@@ -67,7 +67,7 @@ for (const topic of TOPICS) {
   })
 }
 
-test('the checks notice an extra control, and a key object that a scrolling pane clips', async ({ page }) => {
+test('the checks detect an extra control, and a key object that a scrolling pane clips', async ({ page }) => {
   await openAsUser(page, '')
   const controls = await page.evaluate(listControls)
   expect(await page.evaluate(findClippedPanes)).toEqual([])

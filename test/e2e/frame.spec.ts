@@ -5,7 +5,7 @@ import { openTopic } from './support/header.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('Try it opens the menus of a message, a node and a line, and moves to another run if it must', async ({
+test('Try it opens the menu of a message, a node or a line, and switches to another run if necessary', async ({
   page,
 }) => {
   const start = async (feature: string) => {

@@ -8,7 +8,9 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const RUN = '#/quorum/quorum-new-then-old/12'
 
-test('of 24 orders half end with the old answer: one is previewed, watched and stepped through', async ({ page }) => {
+test('12 of the 24 delivery orders return the old value, and an outcome can be previewed, watched and stepped through', async ({
+  page,
+}) => {
   await open(page, RUN)
   await showState(page)
   await whatIf.open(page).click()
@@ -26,7 +28,7 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
   await expect(page.getByRole('row').filter({ hasText: labelOf(model, 'Linearizable') })).toContainText(/NIL.*12/)
   await expectNoViolations(page, 'what could happen')
 
-  // Pointing numbers the messages on the figure and on the timeline.
+  // Hovering over an outcome numbers the messages in the figure and on the timeline.
   await old.hover()
   await expect(page.locator('[data-stage] [data-arrives]')).toHaveCount(4)
   const [read] = model.recording.inFlightAt(12).filter(({ message }) => message.kind === 'read')
@@ -36,14 +38,14 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
   await whatIf.watch(fresh).click()
   await expect(page.locator('[data-futures]')).toHaveCount(0)
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
-  // The branch plays by itself.
+  // The branch plays automatically.
   await expect(page.locator('main')).toHaveAttribute('data-step', /^1[4-9]$/)
   await common.stepSlider(page).fill('16')
   await expect(plainNarration(page)).toHaveText(/N3\b.*\b1\b.*\bbob\b/)
   await page.keyboard.press('End')
   await expect(page.locator('[data-property="Linearizable"]')).toHaveAttribute('data-holds', 'true')
 
-  // The address holds the branch.
+  // The URL contains the branch.
   const steps = await page.locator('main').getAttribute('data-steps')
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
@@ -52,7 +54,9 @@ test('of 24 orders half end with the old answer: one is previewed, watched and s
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
 
-test('by keyboard: W asks, arrows, Home and End choose an order, Enter plays it, Escape closes', async ({ page }) => {
+test('W opens what-if, the arrow keys, Home and End choose an order, Enter plays it, and Escape closes the panel', async ({
+  page,
+}) => {
   await open(page, RUN)
   await page.keyboard.press('w')
   await expect(page.locator('[data-futures="done"]')).toBeFocused()
@@ -75,7 +79,7 @@ test('by keyboard: W asks, arrows, Home and End choose an order, Enter plays it,
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
 
-test('presented, no word of it is smaller than 27 pixels', async ({ page }) => {
+test('in presenter mode, all what-if text is at least 27 pixels', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, RUN)
   await present(page)
@@ -89,7 +93,7 @@ test('presented, no word of it is smaller than 27 pixels', async ({ page }) => {
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(27)
 })
 
-test('a tap previews an outcome and its button plays it; going on closes what was asked', async ({ browser }) => {
+test('a tap previews an outcome, its button plays it, and stepping forward closes the panel', async ({ browser }) => {
   const context = await browser.newContext({
     viewport: { width: 390, height: 844 },
     hasTouch: true,

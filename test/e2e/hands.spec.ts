@@ -28,7 +28,7 @@ async function middleOf(mark: Locator): Promise<Point> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
 }
 
-/** Drags and holds; returns how to let go. */
+/** Drags an element without releasing it, and returns a function that releases it. */
 async function drag(page: Page, mark: Locator, to: Point, by: 'mouse' | 'finger' = 'mouse') {
   const from = await middleOf(mark)
   if (by === 'mouse') {
@@ -58,7 +58,9 @@ async function takeFromMenu(page: Page, item: (page: Page) => Locator) {
   await expect(dragging.toolbar(page)).toBeFocused()
 }
 
-test('a dragged node names the keys that would move; Escape gives up; keys move it, too', async ({ page }) => {
+test('dragging a node previews the keys that would move, Escape cancels, and the keyboard can also move it', async ({
+  page,
+}) => {
   await open(page, '#/chord/chord-join-50/16')
   const letGo = await drag(page, node(page, 32), await between(page, 20, 32))
   const model = await modelOf('chord-join-50')
@@ -82,7 +84,7 @@ test('a dragged node names the keys that would move; Escape gives up; keys move 
   await expect.poll(() => pointersOf(page, 35)).toMatchObject({ pred: 20, succ: 41 })
 })
 
-test('a message that is moved past another arrives after it, by mouse and by keys', async ({ page }) => {
+test('a message moved past another message arrives after it, by mouse and by keyboard', async ({ page }) => {
   await open(page, '#/quorum/quorum-stale-read/1')
   const letGo = await drag(page, messages(page).first(), await middleOf(messages(page).last()))
   await expect(narration(page)).toContainText(dragPreview.reordered)
@@ -100,7 +102,7 @@ test('a message that is moved past another arrives after it, by mouse and by key
   await expect.poll(() => branchActionKinds(page).at(-1)).toBe('delay')
 })
 
-test('on a ring that is zoomed, a drag moves the camera, unless it takes the chosen node', async ({ page }) => {
+test('on a zoomed ring, a drag pans the view unless it starts on the selected node', async ({ page }) => {
   await open(page, '#/chord/chord-64-nodes/1')
   await press(page, '+')
   const mark = node(page, 15).locator('circle').first()
@@ -117,7 +119,7 @@ test('on a ring that is zoomed, a drag moves the camera, unless it takes the cho
   await expect(branch(page)).toBeVisible()
 })
 
-test('a task that is given up over an agent stays in the tray', async ({ page }) => {
+test('canceling a task drag over an agent leaves the task in the tray', async ({ page }) => {
   const { task, agent } = await openOffer(page)
   const letGo = await drag(page, task, agent)
   await expect(narration(page)).toContainText(dragPreview.taskOverAgent)
@@ -137,10 +139,12 @@ async function openOffer(page: Page) {
   }
 }
 
-test.describe('by finger', () => {
+test.describe('by touch', () => {
   test.use({ hasTouch: true })
 
-  test('on a phone a challenge refuses to move a node, and lets a message be flicked away', async ({ page }) => {
+  test('on a phone, a challenge rejects moving a node but allows dragging a message away to drop it', async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await open(page, '#/chord/chord-challenge-unheard/6')
     const putBack = await drag(page, node(page, 32), await between(page, 20, 32), 'finger')
@@ -153,7 +157,7 @@ test.describe('by finger', () => {
     await expect(messages(page)).toHaveAttribute('data-tone', 'lost')
   })
 
-  test('the read set is pulled over another replica, and moved on by button and key', async ({ page }) => {
+  test('the read quorum is dragged to another replica, then moved by button and by keyboard', async ({ page }) => {
     await open(page, '#/quorum/quorum-stale-read')
     await press(page, 'End')
     const letGo = await drag(page, page.locator('[data-grip] rect').last(), await middleOf(node(page, 'N2')), 'finger')
@@ -169,7 +173,7 @@ test.describe('by finger', () => {
     await expect(page.locator('[data-flying]').first()).toContainText('N4')
   })
 
-  test('a task is put onto an agent', async ({ page }) => {
+  test('a task is dragged onto an agent', async ({ page }) => {
     const { task, agent } = await openOffer(page)
     const letGo = await drag(page, task, agent, 'finger')
     await letGo()

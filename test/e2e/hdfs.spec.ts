@@ -83,7 +83,7 @@ for (const viewport of [
   { width: 1280, height: 800 },
   { width: 360, height: 740 },
 ]) {
-  test.describe(`${viewport.width} wide`, () => {
+  test.describe(`at a width of ${viewport.width} px`, () => {
     test.use({ viewport })
     test('append, rebalance, crash, recover and delete', ({ page }) => expectEveryAction(page))
   })

@@ -19,7 +19,7 @@ test('the home page links to every topic and lecture, and core topics have a thu
   await expect(home.predictButton(page)).toHaveAttribute('aria-pressed', 'true')
 })
 
-test('Start opens join(50); the brand leads home, and Back to the step that was left', async ({ page }) => {
+test('Start opens join(50), the logo links to the home page, and Back returns to the same step', async ({ page }) => {
   await open(page, '')
   await home.start(page).click()
   await ready(page)
@@ -34,7 +34,7 @@ test('Start opens join(50); the brand leads home, and Back to the step that was 
   await expectStep(page, 2)
 })
 
-test('one step forward from the home page is the start of the first run', async ({ page }) => {
+test('stepping forward on the home page opens the first run at step 0', async ({ page }) => {
   await open(page, '')
   await page.keyboard.press('ArrowRight')
   await ready(page)
@@ -42,7 +42,7 @@ test('one step forward from the home page is the start of the first run', async 
   await expectStep(page, 0)
 })
 
-test('a card opens HDFS by keyboard, and the picker then leads with HDFS', async ({ page }) => {
+test('a card opens HDFS by keyboard, and the picker then lists the HDFS scenarios first', async ({ page }) => {
   await open(page, '')
   await home.topic(page, 'hdfs').focus()
   await page.keyboard.press('Enter')

@@ -10,7 +10,7 @@ import { expectSameHash } from './support/sameHash.ts'
 // Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-/** Table C3: after which step each slide's picture stands, and the pointers on it. */
+/** Table C3: for each slide, the step that matches its picture and the pointers that it shows. */
 const slides = [
   { slide: '15', step: 1, at50: [null, null], at58: [4, 44], at44: [58, 35] },
   { slide: '16', step: 7, at50: [58, null], at58: [4, 44], at44: [58, 35] },
@@ -38,8 +38,8 @@ test('C3 (CS162 slides 15 to 28): the arrow key steps through the pointers of ev
   await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
 })
 
-test('the marks of a change, the hash, a lookup by successors and the keys of each node', async ({ page }) => {
-  await test.step('C3: a change is marked by more than color, on the figure and the card', async () => {
+test('change highlighting, the run hash, a lookup with successors, and the keys of each node', async ({ page }) => {
+  await test.step('C3: the figure and the card mark a change by more than color', async () => {
     const model = await modelOf('chord-join-50')
     await open(page, '#/chord/chord-join-50/10')
     await expectNarration(page, model, 10)
@@ -53,7 +53,7 @@ test('the marks of a change, the hash, a lookup by successors and the keys of ea
     await expect(page.locator('[data-card="58"] [data-field="predecessor"] s')).toHaveText('44')
   })
 
-  await test.step('the trace hash in the browser is the one that the command line prints', () =>
+  await test.step('the trace hash in the browser equals the hash that the command line prints', () =>
     expectSameHash(page, 'chord-join-50'))
 
   await test.step('C1 (CS162 slide 13): the inspector lists each hop of lookup(37) while it is in flight', async () => {
@@ -78,7 +78,7 @@ test('the marks of a change, the hash, a lookup by successors and the keys of ea
   })
 })
 
-test('frames are the same whichever way they are reached: forward, back, and by scrubbing', {
+test('a frame is the same whether it is reached forward, backward or by scrubbing', {
   tag: '@quick',
 }, async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
@@ -100,7 +100,7 @@ test('frames are the same whichever way they are reached: forward, back, and by 
   }
 })
 
-test('with motion, a step ends in the same frame as without, and a key press cuts the motion short', async ({
+test('an animated step ends in the same frame as without animation, and a key press skips the animation', async ({
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/10')
@@ -114,7 +114,9 @@ test('with motion, a step ends in the same frame as without, and a key press cut
   await expectStep(page, 5)
 })
 
-test('projected alone, the ring stays in the middle and every card is whole, in its own place', async ({ page }) => {
+test('in presenter mode, the ring stays centered and every card stays fully visible in a fixed position', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, '#/chord/chord-join-50')
   await present(page)

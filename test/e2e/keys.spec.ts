@@ -14,7 +14,9 @@ import { clickMoreAction } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('the keys step, jump and go to both ends', { tag: '@quick' }, async ({ page }) => {
+test('the keyboard steps, jumps between milestones, and goes to the start and the end', { tag: '@quick' }, async ({
+  page,
+}) => {
   await open(page, '#/chord/chord-join-50')
   await pressTo(page, 'ArrowRight', 1)
   await pressTo(page, '.', 2)
@@ -27,10 +29,10 @@ test('the keys step, jump and go to both ends', { tag: '@quick' }, async ({ page
   await pressTo(page, 'Home', 0)
 })
 
-test('keys play and ask, but not while the user types in a field', async ({ page }) => {
-  await test.step('space plays to the end and pauses', async () => {
+test('shortcuts start playback and prediction, but not while the user types in a field', async ({ page }) => {
+  await test.step('Space plays to the end and then pauses', async () => {
     await open(page, '#/chord/chord-join-50/14')
-    // The page itself notes what the button says: two steps may be over before a test has looked.
+    // Record the button's labels inside the page, because the two steps may finish before the test can read them.
     const labels = await common.play(page).evaluateHandle((button) => {
       const seen: (string | null)[] = []
       new MutationObserver(() => seen.push(button.ariaLabel)).observe(button, { attributes: true })
@@ -42,7 +44,7 @@ test('keys play and ask, but not while the user types in a field', async ({ page
     await expect(common.play(page)).toBeVisible()
   })
 
-  await test.step('Q: what comes next is asked, then shown', async () => {
+  await test.step('Q asks what happens next, and the next step reveals the answer', async () => {
     await open(page, '#/chord/chord-join-50/10')
     const model = await modelOf('chord-join-50')
     await expectNarration(page, model, 10)
@@ -54,7 +56,7 @@ test('keys play and ask, but not while the user types in a field', async ({ page
     await expect(plainNarration(page)).toContainText(plain(narrateArrival(model.recording.step(11), model.protocol)))
   })
 
-  await test.step('no key of the page fires while typing in a field', async () => {
+  await test.step('no shortcut fires while the user types in a field', async () => {
     await open(page, '#/chord/chord-join-50/5')
     await clickMoreAction(page, actions.put(page))
     await forms.value(page).fill('')
@@ -67,7 +69,7 @@ test('keys play and ask, but not while the user types in a field', async ({ page
   })
 })
 
-test('after a click on a slider the arrows step', async ({ page }) => {
+test('after a click on a parameter slider, the arrow keys still step the run', async ({ page }) => {
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/5')
   const slider = parameters.readQuorum(page)
   const box = await slider.boundingBox()
@@ -78,7 +80,9 @@ test('after a click on a slider the arrows step', async ({ page }) => {
   await expect(slider).toHaveValue('1')
 })
 
-test('P presents: narration, figure, code and the way on; Esc leaves', { tag: '@quick' }, async ({ page }) => {
+test('P enters presenter mode, which shows the narration and the next milestone, and Escape leaves it', {
+  tag: '@quick',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await open(page, '#/chord/chord-join-50/10')
   await present(page)
@@ -91,8 +95,10 @@ test('P presents: narration, figure, code and the way on; Esc leaves', { tag: '@
   await expect(common.labNavigation(page)).toBeVisible()
 })
 
-test('the palette, the ring and its nodes, code lines, checks and messages lead on', async ({ page }) => {
-  await test.step('the ring is one tab stop: up and down choose a node, Enter opens its menu', async () => {
+test('navigation through the ring, messages, pseudocode lines, invariants and the command palette', async ({
+  page,
+}) => {
+  await test.step('the ring is one tab stop, in which Up and Down select a node and Enter opens its menu', async () => {
     await open(page, '#/chord/chord-join-50/16')
     await common.stage(page).focus()
     await page.keyboard.press('ArrowDown')
@@ -103,14 +109,14 @@ test('the palette, the ring and its nodes, code lines, checks and messages lead 
     await expectStep(page, 16)
   })
 
-  await test.step('a message is marked on figure and space-time diagram together', async () => {
+  await test.step('hovering over a message highlights it in the figure and the space-time diagram', async () => {
     await open(page, '#/chord/chord-join-50/10')
     await page.locator('[data-flying]').hover()
     const id = await page.locator('[data-flying]').getAttribute('data-flying')
     await expect(page.locator(`[data-message="${id}"][data-highlighted]`).first()).toBeVisible()
   })
 
-  await test.step('a code line leads to the next step that runs it, a property to where it broke', async () => {
+  await test.step('a pseudocode line jumps to the next step that runs it, and an invariant jumps to where its verdict changes', async () => {
     await open(page, '#/chord/chord-join-50/10')
     await page.locator('[data-line="stabilize.ask"]').click()
     await expectStep(page, 13)
@@ -152,7 +158,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('svg [data-node="20"]')).toHaveAttribute('data-standing', 'down')
   })
 
-  test('the panes are under the ring, and a tap steps', async ({ page }) => {
+  test('the panes are below the ring, and a tap steps forward', async ({ page }) => {
     await open(page, '#/chord/chord-join-50/10')
     await common.stepForward(page).tap()
     await expectStep(page, 11)

@@ -11,10 +11,10 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const LARGE = '#/chord/chord-4096-nodes'
 const zoomOf = async (page: Page) => Number(await page.locator('[data-zoom]').getAttribute('data-zoom'))
 
-/** A hash of the pixels of the canvas, which is much cheaper than encoding them as an image. */
+/** Returns a hash of the canvas pixels, which is much cheaper than encoding them as an image. */
 const painted = (page: Page) =>
   page.locator('canvas[data-nodes]').evaluate((canvas: HTMLCanvasElement) => {
-    // Reading from a copy leaves the way in which the browser paints the original unchanged.
+    // Read from a copy, because reading the original could change how the browser paints it.
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d')
     copy.drawImage(canvas, 0, 0)
     const pixels = new Int32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer)
@@ -23,14 +23,14 @@ const painted = (page: Page) =>
     return hash
   })
 
-/** The middle of a node on the page. */
+/** Returns the center of a node in page coordinates. */
 async function middleOf(page: Page, id: number) {
   const box = await dht.node(page, id).locator('circle').first().boundingBox()
   if (box === null) throw new Error(`node ${id} is not drawn`)
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
 }
 
-test('the ring of 4,096 nodes is painted; a lookup passes a crashed node; each frame is the same on the way back', async ({
+test('a ring of 4,096 nodes is painted, a lookup bypasses a crashed node, and stepping back shows the same frames', async ({
   page,
 }) => {
   const model = await modelOf('chord-4096-nodes')
@@ -62,7 +62,7 @@ test('the ring of 4,096 nodes is painted; a lookup passes a crashed node; each f
 })
 
 test('the large ring is zoomed by keys, wheel and buttons, in both themes and in presenter mode', async ({ page }) => {
-  await test.step('plus, minus and 0 look closer at the node of the event, and identifiers appear', async () => {
+  await test.step('the keys +, - and 0 zoom around the active node, and identifiers appear when zoomed in', async () => {
     await open(page, LARGE)
     await pressTo(page, 'ArrowRight', 1)
     const home = await painted(page)
@@ -73,7 +73,7 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
     expect(await painted(page)).toBe(home)
     for (let i = 0; i < 7; i++) await page.keyboard.press('=')
     expect(await zoomOf(page)).toBe(128)
-    // The node that has searched its fingers is the one that is looked at.
+    // The view is centered on the node that has just searched its finger table.
     await expect(dht.node(page, 297)).toBeInViewport()
     // The size of a node does not grow with the zoom.
     const box = await dht.node(page, 297).locator('circle').first().boundingBox()
@@ -90,13 +90,13 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
     expect(await painted(page)).toBe(home)
   })
 
-  await test.step('the wheel zooms where the pointer is; dragging moves; the buttons do it, too', async () => {
+  await test.step('the wheel zooms at the pointer, dragging pans, and the buttons also zoom', async () => {
     const at = await middleOf(page, 524710)
     await page.mouse.move(at.x, at.y)
     for (let i = 0; i < 5; i++) await page.mouse.wheel(0, -400)
     await expect.poll(() => zoomOf(page)).toBeGreaterThan(5)
     const zoomed = await middleOf(page, 524710)
-    // The pointer is on a whole pixel, the node need not be.
+    // The pointer is on a whole pixel, but the node may be between pixels.
     expect(Math.hypot(zoomed.x - at.x, zoomed.y - at.y)).toBeLessThan(1.5 * (await zoomOf(page)))
     await page.mouse.move(at.x + 60, at.y - 120)
     await page.mouse.down()
@@ -113,7 +113,7 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
     expect(await zoomOf(page)).toBe(1)
   })
 
-  await test.step('another theme paints the ring anew', async () => {
+  await test.step('changing the theme repaints the ring', async () => {
     const light = await painted(page)
     await common.moreMenu(page).click()
     await common.themeItem(page).click()
@@ -130,8 +130,8 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
   })
 })
 
-test('a node of the large ring is selected by keys and by a click', async ({ page }) => {
-  await test.step('up and down go from node to node, and the selected node becomes visible', async () => {
+test('a node of the large ring is selected by keyboard and by a click', async ({ page }) => {
+  await test.step('Up and Down move from node to node, and the selected node stays visible', async () => {
     await open(page, LARGE)
     await pressTo(page, 'ArrowRight', 1)
     for (let i = 0; i < 8; i++) await page.keyboard.press('+')
@@ -147,7 +147,7 @@ test('a node of the large ring is selected by keys and by a click', async ({ pag
     await expect(page.getByRole('menu')).toContainText(String(last))
   })
 
-  await test.step('a painted node is selected by a click, and its menu crashes it', async () => {
+  await test.step('a node on the canvas is selected by a click, and its menu crashes it', async () => {
     await page.keyboard.press('Escape')
     await page.keyboard.press('0')
     const box = (await chord.ring(page).boundingBox()) as {
@@ -156,7 +156,7 @@ test('a node of the large ring is selected by keys and by a click', async ({ pag
       width: number
       height: number
     }
-    // A quarter of the way round: 262144 is three o'clock on this ring.
+    // Click a quarter turn from the top: identifier 262144 is at three o'clock on this ring.
     const start = await middleOf(page, 297)
     const end = await middleOf(page, 524710)
     const at = { x: start.x + (end.y - start.y) / 2, y: (start.y + end.y) / 2 }
@@ -171,13 +171,13 @@ test('a node of the large ring is selected by keys and by a click', async ({ pag
     await common.crashItem(page).click()
     await expectStep(page, 2)
     await expect(plainNarration(page)).toContainText(String(id))
-    // A branch of this ring: the same 4,096 nodes, one of them down.
+    // The branch has the same 4,096 nodes, one of which is down.
     await expect(page.locator('canvas[data-nodes="4096"]')).toBeVisible()
     await expect(dht.node(page, id)).toHaveAttribute('data-standing', 'down')
   })
 })
 
-test('a view that follows keeps the node of each event in sight; without, it stays', async ({ page }) => {
+test('the view keeps the active node visible only while Follow is on', async ({ page }) => {
   await open(page, LARGE)
   await pressTo(page, 'ArrowRight', 1)
   for (let i = 0; i < 6; i++) await page.keyboard.press('+')
@@ -210,11 +210,13 @@ test('a ring of 64 nodes needs no canvas; a ring of a few nodes has no zoom', as
 test.describe('by touch', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('a tap selects; a double tap beside the nodes looks closer; nothing overflows', async ({ page }) => {
+  test('a double tap beside the nodes zooms in, the zoom buttons are large enough, and nothing overflows', async ({
+    page,
+  }) => {
     await open(page, LARGE)
     await pressTo(page, 'ArrowRight', 1)
     const at = await middleOf(page, 524710)
-    // A timer ends the wait for the second tap, and a busy machine may take longer: none goes off from here on.
+    // Disable timers. A timer ends the wait for the second tap, and on a busy machine it could fire too early.
     await page.evaluate(() => void Object.assign(window, { setTimeout: () => -1 }))
     await page.touchscreen.tap(at.x - 110, at.y - 10)
     await page.touchscreen.tap(at.x - 110, at.y - 10)

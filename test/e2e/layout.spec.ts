@@ -13,20 +13,20 @@ import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/ring.ts'
 import { setViewOption } from './support/stageMenus.ts'
 
-// Every page at every size that it meets: nothing cut off, nothing on top of something else. One page load each.
-// `LAYOUT=all` walks through every scenario, for people who change a layout.
+// Checks every page at every screen size for clipped or overlapping content, with one page load each. `LAYOUT=all`
+// checks every scenario; use it after changing a layout.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const SIZES = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
-  // What a browser leaves of a laptop of 1366 x 768.
+  // The browser viewport on a 1366 x 768 laptop.
   { width: 1366, height: 625 },
   { width: 1024, height: 768 },
   // Half of a large screen.
   { width: 960, height: 900 },
   { width: 900, height: 700 },
-  // A frame in a course page, a page enlarged to 200 %, phones on their side and upright.
+  // A frame in a course page, a page zoomed to 200%, and phones in landscape and portrait.
   { width: 800, height: 500 },
   ...(process.env.LAYOUT === 'all'
     ? [
@@ -39,12 +39,12 @@ const SIZES = [
   { width: 390, height: 844 },
   { width: 360, height: 640 },
 ]
-/** Where texts are tried that are longer than usual. */
+/** The sizes at which unusually long texts are tested. */
 const WORDS_AT = [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
 ]
-/** Where pages without a rail break their lines. */
+/** The sizes at which pages without a sidebar change their layout. */
 const PAGES_AT = [
   { width: 1280, height: 800 },
   { width: 900, height: 700 },
@@ -61,7 +61,7 @@ const PROJECTIONS = [
   { width: 1280, height: 720 },
 ]
 
-/** Walks one page through the sizes and says of each fault where it is. */
+/** Resizes the page to each size, and returns the layout problems, each labeled with its page and size. */
 const faultsAt = (page: Page, sizes: typeof SIZES, where: string) =>
   withoutPainting(page, () => findFaultsAt(page, sizes, where))
 
@@ -70,10 +70,10 @@ async function findFaultsAt(page: Page, sizes: typeof SIZES, where: string): Pro
   for (const size of sizes) {
     await page.setViewportSize(size)
     const faults = await page.evaluate(findLayoutFaults)
-    // Small words and targets are for those who look at everything.
+    // Small text and small targets are reported only with `LAYOUT=all`.
     const shown = faults.filter((fault) => process.env.LAYOUT === 'all' || !/^(words|target) of/.test(fault))
     found.push(...shown.map((fault) => `${where}, ${size.width}x${size.height}: ${fault}`))
-    // Beside the figure the checks stand whole, whatever else the rail holds.
+    // When the sidebar is beside the figure, the invariants must be fully visible, whatever else the sidebar contains.
     const isBeside = size.width >= 900 && size.height >= 600
     if (isBeside && (await page.locator('[data-property]').last().isVisible()))
       await expect(page.locator('[data-property]').last()).toBeInViewport({ ratio: 0.99 })
@@ -131,7 +131,7 @@ test('embedded runs fit every frame', async ({ page }) => {
   const found: string[] = []
   for (const { place, steps } of sweptRuns) {
     const { title } = JSON.parse(readFileSync(`public/scenarios/${place.split('/')[1]}.json`, 'utf8'))
-    // Only the hash differs from run to run, so the page loads once.
+    // Only the URL fragment differs between runs, so the page loads once.
     await page.goto(`./?embed#/${place}/${steps.at(-1)}/x`)
     await expect(page.locator('main h1')).toHaveText(title)
     await page.waitForFunction(
@@ -164,9 +164,7 @@ for (const { lab, at, steps } of otherWords) {
   })
 }
 
-test('a double ring is the selection of the user alone, and no frame surrounds the stage after a click', async ({
-  page,
-}) => {
+test('only a node that the user selected has a halo, and a click does not outline the stage', async ({ page }) => {
   const halo = page.locator('main [class*="_halo_"]')
   for (const [place, node] of [
     ['chord/chord-join-50/10', '58'],
@@ -186,7 +184,7 @@ test('a double ring is the selection of the user alone, and no frame surrounds t
   }
 })
 
-test('what is said of a ring whose nodes are down stands beside the actions, on every screen', async ({ page }) => {
+test('the notes about failed nodes do not overlap the actions on any screen', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
   for (const node of ['4', '8', '15', '20', '32']) {
     await page.locator(`svg [data-node="${node}"]`).click()
@@ -197,7 +195,7 @@ test('what is said of a ring whose nodes are down stands beside the actions, on 
   await expect(page.locator('[data-found]')).toContainText(FAILED_RING_NOTES)
   const faults = await faultsAt(page, [{ width: 1280, height: 800 }, ...SIZES], 'five down')
   expect(faults.filter((fault) => FAILED_RING_NOTES.test(fault))).toEqual([])
-  // The sentence makes room for what waits, and can still be read.
+  // The sentence shrinks to make space for the notice, but must stay readable.
   await page.setViewportSize({ width: 390, height: 844 })
   const size = await common
     .narration(page)
@@ -205,7 +203,9 @@ test('what is said of a ring whose nodes are down stands beside the actions, on 
   expect(size).toBeGreaterThan(15)
 })
 
-test('no pane ends within a line: curves come whole, and what continues below the sidebar fades', async ({ page }) => {
+test('charts in the sidebar scroll fully into view, and the sidebar fades out when more content is below', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/24')
   await showStaleness(page)
@@ -222,10 +222,12 @@ test('no pane ends within a line: curves come whole, and what continues below th
   await expect.poll(fade).toBe('none')
 })
 
-test.describe('under fingers', () => {
+test.describe('by touch', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } })
 
-  test('targets are large and apart, and a node’s values stand before the actions', async ({ page }) => {
+  test('touch targets are large and do not overlap, and a node’s values appear before the actions', async ({
+    page,
+  }) => {
     await open(page, '#/chord/chord-join-50/8')
     await page.locator('svg [data-node="4"]').tap()
     await common.phoneTab(page, 'State').tap()
@@ -235,13 +237,13 @@ test.describe('under fingers', () => {
 
     const found: string[] = []
     for (const { place, steps } of runs) {
-      // The first one has the branch still.
+      // The first run is already open, with its branch.
       if (place !== runs[0]?.place) await open(page, `#/${place}/${steps[0]}`)
       for (const size of [
         { width: 360, height: 640 },
         { width: 844, height: 390 },
         { width: 1024, height: 768 },
-        // A board in a lecture hall.
+        // An interactive whiteboard in a lecture hall.
         { width: 1920, height: 1080 },
       ]) {
         const faults = await withoutPainting(page, async () => {
@@ -251,7 +253,7 @@ test.describe('under fingers', () => {
         found.push(
           ...faults
             .filter((fault) => !fault.startsWith('words of'))
-            // Beside the figure the lines of lists are as near as those of a text.
+            // When the sidebar is beside the figure, list rows have the line spacing of normal text.
             .filter((fault) => size.width < 900 || !/^target.*_(line|cell|earlier)_/.test(fault))
             .filter((fault) => size.height !== 768 || !/^target.*_row_/.test(fault))
             .map((fault) => `${place}, ${size.width}x${size.height}: ${fault}`),
@@ -262,7 +264,7 @@ test.describe('under fingers', () => {
   })
 })
 
-test('a wrong answer has its reason on every screen, once', async ({ page }) => {
+test('the reason for a stale read is shown exactly once on every screen', async ({ page }) => {
   await open(page, '#/quorum/quorum-stale-read/30')
   for (const size of SIZES) {
     await page.setViewportSize(size)
@@ -290,7 +292,7 @@ const pages = [
   '#/mapreduce/result/declaration/plain/people',
   `#/mapreduce/result/~${pack({ v: 1, name: 'Inverted index', pairs: [[0, 'rose', 'd1, d2']] })}`,
 ]
-test('home and the pages beside the runs fit every screen', async ({ page }) => {
+test('the home page and the lab pages other than runs fit every screen', async ({ page }) => {
   const found: string[] = []
   await open(page, '')
   for (const place of [...pages, ...unlistedPages(pages)]) {
@@ -325,14 +327,16 @@ const projected = [
   '#/mapreduce/result/declaration/plain/people',
   '#/quorum/explore',
   '#/chord/variants/chord-broken-two-rings/40',
-  // One chart; several, which the arrows go through; long names at the lines' ends.
+  // A page with one chart, a page with several charts, and a chart with long labels at the ends of its lines.
   '#/chord/experiments/path-length',
   '#/quorum/experiments/subsets',
   '#/quorum/experiments/pbs',
   '#/quorum/history',
   '#/quorum/history/~eNqFz7sKwzAMheFXKWf2kt4G730LL6orikFRQ7BDIOTdK1ModQvNJM4_fKAFE3znoNQzPC4z9YMwHDLP2cISECWx5gC_C6AAZ-f2eM2hWK9hIilcW1dXJJH3GDmXUes8r0G_vGvr3fmvt2-9w68XtzwtIp_ksSVPRtrzSVNOJPY_1ifKbVYe',
 ]
-test('presented pages beside the runs fit, and the last row can read them', async ({ page }) => {
+test('in presenter mode, the lab pages other than runs fit and their text is large enough for a lecture hall', async ({
+  page,
+}) => {
   const found: string[] = []
   await open(page, projected[0] ?? '')
   await present(page)
@@ -344,17 +348,17 @@ test('presented pages beside the runs fit, and the last row can read them', asyn
     await expect(page.locator('[data-work="running"]')).toHaveCount(0)
     found.push(...(await faultsAt(page, PROJECTIONS, `${place}, presented`)))
     await page.setViewportSize({ width: 1920, height: 1080 })
-    // The page hears of its new size a moment later.
+    // The page reacts to its new size after a short delay.
     await expect.poll(() => page.locator('main').evaluate(smallestText), { message: place }).toBeGreaterThanOrEqual(27)
   }
   expect(found).toEqual([])
 })
 
-/** The size of the smallest words that are seen, in pixels of the screen. */
+/** Returns the font size of the smallest visible text, in screen pixels. */
 function smallestText(root: Element): number {
   const sizes = [...root.querySelectorAll('*')]
     .filter((element) => [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim()))
-    // What is one pixel large is for those who listen.
+    // Skip one-pixel elements, which exist only for screen readers.
     .filter((element) => element.checkVisibility() && element.getBoundingClientRect().width > 2)
     .map((element) => Number.parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom)
   return Math.min(...sizes)

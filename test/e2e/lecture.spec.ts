@@ -13,7 +13,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 for (const { id, stops } of lectures) {
   const [first, last] = [stops[0].place.name, stops.at(-1).place.name]
-  test(`${id} goes from its first row to its last with one key, in a projection`, async ({ page }) => {
+  test(`in presenter mode, one key steps ${id} from its first stop to its last`, async ({ page }) => {
     test.slow()
     await open(page, `#/${id}`)
     await lecture.start(page).click()
@@ -21,7 +21,7 @@ for (const { id, stops } of lectures) {
     await expect(common.narration(page)).toBeVisible()
     await present(page)
     const visited: string[] = []
-    // A stop has at most nine beats, and a page a few steps of its own.
+    // A stop has at most nine key steps, and a page has a few steps of its own.
     await withoutPainting(page, async () => {
       for (let presses = 0; presses < 600 && !visited.includes(last); presses++) {
         const place = new URL(page.url()).hash.split('/')[2] ?? ''
@@ -34,7 +34,9 @@ for (const { id, stops } of lectures) {
   })
 }
 
-test('a page goes by its beats, and back from the next stop to the last of them', async ({ page }) => {
+test('a page steps through its key steps, and stepping back from the next stop returns to the last one', async ({
+  page,
+}) => {
   await open(page, '#/lecture-1')
   await lecture.stop(page, questionAt('directory')).click()
   const narration = plainNarration(page)
@@ -42,7 +44,7 @@ test('a page goes by its beats, and back from the next stop to the last of them'
   await expect(narration).toHaveText(claims[0])
   await page.keyboard.press('ArrowRight')
   await expect(narration).toHaveText(claims[1])
-  // Values without a claim have the page's own sentence.
+  // Values that match no key step get the page's own sentence.
   await actions.addNode(page).click()
   await expect(narration).not.toHaveText(claims[1])
   expect(claims).not.toContain(await narration.textContent())
@@ -58,7 +60,7 @@ test('a page goes by its beats, and back from the next stop to the last of them'
   await expect(narration).toHaveText(claims[6])
 })
 
-test('after the last beat the key says that the lecture ends, and moves nothing', async ({ page }) => {
+test('after the last key step, the key shows that the lecture has ended and changes nothing else', async ({ page }) => {
   await open(page, '#/lecture-1')
   await lecture.stop(page, questionAt('sharing')).click()
   const end = lecture.endNote(page)

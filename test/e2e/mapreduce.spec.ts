@@ -133,7 +133,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   await expect(page.locator('[data-thread="output"]')).toHaveCount(1)
   await expect(job.task(page, 'r2').locator('[data-word="rose"]')).toHaveText('"rose"→ [1, 3] → 4')
 
-  await test.step('another word by its button, by the keyboard, and in the table; Escape ends', async () => {
+  await test.step('another word is chosen by its button, by keyboard, or in the table, and Escape closes the pane', async () => {
     await pane.getByRole('button', { name: 'be 4' }).click()
     await expectStage('be', 'map')
     await job.wordField(pane).fill('nam')
@@ -171,7 +171,7 @@ test('a failed worker and a slow worker', async ({ page }) => {
     await expectOutput(page, 0, FIRST_OUTPUT)
   })
 
-  await test.step('a backup runs beside the slow map, and wins', async () => {
+  await test.step('a backup task runs alongside the slow map task and finishes first', async () => {
     const model = await modelOf('mapreduce-slow-worker')
     const backup = model.stepOf('backupTask(m3)')
     await open(page, `#/mapreduce/mapreduce-slow-worker/${backup}`)
@@ -231,7 +231,7 @@ test('manual actions: a crash, a dropped message, and the action forms', async (
     await expectHolds(page, 'OutputIsDirectCount')
   })
 
-  await test.step('a piece that is dropped through its menu is requested again', async () => {
+  await test.step('a shuffle message that is dropped through its menu is requested again', async () => {
     await open(page, `${WORD_COUNT}/126`)
     const piece = page.locator('[data-message]').filter({ hasText: '("be", 2)' })
     const message = Number(await piece.getAttribute('data-message'))
@@ -260,7 +260,7 @@ test('manual actions: a crash, a dropped message, and the action forms', async (
 })
 
 test('texts and sizes: a typed text, a file, reducers, mappers and workers', async ({ page }) => {
-  await test.step('another text starts at its first step, other parameters of the job keep the step', async () => {
+  await test.step('changing the text restarts the run, and changing other job parameters keeps the step', async () => {
     await open(page, `${WORD_COUNT}/150`)
     await changeSettings(page, () => job.moreReducers(page).click())
     await expect(page.locator('[data-output]')).toHaveCount(4)
@@ -325,7 +325,7 @@ test('a user’s functions run in the sandbox', { tag: '@quick' }, async ({ page
   }).toPass()
 })
 
-test('a function that fetches is refused; an endless function is stopped, also when a link opens it', async ({
+test('a function that calls fetch fails, and an endless function is stopped, also when a link opens it', async ({
   page,
 }) => {
   const stuck = page.locator('[data-stuck]')
@@ -352,7 +352,9 @@ test('a function that fetches is refused; an endless function is stopped, also w
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } })
 
-  test('the columns follow the event and can be chosen; the settings change the job', async ({ page }) => {
+  test('the visible columns follow the event and can be switched, and the settings change the job', async ({
+    page,
+  }) => {
     await open(page, `${WORD_COUNT}/38`)
     await expect(job.mapColumns(page)).toHaveAttribute('aria-pressed', 'true')
     await expect(job.task(page, 'm0')).toBeInViewport()

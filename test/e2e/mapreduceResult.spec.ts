@@ -31,7 +31,7 @@ async function expectGermanSplit(page: Page) {
   return page.locator('[data-split]').allTextContents()
 }
 
-/** Runs the job to its end, and looks at the words that it counted. */
+/** Runs the job to its end and checks the words that it counted. */
 async function expectGermanWords(page: Page) {
   await page.locator('main').press('End')
   await job.showResult(page).click()
@@ -51,7 +51,7 @@ async function expectGermanWords(page: Page) {
   expect(cutOff, 'lines whose capitals lose their dots').toEqual([])
 }
 
-test('a German text has the same words dropped in Latin-1, chosen in UTF-16 and pasted; a picture is refused', async ({
+test('a German text gives the same words as Latin-1, as UTF-16 and when pasted, and an image file is rejected', async ({
   page,
 }) => {
   await open(page, '#/mapreduce/mapreduce-word-count/0')
@@ -78,7 +78,7 @@ test('a German text has the same words dropped in Latin-1, chosen in UTF-16 and 
   await expect(notice(page, /photo\.jpg.*JPEG/)).toBeVisible()
 })
 
-test('a job of other functions shows what its reducers wrote; the page by itself the text that is open', async ({
+test('the result page shows the reducer output of a custom job, and defaults to the text of the open run', async ({
   page,
 }) => {
   await open(page, '#/mapreduce/mapreduce-inverted-index/0')
@@ -102,10 +102,11 @@ test('a job of other functions shows what its reducers wrote; the page by itself
   await expect(result.summary(page)).toContainText(/\b26\b/)
 })
 
-test('a text too long to step through is counted in the page; its words are searched, sorted and downloaded', async ({
+test('a text too long to step through is counted on the result page, where its words are searched, sorted and downloaded', async ({
   page,
 }, info) => {
-  // 30,000 words, the nth of them about 30,000 / n times, some with a comma; and a formula. 9 MB in all.
+  // A text of 9 MB: 30,000 words, where word n occurs about 30,000 / n times, a repeated line with commas, and a
+  // spreadsheet formula.
   const word = (n: number) => `w${n.toString(36)}`
   const lines: string[] = ['=1+1 ']
   for (let n = 1; n <= 30_000; n++) lines.push(`${word(n)} `.repeat(Math.ceil(30_000 / n)))

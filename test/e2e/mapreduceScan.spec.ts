@@ -9,7 +9,7 @@ import { pick } from './support/mapreduce.ts'
 const way = (page: Page, name: string) => page.locator(`[data-way="${name}"]`)
 const seekTime = (change) => timeText(seeking_s({ ...START, ...change }))
 
-test('R7: the picker opens the page; its chart takes keys and drags, and its fields are validated', async ({
+test('R7: the picker opens the page, its chart responds to keys and drags, and its fields are validated', async ({
   page,
 }) => {
   await open(page, '#/mapreduce/mapreduce-hdfs-write')

@@ -15,7 +15,7 @@ import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { asTable, expectStep, frameOf, lastStep, pressTo } from './support/ring.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
-// A step is a jump cut here: what is asserted is what stands still.
+// Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const LECTURE = 'mesos-two-frameworks'
@@ -39,7 +39,7 @@ async function submitForm(page: Page, action: typeof ui.addAgent) {
   await action.form(page).getByRole('button').click()
 }
 
-/** Matches the step in which the master receives a framework's answer. */
+/** Returns a predicate for the step in which the master receives a framework's accept message. */
 const acceptFrom =
   (framework: string) =>
   ({ kind, from, input }) =>
@@ -52,7 +52,7 @@ async function expectOffer(page: Page, framework: string, rows: [agent: string, 
   await expect(ui.ticket(page)).toContainText(texts.join(''))
 }
 
-test('M7 (CS162 slide 60): Hadoop is offered everything, MPI what Hadoop leaves', { tag: '@quick' }, async ({
+test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered the rest', { tag: '@quick' }, async ({
   page,
 }) => {
   const model = await modelOf(LECTURE)
@@ -109,7 +109,7 @@ test('frames are the same forward, back, and by scrubbing', async ({ page }) => 
   }
 })
 
-test('M8 and M3 (CS162 slides 61 and 49): the figure shows input files and jobs, and the table jobs', async ({
+test('M8 and M3 (CS162 slides 61 and 49): the figure shows input files and jobs, and the table view shows jobs', async ({
   page,
 }) => {
   const blue = await modelOf('mesos-blue-file')
@@ -131,7 +131,9 @@ test('M8 and M3 (CS162 slides 61 and 49): the figure shows input files and jobs,
   await expect(ui.cell(page, 'Hadoop task 6', 'job')).toHaveText('job 2')
 })
 
-test('DRF (NSDI 2011, section 4.1): the ledger says why each offer went where it went', async ({ page }) => {
+test('DRF (NSDI 2011, section 4.1): the offer history explains why each framework received its offer', async ({
+  page,
+}) => {
   const { recording } = await modelOf('mesos-drf')
   const { step } = recording.milestones.findLast(({ id }) => id === 'offer(A)')
   const [last, ...earlier] = recording.frame(step).state('master').ledger.toReversed()
@@ -147,7 +149,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger says why each offer went where it
     earlier.map((decision) => decisionWords(decision, 'drf')),
   )
 
-  await test.step('an earlier offer opens to the table as it was then', async () => {
+  await test.step('an earlier offer expands to show the shares at that time', async () => {
     await ui.earlierOffers(page).getByRole('button').first().press('Enter')
     await expect(ui.ledgerTable(page, 'B').locator('tbody tr')).toHaveText([
       `B${percent(3 / 9)}11`,
@@ -155,7 +157,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger says why each offer went where it
     ])
   })
 
-  await test.step('a share is divided by its weight where one is not 1', async () => {
+  await test.step('shares are divided by their weights when a weight is not 1', async () => {
     await ui.node(page, 'A').click()
     await ui.increaseWeight(page).click()
     await page.keyboard.press('End')
@@ -197,7 +199,7 @@ test('an answer that blocks MPI misses the goal, and a second try meets it', asy
   await expect(ui.goal(page)).toHaveAttribute('data-goal-met', 'true')
 })
 
-test('a quota is set in Settings, keeps resources for a framework, and can be undone', async ({ page }) => {
+test('a quota is set in Settings, reserves resources for a framework, and can be undone', async ({ page }) => {
   const model = await modelOf(LECTURE)
   await open(page, `#/mesos/${LECTURE}`)
   await common.settings(page).click()
@@ -231,7 +233,7 @@ test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, asy
   await expect(ui.task(sheet, 'task 1')).toBeFocused()
   await expect(ui.offerReason(page)).toContainText(reasonWords(end.state('master').ledger.at(-1), 'drf'))
 
-  await test.step('a task that is dragged over an agent says what it would leave', async () => {
+  await test.step('dragging a task over an agent previews the remaining resources', async () => {
     const from = await ui.task(sheet, 'task 1').boundingBox()
     const to = await ui.offeredAgent(sheet, 'S3').boundingBox()
     if (from === null || to === null) throw new Error('There is nothing to drag')
@@ -243,7 +245,7 @@ test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, asy
     await expect(sheet).toContainText(ui.placement('H1', 'S3'))
   })
 
-  await test.step('the next one has the focus: Enter takes it up, and puts it down on an agent', async () => {
+  await test.step('the next task gets the focus, and Enter picks it up and places it on an agent', async () => {
     await page.keyboard.press('Enter')
     await expect(ui.offeredAgent(sheet, 'S1')).toBeFocused()
     await expect(ui.offeredAgent(sheet, 'S1')).toHaveAccessibleName(/task 2.*S1/)
@@ -264,7 +266,7 @@ test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, asy
   await expect(ui.cell(page, 'MPI task 1', 'state')).toHaveText('finished')
 })
 
-test('a user takes the place of a framework, declines its offer, and hands it back', async ({ page }) => {
+test('a user switches a framework to manual mode and back, and declines an offer', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}/17`)
   await ui.node(page, 'Hadoop').click()
   await ui.makeManual(page).click()
@@ -282,7 +284,7 @@ test('a user takes the place of a framework, declines its offer, and hands it ba
   await expectNarration(page, declined, declined.stepOf('decline(Hadoop)'))
 })
 
-test('a dropped offer opens a branch, and the link brings it back', async ({ page }) => {
+test('dropping an offer creates a branch, and the link restores it', async ({ page }) => {
   const model = await modelOf(LECTURE)
   const { id, sentStep } = model.recording.messages.find(({ message }) => message.kind === 'offer')
   await open(page, `#/mesos/${LECTURE}/${sentStep}`)
@@ -327,7 +329,7 @@ test('menus drop a message, crash and recover the master, and crash an agent; al
   }
 })
 
-test('the tables say what the figure shows, and the parameters run the scenario again', async ({ page }) => {
+test('the table view matches the figure, and changing a parameter reruns the scenario', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}/26`)
   await asTable(page)
   await expect(ui.cell(page, 'S1', 'allocated')).toHaveText(words({ cpus: 2, mem_gb: 4 }))
@@ -346,7 +348,7 @@ test('the tables say what the figure shows, and the parameters run the scenario 
   await expect(ui.node(page, 'master')).toContainText(allocators.priority.title)
 })
 
-test('a cluster of one’s own by the page alone: an agent, a framework, tasks', async ({ page }) => {
+test('a user builds a new cluster on the page by adding an agent, a framework and tasks', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}`)
   await ui.scenarioMenu(page).click()
   await common.newScenarioItem(page).click()
@@ -370,17 +372,17 @@ test('a cluster of one’s own by the page alone: an agent, a framework, tasks',
   await expect(ui.row(page, 'Hadoop task 2')).toContainText('S2')
 })
 
-test('hundreds of agents are squares; a click on one tells what it runs', async ({ page }) => {
+test('hundreds of agents are drawn as squares, and clicking one shows its tasks', async ({ page }) => {
   const allocated = Array(200).fill({ standing: 'member', held: [{ framework: 'Hadoop', share: 1 }] })
   await open(page, '#/mesos/mesos-200-agents/2604')
   await expect(page.getByText(mapWords(allocated))).toBeVisible()
-  // The step is about S151, which has an outline; S150 is to its left.
+  // This step involves S151, which is outlined. S150 is to its left.
   const outline = await page.locator('svg rect[data-node="S151"]').boundingBox()
   if (outline === null) throw new Error('S151 has no outline')
   await page.mouse.click(outline.x - 12, outline.y + 12)
   await expect(page.locator('[data-inspected="S150"]')).toContainText('Hadoop')
 
-  await test.step('one is found by its name', async () => {
+  await test.step('an agent can be found by its name', async () => {
     await ui.findAgent.open(page).click()
     const form = ui.findAgent.form(page)
     await ui.agentName(form).fill('S999')
@@ -393,7 +395,7 @@ test('hundreds of agents are squares; a click on one tells what it runs', async 
   })
 })
 
-test('a projection shows the figure with its ticket and the code', async ({ page }) => {
+test('presenter mode shows the figure with the offer ticket and the pseudocode', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}/26`)
   await present(page)
   await expect(ui.ticket(page)).toBeVisible()
@@ -405,7 +407,7 @@ test('a projection shows the figure with its ticket and the code', async ({ page
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('the figure stands over code, shares, state with the actions, checks and settings', async ({ page }) => {
+  test('the figure is above the tabs for shares, state and settings, and nothing overflows', async ({ page }) => {
     await open(page, `#/mesos/${LECTURE}/26`)
     await expect(ui.ticket(page)).toBeVisible()
     await ui.sharesTab(page).click()
@@ -434,7 +436,7 @@ test.describe('on a phone', () => {
     await expectNarration(page, answered, model.lastStep + 1)
   })
 
-  test('a long change in the sentence goes on in the next line', async ({ page }) => {
+  test('a long highlighted change in the sentence wraps to the next line', async ({ page }) => {
     await open(page, '#/mesos/mesos-200-agents/609')
     const change = await common.narration(page).locator('mark').boundingBox()
     expect((change?.x ?? 0) + (change?.width ?? 390)).toBeLessThan(380)

@@ -12,16 +12,16 @@ async function expectResults(row, { figures }) {
   await expect(ui.figure(row, 'makespan')).toHaveText(new RegExp(`^${figures.makespan_s}\\D`))
 }
 
-test('M1, M2, M5 and M6 (CS162 slides 48 to 57): one playhead moves four architectures', async ({ page }) => {
+test('M1, M2, M5 and M6 (CS162 slides 48 to 57): one playhead controls four architectures', async ({ page }) => {
   const outcomes = architecturesOn('bursts')
 
-  await test.step('from the lab’s menu of contents, by keys', async () => {
+  await test.step('the page opens from the scenario menu and steps by keyboard', async () => {
     await open(page, '#/mesos/mesos-two-frameworks')
     await mesos.scenarioMenu(page).click()
     await ui.architecturesItem(page).click()
     await expect(page.locator('[data-seconds="0"][data-computed]')).toBeVisible()
     await expect(ui.figure(ui.row(page, 'static'), 'wait')).toHaveText('8')
-    // The second burst, and the moment in which the partition wastes most.
+    // Go to the second burst, then to the moment at which static partitioning wastes the most resources.
     await page.keyboard.press(']')
     await expect(page.locator('[data-seconds="8"]')).toBeVisible()
     await page.keyboard.press('ArrowRight')
@@ -31,14 +31,14 @@ test('M1, M2, M5 and M6 (CS162 slides 48 to 57): one playhead moves four archite
     for (const outcome of outcomes) await expectResults(ui.row(page, outcome.scheduler), outcome)
   })
 
-  await test.step('it plays to the end by itself', async () => {
+  await test.step('playback runs to the end and stops', async () => {
     await ui.time(page).fill('32')
     await ui.play(page).click()
     await expect(plainNarration(page)).toHaveText(sentenceAt(outcomes, 33e6))
     await expect(ui.play(page)).toBeVisible()
   })
 
-  await test.step('a load on which offers lose, and why; a run opens in the lab', async () => {
+  await test.step('the page explains a workload on which resource offers perform worse, and a run opens in the lab', async () => {
     const why = page.getByText(whyOf(architecturesOn('slow')))
     await ui.load(page).selectOption('slow')
     await expect(why).toBeVisible()

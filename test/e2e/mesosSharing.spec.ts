@@ -3,13 +3,13 @@ import { common } from './locators/common.ts'
 import { comparison as ui } from './locators/mesos.ts'
 import { expect, open, present, test } from './support/fixtures.ts'
 
-test('M9 (CS162 slide 62): a framework starves among small ones; a remedy redraws what comes, and the run goes on with it', async ({
+test('M9 (CS162 slide 62): a framework starves among small ones, and a remedy is previewed and applied', async ({
   page,
 }) => {
   const narration = common.narration(page)
   const agents = (remedy: string) => ui.remedy(page, remedy).locator('b')
 
-  await test.step('three remedies and what each gives Hadoop', async () => {
+  await test.step('three remedies show how many agents each gives Hadoop', async () => {
     await open(page, '#/mesos/sharing')
     await expect(page.locator('[data-computed]')).toHaveAttribute('data-seconds', '180')
     await expect(narration).toContainText('Hadoop')
@@ -18,9 +18,9 @@ test('M9 (CS162 slide 62): a framework starves among small ones; a remedy redraw
     await expect(page.locator('[data-future]')).toBeVisible()
   })
 
-  await test.step('one is applied, and time goes on', async () => {
+  await test.step('a remedy is applied, stays in effect as time advances, and can be undone', async () => {
     await ui.remedy(page, 'quota').getByRole('radio').check()
-    // The line of the remedy is read on the axis: 50 of 100.
+    // Check the remedy's line against the axis: 50 of 100 agents.
     await expect(agents('quota')).toHaveText('50')
     const line = await page.locator('[data-future]').boundingBox()
     const plot = await page.locator('svg:has(> [data-future])').boundingBox()
@@ -37,7 +37,7 @@ test('M9 (CS162 slide 62): a framework starves among small ones; a remedy redraw
     await expect(narration).not.toContainText(REMEDY_WORDS.quota)
   })
 
-  await test.step('by keys: events, steps, agents', async () => {
+  await test.step('the keyboard moves between events, time steps and agents', async () => {
     await page.keyboard.press('[')
     await expect(page.locator('[data-seconds="120"]')).toBeVisible()
     await page.keyboard.press('ArrowRight')
@@ -46,9 +46,9 @@ test('M9 (CS162 slide 62): a framework starves among small ones; a remedy redraw
     await expect(page.locator('[data-chosen="S1"]')).toHaveText(/^S1\b/)
   })
 
-  await test.step('a presented chart takes the click where it is', async () => {
+  await test.step('in presenter mode, a click on the chart seeks to the clicked time', async () => {
     await present(page)
-    // In the middle of its 300 s.
+    // The click lands in the middle of the chart's 300 s.
     await page.locator('svg:has([data-use="Hadoop"])').click()
     await expect(page.locator('[data-seconds="150"]')).toBeVisible()
   })

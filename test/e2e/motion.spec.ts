@@ -1,9 +1,12 @@
 import { expect, open, test } from './support/fixtures.ts'
 
-// Its clock is the test's, and cannot be given back.
+// The test installs a fake clock, which cannot be removed, so it needs its own browser context.
 test.use({ fresh: true })
 
-/** What is on screen every 100 ms of the page's own time after a step forward. */
+/**
+ * Steps forward, samples the screen every 100 ms of page time, and returns a function that lists a field's distinct
+ * values.
+ */
 async function film(page, step) {
   await page.clock.resume()
   await open(page, `#/chord/chord-join-50/${step}`)
@@ -29,7 +32,7 @@ async function film(page, step) {
   return (field, phase) => [...new Set(frames.filter((one) => !phase || one.phase === phase).map((one) => one[field]))]
 }
 
-test('C3: notify lands, the value is written, the pointer swings, the next message leaves, keys slide; or it is a cut', async ({
+test('C3: a step animates the arrival, the state change and the next message in order, unless motion is reduced', async ({
   page,
 }) => {
   await page.clock.install()

@@ -10,7 +10,7 @@ test.use({ serviceWorkers: 'allow', fresh: true })
 /** Visits the app once, which caches the whole site, and disconnects. */
 async function visitThenGoOffline(page: Page) {
   await open(page, '#/chord/chord-join-50')
-  // It is `ready` a moment before it answers for this page.
+  // The service worker is `ready` shortly before it controls this page, so wait for the controller.
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
   await page.context().setOffline(true)
 }
@@ -25,7 +25,7 @@ test('after one visit, the app loads and steps without a network', { tag: '@quic
 test('after one visit, the parts that load on demand work without a network', async ({ page, context }) => {
   await visitThenGoOffline(page)
 
-  await test.step('functions of one’s own run, although their interpreter was never used before', async () => {
+  await test.step('user-defined functions run, although their interpreter was never used before', async () => {
     await open(page, '#/mapreduce/mapreduce-average')
     await page.keyboard.press('End')
     await expect(labPages.combinerWarning(page).first()).toBeVisible()
@@ -37,12 +37,12 @@ test('after one visit, the parts that load on demand work without a network', as
     await expect(page.locator('[data-work]')).toHaveAttribute('data-work', 'done')
   })
 
-  await test.step('the app is loaded again', async () => {
+  await test.step('the app reloads', async () => {
     await page.reload()
     await ready(page)
   })
 
-  await test.step('a run is saved as one HTML file, from the second time on', async () => {
+  await test.step('a run can be saved as one HTML file offline, after it has been saved once online', async () => {
     await open(page, '#/chord/chord-join-50')
     await common.moreMenu(page).click()
     await exporting.openItem(page).click()

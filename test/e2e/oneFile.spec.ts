@@ -5,15 +5,15 @@ import { expectNarration, modelOf } from './support/model.ts'
 
 for (const { place, step, steps } of [
   { place: '#/chord/chord-join-50/3', step: 3, steps: 16 },
-  // It has functions of its own, and so needs their interpreter.
+  // This scenario has user-defined functions, so the file must include their interpreter.
   { place: '#/mapreduce/mapreduce-average', step: 0, steps: 114 },
 ]) {
-  test(`the file of ${place} opens from a disk without a network, and steps to its end`, async ({
+  test(`the exported file of ${place} opens from disk without a network, and steps to its end`, async ({
     page,
     browser,
   }, testInfo) => {
     await open(page, place)
-    // The code for phones offers it where nobody else reaches the address, as here.
+    // The QR code dialog offers the export when other devices cannot reach the URL, as is the case here.
     await page.keyboard.press('r')
     await exporting.openButton(page).click()
     const download = page.waitForEvent('download')

@@ -31,7 +31,7 @@ test('D5, CAN: a lookup goes from zone to zone; a crashed node’s zone is taken
 })
 
 test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
-  await test.step('D5, Pastry: each hop shows its entry and its digits; the same script runs as Kademlia', async () => {
+  await test.step('D5, Pastry: each hop shows its routing entry and matching digits, and the same scenario runs as Kademlia', async () => {
     await open(page, '#/overlays/overlays-pastry-lookup/2')
     const used = (row: string) => page.locator(`[data-grid-row="${row}"] [data-look="used"]`)
     await expect(used('1')).toHaveText('23 = 113')
@@ -46,7 +46,7 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     await page.keyboard.press('Escape')
   })
 
-  await test.step('D5, Tapestry: an object that a user puts leaves pointers up to its root', async () => {
+  await test.step('D5, Tapestry: putting an object leaves pointers along the path to its root', async () => {
     await open(page, '#/overlays/overlays-tapestry-lookup/14')
     await clickMoreAction(page, dht.put.opener(page))
     const form = dht.put.form(page)
@@ -63,7 +63,7 @@ test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {
     await expect(page.locator('[data-node]:has([data-badge="pointer"])')).toHaveText(['23', '29'])
   })
 
-  await test.step('D5, Kademlia: the bits that differ are the distance, and a put leaves k copies', async () => {
+  await test.step('D5, Kademlia: the differing bits give the distance, and a put stores k replicas', async () => {
     await open(page, '#/overlays/overlays-kademlia-lookup/13')
     await expect(page.locator('[data-candidate="23"] [data-marked]')).toHaveCount(2)
     await expect(page.locator('[data-node]:has([data-badge="stored"])')).toHaveText(['21', '23'])

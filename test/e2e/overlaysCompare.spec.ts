@@ -18,7 +18,7 @@ async function modelAt(changes) {
   return raceOf(await fieldOf(place.nodes, place.fail, noRest), place)
 }
 
-test('D5 (CS162 slide 12): one lookup steps through five overlays, among few and many, whole and failed', async ({
+test('D5 (CS162 slide 12): one lookup steps through five overlays, with different sizes and with crashed nodes', async ({
   page,
 }) => {
   const column = (name: string) => controls.column(page, name)
@@ -28,7 +28,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, among few and
   await open(page, '#/overlays/compare')
   await expectSentence(race, 0)
 
-  await test.step('by keys, buttons, the scrubber, and by itself', async () => {
+  await test.step('the lookup steps by keyboard, buttons, the scrubber and playback', async () => {
     await page.keyboard.press('ArrowRight')
     await expect(column('chord').locator('[data-to="25"]')).toBeVisible()
     await expect(column('kademlia').locator('[data-to]')).toHaveCount(2)
@@ -42,7 +42,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, among few and
     await controls.toStart(page).click()
   })
 
-  await test.step('a key is a number or a name, and the address keeps all', async () => {
+  await test.step('a key can be a number or a name, and the URL keeps all settings', async () => {
     const key = controls.keyField(page)
     await common.moreActions(page).click()
     await key.fill('64')

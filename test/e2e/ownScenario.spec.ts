@@ -9,7 +9,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 
 const NEW_TITLE = 'Two nodes'
 
-test("a ring of one's own is made by the page alone: new, add, join, rename, reload", async ({ page }) => {
+test('a user builds a new ring on the page, renames it and reloads it', async ({ page }) => {
   await loadProtocol('chord')
   const { title } = publicScenario('chord-new')
   await open(page, '#/chord/chord-join-50')
@@ -25,11 +25,11 @@ test("a ring of one's own is made by the page alone: new, add, join, rename, rel
   await forms.newNode(page).fill('40')
   await forms.join(page).getByRole('button').click()
   await page.keyboard.press('End')
-  // What is done at the end of one's own scenario makes it longer; it opens no branch.
+  // An action at the end of the user's own scenario extends it instead of creating a branch.
   await expect(common.anyBranchMenu(page)).toHaveCount(0)
   await expect(page.locator('svg [data-node]')).toHaveCount(2)
 
-  // Each node knows the other one only when both have run their maintenance.
+  // The two nodes point to each other only after both have run their maintenance.
   const ideal = page.locator('[data-property="Ideal"]')
   await expect(ideal).toHaveAttribute('data-holds', 'false')
   for (let round = 0; round < 2; round++) {
@@ -50,7 +50,7 @@ test("a ring of one's own is made by the page alone: new, add, join, rename, rel
   await expect(page.locator('main')).toHaveAttribute('data-steps', String(steps))
 })
 
-test('a form gives way to another one at the first press, and gives the focus back on Esc', async ({ page }) => {
+test('one click replaces an open form with another, and Escape returns the focus to the button', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/8')
   await actions.lookUp(page).click()
   await expect(forms.lookUp(page)).toBeVisible()

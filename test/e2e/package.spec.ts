@@ -10,7 +10,7 @@ import { narratePlainly } from '../../src/engine/record/narrate.ts'
 import { refusal } from '../support/scenarios.ts'
 import { hashOf, modelOf } from './support/model.ts'
 
-// The package as npm makes it, installed into an empty folder. The page in it is the build that is there.
+// Tests the output of `npm pack`, installed into an empty folder. The package contains the existing build of the page.
 const root = fileURLToPath(new URL('../..', import.meta.url))
 let hash = ''
 let folder = ''
@@ -24,7 +24,7 @@ const npm = (args, cwd) =>
 const node = (...args) => execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
 const program = 'node_modules/clusterscope/lib/clusterscope.js'
 
-/** The path goes as it is: `fetch` would tidy it. */
+/** Requests the path unchanged and returns the status code. `fetch` would normalize the path. */
 async function statusOf(address, path) {
   const [response] = await once(request(address, { path }).end(), 'response')
   response.resume()
@@ -47,12 +47,12 @@ test.beforeAll(async () => {
 
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('the installed command runs join(50), and a scenario that names a text', () => {
+test('the installed command runs join(50), and a scenario that refers to a text file', () => {
   expect(JSON.parse(node(program, 'run', 'chord-join-50'))).toMatchObject({ steps: 16, hash })
   expect(JSON.parse(node(program, 'run', 'mapreduce-text-file'))).toMatchObject({ status: 'done' })
 })
 
-test('the library runs, records and judges, and its types are right', async () => {
+test('the library runs and records scenarios and checks linearizability, and its types are correct', async () => {
   const model = await modelOf('chord-join-50')
 
   const source = `
@@ -82,7 +82,7 @@ test('the library runs, records and judges, and its types are right', async () =
   })
 })
 
-test('the installed page opens on join(50), and the server gives nothing else away', async ({ page }) => {
+test('the installed page opens on join(50), and the server serves no files outside the site', async ({ page }) => {
   const server = spawn(process.execPath, [program, '--port=0', '--no-open'], { cwd: folder })
   const [said] = await once(server.stdout, 'data')
   const address = /http:\/\/127\.0\.0\.1:\S+/.exec(String(said))?.[0] ?? ''

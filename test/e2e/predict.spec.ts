@@ -19,7 +19,7 @@ async function expectRightAnswer(page: Page, label: string) {
   await expect(predict.verdict(page).locator('p')).toHaveCount(1)
 }
 
-test('a wrong guess stays beside the truth; the series goes on by keys, is scored, saved and presented', async ({
+test('a wrong guess is shown beside the right answer, and the quiz continues by keyboard, is scored, saved and presented', async ({
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/10')
@@ -27,7 +27,7 @@ test('a wrong guess stays beside the truth; the series goes on by keys, is score
   const model = await modelOf('chord-join-50')
   const question = await questionBefore(model, 11)
   const { right } = question
-  // The predecessor of node 50 is nil, so the row on its card stands for the pointer.
+  // The predecessor of node 50 is nil, so the row on its card represents the pointer.
   const wrong = question.choices.findLast(({ label }) => label.includes('50'))
   await expect(plainNarration(page)).toContainText(plain(question.asks))
   await expectNoViolations(page, 'a question')
@@ -64,7 +64,7 @@ for (const [name, step] of [
   ['mesos-two-frameworks', 21],
   ['mapreduce-word-count', 115],
 ] as const) {
-  test(`nothing that is shown, hidden or read aloud tells before the answer: ${name}`, async ({ page }) => {
+  test(`no visible, hidden or screen reader text reveals the answer in advance: ${name}`, async ({ page }) => {
     const model = await modelOf(name)
     const { right } = await questionBefore(model, model.recording.stopAfter(step))
     await open(page, `#/${model.scenario.lab}/${name}/${step}`)
@@ -91,7 +91,7 @@ test.describe('on a phone', () => {
     contextOptions: { reducedMotion: 'no-preference' },
   })
 
-  test('a replica is pointed at with a finger', async ({ page }) => {
+  test('the user answers by tapping a replica', async ({ page }) => {
     await open(page, '#/quorum/quorum-put-at-3-get-at-3/22')
     await common.moreMenu(page).tap()
     await predict.startItem(page).tap()

@@ -11,7 +11,7 @@ const runs = [
   '#/mapreduce/mapreduce-word-count/124/x',
 ]
 
-test('a step is printed on one page, upright and across, black on white', async ({ page }) => {
+test('a step prints on one page, in portrait and landscape, on a white background', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' })
   for (const place of runs) {
     await open(page, place)

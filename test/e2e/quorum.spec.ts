@@ -12,7 +12,7 @@ import { expect, open, openAsUser, present, ready, showState, test } from './sup
 import { expectNarration, modelOf } from './support/model.ts'
 import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
 
-// A step is a jump cut here: what is asserted is what stands still.
+// Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 async function goToEnd(page: Page) {
@@ -33,7 +33,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(page.locator('[data-trouble="stale"]')).toBeVisible({ timeout: 30_000 })
   await expect(quorum.node(page, 'N3')).toHaveAttribute('data-value', 'v1')
 
-  await test.step('back on the sliders, the arrow keys move a clicked slider and the table', async () => {
+  await test.step('after returning to the sliders, the keyboard moves a clicked slider and the table selection', async () => {
     await sliderScreen.back(page).click()
     await sliderScreen.slider(page, 'N').click()
     await page.keyboard.press('End')
@@ -111,7 +111,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     await expect(quorum.guarantee(page)).toContainText('2 + 2 > 2')
   })
 
-  await test.step('after N is restored, the gets ask the same replicas as before', async () => {
+  await test.step('after N is restored, the gets read from the same replicas as before', async () => {
     await open(page, '#/quorum/quorum-put-k14/23')
     const before = await frameOf(page)
     for (const n of ['1', '7', '3']) await quorum.nSlider(page).fill(n)
@@ -203,7 +203,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
   })
 })
 
-test('dropping a write opens a branch, and the link restores it', async ({ page }) => {
+test('dropping a write creates a branch, and the link restores it', async ({ page }) => {
   await open(page, '#/quorum/quorum-put-k14/2')
   await showState(page)
   const write = page.locator('[data-flying]').first()

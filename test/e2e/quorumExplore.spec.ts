@@ -57,7 +57,7 @@ test('the Explore page opens from the menu, and its sliders change the chance of
     for (const method of ['drawn', 'stepwise']) await expect(probability(page, method)).toHaveText(/^0\.6[67]/)
   })
 
-  await test.step('other sizes clear the simulation, and survive a reload', async () => {
+  await test.step('changing the sizes clears the simulation, and the sizes survive a reload', async () => {
     await quorum.rSlider(page).fill('2')
     await expect(probability(page, 'drawn')).toHaveText('–')
     await expect(page).toHaveURL(/n=3&w=1&r=2&p=0\.01&lost=0&show=stale$/)

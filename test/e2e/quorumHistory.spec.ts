@@ -7,7 +7,7 @@ import { expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
 
-// A step is a jump cut here: what is asserted is what stands still.
+// Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const { region, verdict, operation } = historyPane
@@ -120,8 +120,8 @@ test('operations: their messages, their order, their keys, and scrolling', async
   })
 })
 
-test('the history has room in presenter mode and on a small screen', async ({ page }) => {
-  await test.step('presenter mode shows the history, the code or the odds beside the figure', async () => {
+test('the history has enough space in presenter mode and on a small screen', async ({ page }) => {
+  await test.step('presenter mode shows the history, the pseudocode or the staleness pane beside the figure', async () => {
     await open(page, '#/quorum/quorum-stale-read/55')
     await historyTab(page).click()
     await page.keyboard.press('p')

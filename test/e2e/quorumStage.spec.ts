@@ -8,7 +8,7 @@ import { expect, open, present, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { asTable, expectStep, frameOf, pressTo } from './support/ring.ts'
 
-// A step is a jump cut here: what is asserted is what stands still.
+// Without motion, a step shows its final state at once.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const { node } = quorum

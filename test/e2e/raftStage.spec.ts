@@ -54,7 +54,7 @@ test('manual actions on servers, timers, rules and partitions', async ({ page })
     }
   })
 
-  await test.step('timers are held and released', async () => {
+  await test.step('timers are frozen and unfrozen', async () => {
     await page.setViewportSize({ width: 1440, height: 900 })
     for (const [item, notes] of [
       [raft.holdItem, 1],

@@ -2,7 +2,7 @@ import { expect, open, test } from './support/fixtures.ts'
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } })
 
-test('with motion, stepping shows nothing of the routine that it passes over', async ({ page }) => {
+test('animated stepping never displays the routine steps that it skips', async ({ page }) => {
   await open(page, '#/mesos/mesos-blue-file/16')
   await page.evaluate(() => {
     const main = document.querySelector('main') as HTMLElement
@@ -18,7 +18,7 @@ test('with motion, stepping shows nothing of the routine that it passes over', a
     await expect(page.locator('main')).not.toHaveAttribute('data-step', before as string)
     stops.push((await page.locator('main').getAttribute('data-step')) as string)
   }
-  // Routine lies between the stops, and none of it was on screen.
+  // There are routine steps between the stops, and none of them was displayed.
   expect(Number(stops.at(-1)) - 16).toBeGreaterThan(8)
   const seen = await page.evaluate(() => [...(window as unknown as { stepsSeen: Set<string> }).stepsSeen])
   expect(seen).toEqual(stops)

@@ -9,7 +9,9 @@ import { pressTo } from './support/ring.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('a job with functions can be model checked, and the page works while a slow function runs', async ({ page }) => {
+test('a job with user-defined functions can be model checked, and the page stays responsive while a slow function runs', async ({
+  page,
+}) => {
   await open(page, '#/mapreduce/mapreduce-average/0')
   const model = await modelOf('mapreduce-average')
   await showInvariants(page)
@@ -25,7 +27,7 @@ test('a job with functions can be model checked, and the page works while a slow
   await expect(common.infoNotices(page)).toBeVisible()
   await pressTo(page, 'ArrowRight', 1)
   await expect(common.infoNotices(page)).toBeVisible()
-  // On a slow machine the time limit comes first.
+  // On a slow machine, the time limit is reached before the work limit.
   const reasons = [
     formatFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'work' }),
     formatFailure({ kind: 'functionStopped', name: 'map', line: null, limit: 'time' }),

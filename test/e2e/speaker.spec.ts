@@ -9,7 +9,7 @@ import { questionAt } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { expectStep } from './support/ring.ts'
 
-/** A window that is being loaded takes no keys until its run is there. */
+/** Presses Home until the presentation is at step 0. A window that is still loading its run ignores keys. */
 async function startOver(speaker: Page, presenting: Page) {
   await expect(async () => {
     await speaker.keyboard.press('Home')
@@ -19,7 +19,7 @@ async function startOver(speaker: Page, presenting: Page) {
 
 test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
 
-test('the speaker’s window follows the one that presents, and leads it', async ({ page, context }) => {
+test('the speaker window follows the presentation window and can control it', async ({ page, context }) => {
   await context.clock.install()
   await open(page, '#/chord/chord-join-50')
   await page.keyboard.press('p')
@@ -34,7 +34,7 @@ test('the speaker’s window follows the one that presents, and leads it', async
   await expect(notes).toContainText(first.beat.question)
   await expect(next).toContainText(second.claim)
 
-  await test.step('steps there are seen here', async () => {
+  await test.step('steps in the presentation appear in the speaker window', async () => {
     await page.keyboard.press('ArrowRight')
     await expect(notes).toContainText(second.claim)
     await expect(next).toContainText(third.claim)
@@ -43,8 +43,8 @@ test('the speaker’s window follows the one that presents, and leads it', async
     await expect(plainNarration(ahead)).toHaveText(third.claim)
   })
 
-  await test.step('keys here move the window there', async () => {
-    // As another page does in the mirror.
+  await test.step('keys in the speaker window control the presentation', async () => {
+    // Move the focus into the mirror, as a newly loaded page there would.
     await mirror.locator('main').evaluate((main) => main.focus())
     await speaker.keyboard.press('ArrowRight')
     await expectStep(page, 9)
@@ -56,7 +56,7 @@ test('the speaker’s window follows the one that presents, and leads it', async
     await expectStep(page, 0)
   })
 
-  await test.step('a window that is covered draws nothing, and steps all the same', async () => {
+  await test.step('a hidden presentation window gets no animation frames but still steps', async () => {
     await page.emulateMedia({ reducedMotion: 'no-preference' })
     await page.evaluate(() => {
       Object.defineProperty(document, 'hidden', { value: true })
@@ -66,14 +66,14 @@ test('the speaker’s window follows the one that presents, and leads it', async
     await expectStep(page, 7)
   })
 
-  await test.step('after a reload it is still followed, and still in key steps', async () => {
+  await test.step('after a reload, the presentation is still connected and still in key step mode', async () => {
     await page.reload()
     await expect(page.locator('[data-mode="presenter"]')).toHaveCount(1)
     await startOver(speaker, page)
     await expect(page.locator('main [aria-current="step"]')).toBeAttached()
   })
 
-  await test.step('everybody can read it', async () => {
+  await test.step('the speaker window is accessible and fits the screen', async () => {
     await expectNoViolations(speaker, 'speaker')
     for (const size of [
       { width: 1440, height: 900 },
@@ -91,7 +91,7 @@ test('the speaker’s window follows the one that presents, and leads it', async
     await expect(speaker.getByRole('timer')).toHaveText(/^12:\d\d$/)
   })
 
-  await test.step('closed, it is opened again where it was', async () => {
+  await test.step('a closed presentation reopens at the same step', async () => {
     await speaker.keyboard.press('ArrowRight')
     await expectStep(page, 7)
     await page.close()
@@ -104,7 +104,10 @@ test('the speaker’s window follows the one that presents, and leads it', async
   })
 })
 
-test('a page that a lecture stops at has its notes there, and its place in the plan', async ({ page, context }) => {
+test('at a lecture page, the speaker window shows its notes and the progress against the schedule', async ({
+  page,
+  context,
+}) => {
   await open(page, '#/lecture-1')
   await lecture.stop(page, questionAt('directory')).click()
   await expect(page).toHaveURL(/directory/)
@@ -122,7 +125,7 @@ test('a page that a lecture stops at has its notes there, and its place in the p
   await speaker.close()
 })
 
-test('nobody is led through the steps that slides are made of', async ({ page, context }) => {
+test('the steps visited during an export are not broadcast to the speaker window', async ({ page, context }) => {
   await open(page, '#/chord/chord-join-50/10')
   const opening = context.waitForEvent('page')
   await page.keyboard.press('s')

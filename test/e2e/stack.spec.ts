@@ -19,13 +19,13 @@ async function toEnd(page: Page) {
   await stack.figure(page).press('End')
 }
 
-/** A row of the table of failure costs, as the model computes it. */
+/** Returns a row of the table of failure costs, as the model computes it. */
 function costAt({ recording, scenario }: RunModel, step: number, layer: string) {
   const picture = pictureOf(recording.frame(step), scenario.config, outagesOf(recording)[0])
   return costsOf(picture).find((cost) => cost.layer === layer)
 }
 
-test('from the two stacks to get("rose") → 4, with the hash of Node; a crash by keyboard is a branch that its link keeps', async ({
+test('the stack runs to get("rose") → 4 with the same hash as in Node.js, and a crash by keyboard creates a branch that survives a reload', async ({
   page,
 }) => {
   await open(page, '#/tiers/stacks')

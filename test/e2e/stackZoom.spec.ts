@@ -12,10 +12,10 @@ const RUN = '#/stack/stack-word-count'
 const expectLab = (page: Page, lab: string) =>
   expect(page.locator(`main[data-lab=${lab}][data-recording=false]:not([inert])`)).toBeVisible()
 
-test('each layer opens in its lab at the same step, and leads back at the step that is reached there', async ({
+test('each layer opens in its own lab at the same step, and returning to the stack keeps the step reached there', async ({
   page,
 }) => {
-  // A phone has the least room for the way back, and the fewest marks for axe to go through.
+  // A phone has the least space for the back button, and the fewest elements for axe to check.
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, `${RUN}/300/x`)
   await expectLab(page, 'stack')
@@ -38,7 +38,7 @@ test('each layer opens in its lab at the same step, and leads back at the step t
   }
 })
 
-test('a link opens a layer; a crash there is one of the stack; Back and a projection keep the zoom', async ({
+test('a link opens a layer, a crash there affects the whole stack, and Back and presenter mode keep the layer open', async ({
   page,
 }) => {
   await open(page, `${RUN}/300/x/in-chord`)

@@ -3,14 +3,14 @@ import { expect, open, present, test } from './support/fixtures.ts'
 import { withoutPainting } from './support/painting.ts'
 import { findMoved } from './support/standStill.ts'
 
-// What is fixed stands still while a lecturer steps, and the last row can read all of it. `LAYOUT=all` goes through
-// every step.
+// Checks that fixed elements do not move while a lecturer steps, and that all text is large enough for a lecture hall.
+// `LAYOUT=all` checks every step.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1920, height: 1080 } })
 
 const steps = process.env.LAYOUT === 'all' ? Number.POSITIVE_INFINITY : 5
 
 for (const { lab, places } of everyRun) {
-  test(`${lab}, presented: no step moves what has a place`, async ({ page }) => {
+  test(`${lab} in presenter mode: no step moves a fixed element`, async ({ page }) => {
     const found: string[] = []
     for (const place of places) {
       await open(page, `#/${place}/0/x`)

@@ -10,10 +10,10 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { expect, holdBack, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
-// Colours are read at rest, not halfway through a fade.
+// Use reduced motion so that colors are not measured halfway through a fade.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-/** Presses a button of the dialog; gives the file's name and content. */
+/** Clicks a button in the export dialog, and returns the name and content of the downloaded file. */
 async function take(page: Page, button: (dialog: Locator) => Locator) {
   const download = page.waitForEvent('download')
   await button(page.getByRole('dialog')).click()
@@ -28,7 +28,7 @@ async function openExportDialog(page: Page) {
   await expect(page.getByRole('dialog')).toBeVisible()
 }
 
-test('the exported SVG stands alone, and says what is on screen', { tag: '@quick' }, async ({ page }) => {
+test('the exported SVG is self-contained and has the same text as the screen', { tag: '@quick' }, async ({ page }) => {
   const model = await modelOf('chord-join-50')
   await openExportDialog(page)
   const { name, content } = await take(page, exporting.svg)
@@ -45,12 +45,12 @@ test('the exported SVG stands alone, and says what is on screen', { tag: '@quick
         faults: parsed.querySelectorAll('parsererror').length,
         lost: named.filter((id) => !ids.has(id)),
       }
-      // The page's policy would complain of a style sheet in what it reads.
+      // Remove the style sheet, because parsing it would violate the page's Content Security Policy.
     },
     svg.replace(/<style>.*?<\/style>/s, ''),
   )
   expect(read).toMatchObject({ faults: 0, lost: [] })
-  // The picture breaks the sentence into lines and pieces.
+  // The SVG splits the sentence into lines and spans, so ignore whitespace.
   const withoutSpaces = (text: string) => text.replace(/\s/g, '')
   expect(withoutSpaces(read.words)).toContain(withoutSpaces(model.narrationAt(10)))
   expect(read.words).toContain('notify(50)')
@@ -62,13 +62,13 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
   await openExportDialog(page)
   await expectNoViolations(page, 'the dialog')
 
-  await test.step('the PNG has two pixels to one of the page', async () => {
+  await test.step('the PNG has two pixels per CSS pixel', async () => {
     const { content } = await take(page, exporting.png)
     const box = await page.locator('[data-stage]').boundingBox()
     expect(content.readUInt32BE(16)).toBe(Math.round(2 * (box?.width ?? 0)))
   })
 
-  await test.step('the trace is what the command line prints', async () => {
+  await test.step('the trace equals the output of the command line', async () => {
     const { name, content } = await take(page, exporting.trace)
     expect(name).toBe('node-50-joins-the-ring.jsonl')
     const file = 'public/scenarios/chord-join-50.json'
@@ -76,7 +76,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     expect(content.toString()).toBe(printed.toString())
   })
 
-  await test.step('the beats are slides and a hand-out, and the page is where it was', async () => {
+  await test.step('the key steps are exported as slides and a handout, and the page stays at its step', async () => {
     const slides = await take(page, exporting.slides)
     expect(slides.name).toBe('node-50-joins-the-ring.pptx')
     const parts = unzipSync(slides.content)
@@ -85,7 +85,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     const { question, notes } = model.keySteps[1].beat
     expect(textOf('ppt/slides/slide2.xml')).toContain(question)
     expect(textOf('ppt/notesSlides/notesSlide2.xml')).toContain(`${question} ${notes}`)
-    // As projected: without code beside it, over the width of the page.
+    // The image uses the presenter layout: full page width, without the pseudocode.
     const picture = Buffer.from(parts['ppt/media/image-2-1.png'] ?? [])
     expect(picture.readUInt32BE(16)).toBeGreaterThan(2 * 0.9 * (page.viewportSize()?.width ?? 0))
     const handout = await PDFDocument.load((await take(page, exporting.pdf)).content)
@@ -93,7 +93,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     await expect(page.locator('main')).toHaveAttribute('data-step', '10')
   })
 
-  await test.step('the stretch from step to step moves', async () => {
+  await test.step('a range of steps is exported as an animated GIF', async () => {
     await exporting.firstStep(page).fill('9')
     await exporting.lastStep(page).fill('11')
     const { name, content } = await take(page, exporting.gif)
@@ -101,9 +101,9 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     expect(content.toString('latin1').split('\x21\xf9\x04')).toHaveLength(4)
   })
 
-  await test.step('a long animation can be cancelled, and the page is where it was', async () => {
+  await test.step('a long animation export can be canceled, and the page returns to its step', async () => {
     await exporting.firstStep(page).fill('0')
-    // No picture is ready before the button is pressed, however fast the machine is.
+    // Delay image decoding until Cancel is clicked, so that the export cannot finish first on a fast machine.
     await page.evaluate(() => {
       const { decode } = HTMLImageElement.prototype
       const pressed = new Promise((go) => {
@@ -123,12 +123,12 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
   })
 })
 
-test('a whole lecture becomes slides run by run, and can be cancelled', async ({ page }) => {
+test('a whole lecture is exported as slides run by run, and the export can be canceled', async ({ page }) => {
   await open(page, '#/lecture-2')
   await exporting.lectureSlides(page).click()
   const dialog = page.getByRole('dialog')
   await expect(dialog).toHaveAccessibleName(new RegExp(lectures[1].title))
-  // It gets to its second run, when the slides of the first one are drawn, and no further.
+  // Block the later scenarios, so that the export draws the first run, reaches the second, and cannot finish.
   const release = await holdBack(page, /scenarios\/(?!tiers-request|tiers-cold-cache)/)
   const second = page.waitForURL(/tiers-cold-cache/)
   await exporting.slides(dialog).click()

@@ -13,7 +13,7 @@ async function letRun(page, names) {
   for (const name of names) await ui.runThread(page, name).click()
 }
 
-/** The model of a built-in scenario in which only these threads run, in this order. */
+/** Returns the model of a built-in scenario in which only these threads run, in this order. */
 async function modelWithOrder(name: string, order: string[]) {
   const { schema, lab, title, config } = (await modelOf(name)).scenario
   const actions = order.map((node) => ({ do: 'run', node }))
@@ -22,11 +22,13 @@ async function modelWithOrder(name: string, order: string[]) {
 
 const lastLineOf = ({ recording, protocol }) => narratePlainly(recording.steps.at(-1), protocol)
 
-/** The heading of a result: its sign, the counter's final value, and the number of its interleavings. */
+/** Matches the heading of a result: its symbol, the counter's final value, and its number of interleavings. */
 const heading = (sign: string, value: number, count: number) =>
   new RegExp(`^${sign} ${formatOutcome(counterCode(value))}\\D+${count}\\b`)
 
-test('K8: a student orders two threads by hand, opens a listed order, and adds the lock', async ({ page }) => {
+test('K8: a student schedules two threads manually, opens a listed interleaving, and adds the lock', async ({
+  page,
+}) => {
   await open(page, '#/threads/threads-counter')
   await ui.showAllInterleavings(page).click()
   const headings = ui.results(page).locator('p')
@@ -40,7 +42,7 @@ test('K8: a student orders two threads by hand, opens a listed order, and adds t
   await expect(headings).toHaveText([heading('✓', 2, 10)])
 })
 
-test('K8: the deadlock challenge is solved by four choices, and the ring is drawn', async ({ page }) => {
+test('K8: the deadlock challenge is solved in four choices, and the wait-for cycle is drawn', async ({ page }) => {
   const order = ['P2', 'P1', 'P1', 'P2']
   const model = await modelWithOrder('threads-challenge-deadlock', order)
   await open(page, '#/threads/threads-challenge-deadlock')
@@ -50,7 +52,7 @@ test('K8: the deadlock challenge is solved by four choices, and the ring is draw
   await expect(ui.solvedMessage(page)).toBeVisible()
 })
 
-test('K8: mail that is sent by hand arrives before the next turn', async ({ page }) => {
+test('K8: with manual scheduling, a sent message arrives before the next turn', async ({ page }) => {
   const order = ['M', 'M', 'S1']
   const model = await modelWithOrder('threads-master', order)
   expect(model.recording.frame(model.lastStep).state('S1').locals).toEqual({ x: 2 })

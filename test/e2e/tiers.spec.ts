@@ -8,7 +8,9 @@ import { setViewOption } from './support/stageMenus.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-test('K4, Extreme Computing: a page waits for the slowest; a hedge cuts the tail of thousands', async ({ page }) => {
+test('K4, Extreme Computing: a page waits for its slowest service, and hedging reduces the tail latency', async ({
+  page,
+}) => {
   await open(page, '#/tiers/tiers-fan-out/19/x')
   await expect(page.locator('[data-wait][data-outcome=waiting]')).toHaveAttribute('data-wait', '3a')
   await ui.latencyTab(page).click()

@@ -32,13 +32,13 @@ async function press(page: Page, key: string, position: number) {
   await expectPosition(page, position)
 }
 
-/** Which step each column stands at. */
+/** Returns the current step of each column. */
 async function cursors(page: Page): Promise<number[]> {
   const found = VARIANTS.map((variant) => column(page, variant).getAttribute('data-cursor'))
   return (await Promise.all(found)).map(Number)
 }
 
-/** Presses a key `count` times inside the page, which paints none of the positions between. Returns each frame. */
+/** Presses a key `count` times inside the page, without painting the intermediate positions. Returns each frame. */
 function framesWhilePressing(page: Page, key: string, count: number) {
   return page_(page).evaluate(
     async (root: HTMLElement, [pressed, times]) => {
@@ -73,11 +73,11 @@ async function expectAdjustments(page: Page, scenario, count: number) {
   for (const note of notes) await expect(column(page, 'corrected').locator('[data-adjustments]')).toContainText(note)
 }
 
-test('Zave, two rings: step by step with the keys to where the paper breaks, and back', async ({ page }) => {
+test('Zave, two rings: the keyboard steps to the failure of the paper variant and back', async ({ page }) => {
   await openVariants(page, TWO_RINGS)
   await expectPosition(page, 0)
   expect(await cursors(page)).toEqual([0, 0, 0])
-  // Both failures, by actions; the second one breaks the paper's ring.
+  // Jump from action to action through both failures. The second failure breaks the ring of the paper variant.
   for (const position of [1, 10, 14, 20, 28]) await press(page, ']', position)
   await press(page, '[', 20)
   await press(page, 'End', 45)
@@ -91,10 +91,10 @@ test('Zave, two rings: step by step with the keys to where the paper breaks, and
   expect((await framesWhilePressing(page, 'ArrowLeft', 45)).reverse()).toEqual(forward)
 })
 
-test('three variants at the end of one script: who waits, what broke and where, as a table', async ({ page }) => {
+test('three variants run one scenario: waiting, violations, the slider, and the table view', async ({ page }) => {
   const model = await modelOfPage()
 
-  await test.step('a variant that has done an action waits for the others', async () => {
+  await test.step('a variant that has finished an action waits for the others', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
     await page.keyboard.press('[')
     await page.keyboard.press('ArrowRight')
@@ -102,7 +102,7 @@ test('three variants at the end of one script: who waits, what broke and where, 
     await expect(column(page, 'paper')).not.toHaveAttribute('data-waits', 'true')
   })
 
-  await test.step('the verdict that breaks names its step and leads to it; the timeline marks it', async () => {
+  await test.step('a violated invariant links to its step, and the timeline marks that step', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
     const broken = column(page, 'paper').locator('[data-property="AtMostOneRing"]')
     await expect(broken).toHaveAttribute('data-state', 'violated')
@@ -124,7 +124,7 @@ test('three variants at the end of one script: who waits, what broke and where, 
     await expectSummary(page, Number(position) - 1)
   })
 
-  await test.step('the slider moves along the common timeline', async () => {
+  await test.step('the slider moves along the shared timeline', async () => {
     await openVariants(page, TWO_RINGS)
     const slider = variants.positionSlider(page)
     await slider.focus()
@@ -139,23 +139,23 @@ test('three variants at the end of one script: who waits, what broke and where, 
     await expect(page).toHaveURL(/chord-broken-two-rings\/45\/x$/)
   })
 
-  await test.step('an address beyond the end leads to the end, and says so', async () => {
+  await test.step('a URL with a position beyond the end opens the last position and is corrected', async () => {
     await openVariants(page, `${TWO_RINGS}/900`)
     await expectPosition(page, 45)
     await expect(page).toHaveURL(/chord-broken-two-rings\/45\/x$/)
   })
 
-  await test.step('another script is chosen on the page; what had to be adjusted is said', async () => {
+  await test.step('another scenario can be chosen, and the page lists the adjustments that it needed', async () => {
     await openVariants(page, TWO_RINGS)
     await variants.scenarioChoice(page).click()
     await page.locator('[data-scenario="chord-lost-notify"]').click()
     await expect(page_(page)).toHaveAttribute('data-positions', '26')
     await expectAdjustments(page, (await modelOf('chord-lost-notify')).scenario, 1)
-    // The focus is on the button of the menu: the keys are those of the page.
+    // The page's shortcuts still work while the menu button has the focus.
     await press(page, 'ArrowRight', 1)
   })
 
-  await test.step('as a table: rings and verdicts of the three variants', async () => {
+  await test.step('the table view shows the rings and verdicts of the three variants', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
     await common.tableViewToggle(page).check()
     const frames = model.columns.map(({ recording }, i) => recording.frame(cursorOf(model, i, 45)))
@@ -171,7 +171,7 @@ test('three variants at the end of one script: who waits, what broke and where, 
 })
 
 test('the URL of the page, and its links into the lab', async ({ page }) => {
-  await test.step('a reload keeps scenario and position; so does the way back from the lab', async () => {
+  await test.step('the scenario and the position survive a reload and a return from the lab', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
     await press(page, 'ArrowLeft', 44)
     await expect(page).toHaveURL(/variants\/chord-broken-two-rings\/44\/x$/)
@@ -185,14 +185,14 @@ test('the URL of the page, and its links into the lab', async ({ page }) => {
     await expectPosition(page, 44)
   })
 
-  await test.step('a column of another variant opens as a scenario of its own, at its step', async () => {
+  await test.step('the column of another variant opens as its own scenario, at its current step', async () => {
     await openVariants(page, `${TWO_RINGS}/45`)
     await column(page, 'corrected').getByRole('link').click()
     await expectStep(page, 34)
     await expect(dht.scenarioPicker(page)).toContainText((await modelOfPage()).columns[2].scenario.title)
   })
 
-  await test.step('an address that names nothing is said, and the first script is shown', async () => {
+  await test.step('an invalid URL shows an error and the first scenario', async () => {
     await openVariants(page, '#/chord/variants/~broken/3')
     await expect(common.errorNotices(page)).toBeVisible()
     await expectPosition(page, 0)
@@ -200,9 +200,7 @@ test('the URL of the page, and its links into the lab', async ({ page }) => {
   })
 })
 
-test('the picker leads to the page, which compares the branch that is open and keeps it in the URL', async ({
-  page,
-}) => {
+test('the picker opens the page, which compares the open branch and keeps it in the URL', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
   await page.locator('svg [data-node="20"]').click({ button: 'right' })
   await common.crashItem(page).click()
@@ -220,7 +218,7 @@ test('the picker leads to the page, which compares the branch that is open and k
   for (const variant of VARIANTS) {
     await expect(column(page, variant).locator('[data-node="20"]')).toHaveAttribute('data-standing', 'down')
   }
-  // The address follows a moment later: a reload before that would lead to where the page was.
+  // The URL updates after a short delay. Reloading earlier would restore the previous position.
   const position = await page_(page).getAttribute('data-position')
   await expect(page).toHaveURL(new RegExp(`variants/~[\\w-]+/${position}$`))
   await page.reload()

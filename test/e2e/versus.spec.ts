@@ -11,7 +11,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 const freshnessLabel = async () => labelOf(await modelOf('quorum-leader-lost'), 'FreshReads')
 const crash = (node: number, at_step: number) => ({ parent: 0, action: { do: 'crash', node, at_step } })
 
-test('by keyboard, a branch stands beside its parent, then beside another one of the tree; the link keeps both', async ({
+test('by keyboard, a branch is compared with its parent and then with another branch, and the link keeps both', async ({
   page,
 }) => {
   await open(page, `#/chord/chord-join-50/2/${pack({ v: 2, branches: [crash(8, 2), crash(4, 1)], current: 1 })}`)
@@ -38,7 +38,7 @@ test('by keyboard, a branch stands beside its parent, then beside another one of
   await expect(common.branchMenu(page, 2, 3)).toBeVisible()
 })
 
-test('a pair of the contents is presented; runs of two labs stand together; a wrong link says which side', async ({
+test('a built-in pair works in presenter mode, runs of two labs can be compared, and a link error names the side', async ({
   page,
 }) => {
   await open(page, '#/quorum/leaders/at/999')
@@ -52,10 +52,10 @@ test('a pair of the contents is presented; runs of two labs stand together; a wr
   await expect(comparison.unknownScenario(page, 'B', 'none')).toBeVisible()
 })
 
-test.describe('on a dark phone', () => {
+test.describe('on a phone with the dark theme', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' })
 
-  test('by touch, one side gets another R, and its get is fresh', async ({ page }) => {
+  test('by touch, one side gets a larger R, and its get returns a fresh value', async ({ page }) => {
     await open(page, '#/quorum/quorum-n3-alone-nil')
     await common.moreMenu(page).tap()
     await comparison.openItem(page).tap()

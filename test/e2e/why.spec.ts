@@ -10,14 +10,14 @@ import { modelOf, type RunModel } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
-/** The causes of a step, or its effects, as the pane lists them. */
+/** Returns the causes or the effects of a step, as the pane lists them. */
 function explain({ protocol, scenario, recording }: RunModel, story: typeof causesOf, step: number) {
   const causes = new Causes(recording, protocol.behaviour(scenario))
   const run = { causes, recording, names: protocol, listing: protocol.listing(scenario) }
   return [...story(run, recording.step(step))].filter((link) => link !== undefined)
 }
 
-test('a node of the sentence is lit in figure, code and timeline, and a message the other way round', async ({
+test('hovering over a node in the sentence highlights it in the figure, code and timeline, and hovering over a message highlights it in the sentence', async ({
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/15')
@@ -35,7 +35,9 @@ test('a node of the sentence is lit in figure, code and timeline, and a message 
   await expect(why.pane(page)).toContainText(write.how)
 })
 
-test('by keyboard: what 58 needs notify for, and nothing of it while one predicts', async ({ page }) => {
+test('the keyboard shows the causes and effects of notify at node 58, and future effects are hidden during prediction', async ({
+  page,
+}) => {
   await open(page, '#/chord/chord-join-50/11')
   await page.keyboard.press('y')
   const model = await modelOf('chord-join-50')
@@ -65,7 +67,7 @@ test('by keyboard: what 58 needs notify for, and nothing of it while one predict
   await expect(why.pane(page)).toBeHidden()
 })
 
-test('which reducer gets "rose", and why', async ({ page }) => {
+test('the pane explains which reducer gets "rose"', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-word-count/293')
   await why.open(page).click()
   await why.valuesTab(page).click()
@@ -76,7 +78,7 @@ test('which reducer gets "rose", and why', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } })
 
-  test('a tap says what stale means, and another why this get is', async ({ page }) => {
+  test('a tap defines "stale", and another tap explains why this get is stale', async ({ page }) => {
     await open(page, '#/quorum/quorum-stale-read/34')
     await why.staleVerdict(common.narration(page)).tap()
     await expect(page.getByRole('note')).toContainText(glossary['stale|stale read'])

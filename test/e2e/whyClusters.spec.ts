@@ -17,7 +17,9 @@ import { plainNarration } from './support/model.ts'
 const expectNarration = (page: Page, sentence: string) =>
   expect(plainNarration(page)).toHaveText(sentence.replaceAll('*', ''))
 
-/** The point of the plot at a share of the time and a number of machines. */
+/**
+ * Returns the page coordinates of a point in the plot, given as a fraction of the time axis and a number of machines.
+ */
 async function at(page: Page, along: number, machines: number): Promise<[number, number]> {
   const box = await rent.loadPlot(page).boundingBox()
   if (box === null) throw new Error('The load has no place')
@@ -31,7 +33,9 @@ async function drag(page: Page, from: [number, number], to: [number, number]) {
   await page.mouse.up()
 }
 
-test('K1: a load is drawn by mouse and keys, the owned line is dragged, and the link keeps both', async ({ page }) => {
+test('K1: a load is drawn by mouse and keyboard, the line of owned machines is dragged, and the link keeps both', async ({
+  page,
+}) => {
   await open(page, '#/tiers/rent')
   await expectNarration(page, loadSentence(START.load, costsOf(START)))
   await expect(page.getByRole('heading', { name: breakEvenText(costsOf(START)) })).toBeVisible()
@@ -47,7 +51,7 @@ test('K1: a load is drawn by mouse and keys, the owned line is dragged, and the 
   await expect(page.getByRole('row', { name: '2:00 61 0 36' })).toBeVisible()
 })
 
-test('K1: the lecture goes through its beats, and a projected load can be drawn on', async ({ page }) => {
+test('K1: the lecture steps through its key steps, and the load can be drawn in presenter mode', async ({ page }) => {
   await open(page, '#/lecture-2')
   await rent.lectureItem(page).click()
   await expectNarration(page, rentBeats.beats[0].claim)
@@ -63,7 +67,7 @@ test('K1: the lecture goes through its beats, and a projected load can be drawn 
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } })
 
-  test('K1: a finger draws the load of a year', async ({ page }) => {
+  test('K1: the load of a year is drawn by touch', async ({ page }) => {
     await open(page, '#/tiers/rent')
     await rent.year(page).tap()
     const screen = await page.context().newCDPSession(page)
@@ -80,7 +84,7 @@ test.describe('on a phone', () => {
   })
 })
 
-test('S1: a faster disk puts off the year in which a day is too short; more machines shorten the pass', async ({
+test('S1: a faster disk delays the year in which a scan exceeds a day, and more machines shorten the scan', async ({
   page,
 }) => {
   const faster = { ...GROWTH, rate_mb_s: STOPS.rate_mb_s[STOPS.rate_mb_s.indexOf(GROWTH.rate_mb_s) + 1] }
@@ -98,7 +102,9 @@ test('S1: a faster disk puts off the year in which a day is too short; more mach
   await expect(page).toHaveURL(/show=size.*machines=200/)
 })
 
-test('S2: a part lights what it stands on, stops without it, and leads into its lab', async ({ page }) => {
+test('S2: a component highlights its dependencies, stops when one is removed, and links to its lab', async ({
+  page,
+}) => {
   await open(page, '#/tiers/stacks')
   await stacks.part(page, 'Hive').click()
   await expect(stacks.part(page, 'SparkSQL', 'counterpart')).toBeVisible()

@@ -20,7 +20,7 @@ function record(name: string) {
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
-  // When many nodes crash at once, the last crash stands for all of them.
+  // When many nodes crash at once, only the last crash is listed.
   const steps = recording.steps.filter((step) => step.kind !== 'crash' || !isRoutine(step))
   return { scenario, protocol, recording, steps, result: recorder.result() }
 }

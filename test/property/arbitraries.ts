@@ -8,8 +8,8 @@ import { chord } from '../../src/protocols/chord/protocol.ts'
 import { relay, relayScenario } from '../support/relay.ts'
 import { type Document, read } from '../support/scenarios.ts'
 
-// Scenarios by chance. Each is made from plain numbers by a function that keeps it valid, so that a smaller
-// list of numbers is a smaller scenario, and shrinking never leaves the format.
+// Generators of random scenarios. Each scenario is built from plain numbers by a function that keeps it valid, so
+// smaller numbers give a smaller scenario and shrinking never produces an invalid one.
 
 const milliseconds = fc.integer({ min: 1, max: 400 }).map((n) => n / 10)
 
@@ -38,19 +38,22 @@ const latency: fc.Arbitrary<Latency> = fc.oneof(
 
 const percent = (max: number) => fc.integer({ min: 0, max }).map((n) => n / 100)
 
-// Every copy of a message makes copies of what follows from it, so duplication stays well below 1.
+// A duplicated message also duplicates the messages that it causes, so the duplication rate must stay well below 1.
 export const network = fc.record({ latency_ms: latency, loss: percent(30), duplication: percent(20) })
 export const reliableNetwork = latency.map((latency_ms) => ({ latency_ms, loss: 0, duplication: 0 }))
 
 export const seed = fc.nat({ max: 2 ** 31 })
 
-/** When an action happens: after the one before, or so many milliseconds after it was to happen. */
+/**
+ * The delay in milliseconds since the previous timed action, or undefined to wait until the previous action has
+ * finished.
+ */
 const when = fc.option(fc.integer({ min: 0, max: 60 }), { nil: undefined, freq: 2 })
 
-/** What a planned or made-up action is drawn from. */
+/** The random numbers from which one scripted action or user action is built. */
 export interface Draft {
   readonly verb: number
-  /** Choices among whatever there is to choose from. */
+  /** `a`, `b` and `c` select the action's arguments, such as its node or key. */
   readonly a: number
   readonly b: number
   readonly c: number
@@ -67,7 +70,7 @@ export const draft: fc.Arbitrary<Draft> = fc.record({
 
 export const pick = <T>(items: readonly T[], n: number): T => items[n % items.length] as T
 
-/** Gives each action its time: the sum of what was drawn before it, where it has one. */
+/** Sets `at_ms` on each action that has a delay, to the sum of the delays so far. */
 export function timed(actions: readonly (Document | undefined)[], drafts: readonly Draft[]): Document[] {
   let now_ms = 0
   return actions.flatMap((action, i) => {
@@ -97,7 +100,7 @@ const ring = (sizes: { min: number; max: number }): fc.Arbitrary<Ring> =>
     })
   })
 
-/** Slides 13 to 28 half of the time, and every other way to run the protocol. */
+/** Half of the time, the version from slides 13 to 28. Otherwise, any other configuration of the protocol. */
 const versions: fc.Arbitrary<Document> = fc.oneof(
   fc.constant({}),
   fc
@@ -119,7 +122,7 @@ const versions: fc.Arbitrary<Document> = fc.oneof(
     .map((version) => version as Document),
 )
 
-/** Turns drafts into actions that the ring's members can do by then. */
+/** Turns seeds into actions that are valid for the ring's members at that point. */
 function chordActions({ bits, nodes }: Ring, drafts: readonly Draft[], byHand: readonly (Draft & { step: number })[]) {
   const size = 2 ** bits
   const present = new Set(nodes)
@@ -188,7 +191,10 @@ function chordActions({ bits, nodes }: Ring, drafts: readonly Draft[], byHand: r
   return [...timed(planned, drafts), ...interventions]
 }
 
-/** Meddles with message number `b` of those that are in flight then; `aimed` makes an id of it. */
+/**
+ * Returns an action that drops, delivers, delays or duplicates the in-flight message selected by `b`.
+ * `targetInFlightMessages` later turns this index into a message id.
+ */
 export function meddling(verb: number, b: number, c: number): Document {
   const message = 1 + b
   if (verb < 14) return { do: 'drop', message }
@@ -197,7 +203,7 @@ export function meddling(verb: number, b: number, c: number): Document {
   return { do: 'duplicate', message }
 }
 
-/** Aims each intervention on a message at one that is in flight at its step, where there is one. */
+/** Points each user action on a message at a message that is in flight at its step, if there is one. */
 export function aimed<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario): Scenario {
   const byHand = (action: Action) => action.at_step !== undefined
   const interventions = scenario.actions.filter(byHand).sort((a, b) => (a.at_step ?? 0) - (b.at_step ?? 0))
@@ -224,7 +230,7 @@ export const intervention = fc
   .tuple(draft, fc.oneof(fc.nat({ max: 12 }), fc.nat({ max: 50 })))
   .map(([one, step]) => ({ ...one, step }))
 
-/** A scenario of Chord with anything in it: joins, failures, loss, partitions, interventions. */
+/** Chord scenarios with any mix of joins, failures, message loss, partitions and user actions. */
 export const chordDocuments: fc.Arbitrary<Document> = fc
   .record({
     ring: ring({ min: 1, max: 8 }),
@@ -259,7 +265,7 @@ function documentOf({ bits, nodes, keys }: Ring, actions: readonly Document[], v
   }
 }
 
-/** A document that leaves out or names what has a default, and says what it expects. */
+/** Documents that either omit or spell out the fields with defaults, and that may have expectations. */
 export const fullDocuments: fc.Arbitrary<Document> = fc
   .record({
     document: chordDocuments,
@@ -285,7 +291,7 @@ export const fullDocuments: fc.Arbitrary<Document> = fc
     )
   })
 
-/** Nodes that join a ring, some of them at once, in a network that delays and reorders but loses nothing. */
+/** Rings that nodes join, some concurrently, on a network that delays and reorders messages but loses none. */
 export const joiningRings: fc.Arbitrary<{
   scenario: Scenario
   members: readonly number[]
@@ -298,7 +304,7 @@ export const joiningRings: fc.Arbitrary<{
       maxLength: 6,
       size: 'max',
     }),
-    // Maintenance that goes on while messages of the one before are still under way.
+    // Rounds of maintenance that start while messages of the previous round are still in flight.
     bursts: fc.array(fc.integer({ min: 1, max: 40 }), { maxLength: 10, size: 'max' }),
     network: reliableNetwork,
     seed,
@@ -331,7 +337,7 @@ export const joiningRings: fc.Arbitrary<{
     return { scenario, members: all, keys: ring.keys }
   })
 
-/** Lookups on a ring that starts ideal and stays so. */
+/** Lookups on a ring that is ideal throughout the run. */
 export const idealRings: fc.Arbitrary<{ scenario: Scenario; members: readonly number[] }> = fc
   .record({
     ring: ring({ min: 1, max: 14 }),
@@ -349,7 +355,7 @@ export const idealRings: fc.Arbitrary<{ scenario: Scenario; members: readonly nu
     return { members, scenario: read({ ...documentOf(ring, actions), seed, network }) }
   })
 
-/** Lookups on a ring of which any nodes have died at once, before any repair. */
+/** Lookups on a ring in which several nodes have failed at once, before any repair. */
 export const decimatedRings: fc.Arbitrary<Scenario> = fc
   .record({
     ring: ring({ min: 2, max: 14 }),
@@ -372,7 +378,7 @@ export const decimatedRings: fc.Arbitrary<Scenario> = fc
     return read({ ...documentOf(ring, actions, version), seed })
   })
 
-/** Nodes that leave an ideal ring one after the other, each when the one before has gone. */
+/** Nodes that leave an ideal ring one at a time. */
 export const leavingRings: fc.Arbitrary<{ scenario: Scenario; keys: readonly number[] }> = fc
   .record({
     ring: ring({ min: 2, max: 10 }),
@@ -390,7 +396,7 @@ export const leavingRings: fc.Arbitrary<{ scenario: Scenario; keys: readonly num
     return { keys: ring.keys, scenario: read({ ...documentOf(ring, actions), seed, network }) }
   })
 
-// ---- The relay: timers, choices, operations
+// ---- The relay protocol: timers, choices, operations
 
 const names = ['A', 'B', 'C', 'D', 'E']
 
@@ -440,7 +446,7 @@ export const relayScenarios: fc.Arbitrary<Scenario> = fc
 
 // ---- Branches
 
-/** A scenario, a step of its run (as a share of all), and what is done there by hand. */
+/** A scenario, a step of its run (as a fraction of the run's length), and the user actions at that step. */
 export interface Branching {
   readonly scenario: Scenario
   readonly share: number

@@ -37,7 +37,7 @@ const longLists = fc.record({
   successors: fc.constantFrom(6, 9),
 })
 
-test('Chord: what is offered for a large ring, which is not maintained as a trial, makes it ideal', {
+test('Chord: the remedy for a large ring, which is offered without a trial run, makes the ring ideal', {
   tags: ['slow'],
 }, () => {
   const fault = fc.oneof(
@@ -54,7 +54,7 @@ test('Chord: what is offered for a large ring, which is not maintained as a tria
       const resultOf = (actions) => chordResult(chordScenario(actions, { config: { bits: 12, nodes, ...given } }))
       const { stuck } = resultOf([action])
       const remedy = stuck[0]?.remedy ?? []
-      // Without lists, nobody can heal a crash; the nodes can come back.
+      // Without successor lists, the ring cannot repair a crash, but recovering the nodes is still a remedy.
       expect(stuck.length > 0 && remedy.length > 0).toBe(true)
       expect(resultOf([action, ...remedy]).properties.Ideal).toBe('holds')
     }),
@@ -66,7 +66,7 @@ test.each([
   [1, [{ do: 'recover' }, { do: 'join' }, { do: 'maintain' }]],
   [2, [{ do: 'maintain' }, { do: 'join' }, { do: 'maintain' }]],
 ])(
-  'Chord, paper, lists of %i: who joins before a node that is gone is told so, and joins by the remedy',
+  'Chord, paper variant, successor lists of %i: a join in front of a failed node is reported as stuck, and the remedy completes it',
   (successors, remedy) => {
     const actions = [
       { do: 'fail', node: 40 },
@@ -82,7 +82,7 @@ test.each([
   },
 )
 
-test('Chord: no run ends in silence, and following the remedies ends within a few rounds', () => {
+test('Chord: every broken run reports why it is stuck, and the remedies repair it within a few rounds', () => {
   let brokenRuns = 0
   fc.assert(
     fc.property(

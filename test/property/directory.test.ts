@@ -14,14 +14,14 @@ import { movedByHashing, movedByModulo, rangeOf } from '../../src/protocols/chor
 import { ownerOf } from '../../src/protocols/dht/identifiers.ts'
 
 const identifiers = fc.nat({ max: 1023 })
-/** At least two nodes, the keys, and which of the nodes comes or goes. */
+/** At least two nodes, some keys, and the index of the node that joins or leaves. */
 const rings = fc.record({
   nodes: fc.uniqueArray(identifiers, { minLength: 2, maxLength: 40 }).map((ids) => ids.sort((a, b) => a - b)),
   keys: fc.uniqueArray(identifiers, { maxLength: 200 }),
   which: fc.nat(),
 })
 
-/** Whether an identifier lies in what a node maps, counted one by one around the circle. */
+/** Returns whether a key lies in a node's range, by walking around the ring one identifier at a time. */
 function isIn(key: number, [first, last]: readonly [number, number]): boolean {
   for (let id = first; ; id = (id + 1) % 1024) {
     if (id === key) return true
@@ -29,7 +29,7 @@ function isIn(key: number, [first, last]: readonly [number, number]): boolean {
   }
 }
 
-test('consistent hashing moves the keys of the one node that comes or goes, and no others', () => {
+test('consistent hashing moves only the keys of the node that joins or leaves', () => {
   fc.assert(
     fc.property(rings, ({ nodes, keys, which }) => {
       const id = nodes[which % nodes.length] as number
@@ -43,7 +43,7 @@ test('consistent hashing moves the keys of the one node that comes or goes, and 
   )
 })
 
-test('the strawman moves exactly the keys whose remainder changes', () => {
+test('modulo hashing moves exactly the keys whose remainder changes', () => {
   fc.assert(
     fc.property(fc.array(fc.nat()), fc.integer({ min: 1, max: 100 }), (keys, nodes) => {
       const direct = keys.reduce((count, key) => count + Number(key % nodes !== key % (nodes + 1)), 0)
@@ -90,7 +90,7 @@ const places = fc.oneof(
   }),
 )
 
-test('an address brings back what the page showed', () => {
+test('the page’s state survives a round trip through the URL', () => {
   fc.assert(
     fc.property(places, (place) => {
       expect(readPlace(formatPlace(place))).toEqual({ place, faults: [] })
@@ -98,7 +98,7 @@ test('an address brings back what the page showed', () => {
   )
 })
 
-test('whatever an address says, what is shown can be shown, and is kept as it is', () => {
+test('any URL parses to a valid state that survives a round trip', () => {
   const hostile = fc.oneof(
     fc.string({ maxLength: 60 }),
     fc

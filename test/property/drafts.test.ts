@@ -20,7 +20,7 @@ const state = fc.dictionary(name, tree.value, {
   noNullPrototype: true,
 }) as fc.Arbitrary<Tree>
 
-/** Something that a handler does: where it goes, and what it does there. */
+/** One change that a handler makes: a path into the state, and the operation to apply there. */
 const deed = fc.record({
   path: fc.array(name, { maxLength: 3 }),
   to: fc.array(name, { maxLength: 3 }),
@@ -41,7 +41,7 @@ function at(root: Tree, path: readonly string[]): Tree {
 function perform(root: Tree, { path, to, verb, name, value }): void {
   const place = at(root, path)
   const fresh = structuredClone(value)
-  // What is made of old parts takes their place: a state is a tree.
+  // The new value replaces the old value that it is built from, because a state must stay a tree.
   const old = place[name]
   if (verb === 'remake') {
     if (Array.isArray(old)) place[name] = [...old.filter((one) => one !== 1), fresh]
@@ -72,7 +72,7 @@ function holdsDraft(value: unknown): boolean {
   return isDraft(value) || Object.values(value).some(holdsDraft)
 }
 
-test('a handler on a draft makes of a state what it makes of the state itself, and leaves the old one as it was', () => {
+test('changing a draft gives the same result as changing the state in place, and leaves the old state intact', () => {
   fc.assert(
     fc.property(state, fc.array(deed, { maxLength: 6 }), (before, deeds) => {
       const old = structuredClone(before)

@@ -9,7 +9,7 @@ import { tries } from '../support/tries.ts'
 import { chordScenarios, decimatedRings } from './arbitraries.ts'
 import { faultyClusters, mesosScenarios } from './mesosArbitraries.ts'
 
-/** Judges each step of a run from scratch, beside the judge that follows it. */
+/** Checks each step of a run from scratch, and compares the result with the incremental checker. */
 function expectSameVerdicts(scenario: Scenario): void {
   const { suite } = protocolOf(scenario.lab)
   const standing = (verdicts: readonly Verdict[]) =>
@@ -26,7 +26,7 @@ function expectSameVerdicts(scenario: Scenario): void {
   }
 }
 
-/** Pointers at the start that may lead anywhere: to several rings, past others, to nobody. */
+/** Rings with arbitrary initial pointers, which may form several rings, skip nodes or be missing. */
 const strayRings = fc
   .tuple(chordScenarios, fc.array(fc.array(fc.nat({ max: 99 }), { minLength: 2, maxLength: 4 })))
   .map(([scenario, pointers]): Scenario => {
@@ -45,6 +45,6 @@ test.each([
   ['many nodes have died', decimatedRings],
   ['agents, frameworks and masters fail', faultyClusters],
   ['offers are answered by hand', mesosScenarios],
-] as const)('the judge that follows a run says after each step what a judge of the whole world says: %s', (_, runs) => {
+] as const)('the incremental checker agrees with a full check after every step: %s', (_, runs) => {
   fc.assert(fc.property(runs, expectSameVerdicts), { seed: 11, numRuns: tries(40) })
 })

@@ -8,7 +8,7 @@ import { tiersLaws } from './tiers.ts'
 
 const everyLaw = [...laws, ...overlayLaws, ...quorumLaws, ...mesosLaws, ...mapReduceLaws, ...tiersLaws]
 
-// `npm run fuzz -- --seed N [--runs M] [--law WORDS]`: the laws of the tests, on many more scenarios.
+// `npm run fuzz -- --seed N [--runs M] [--law WORDS]`: checks the laws of the property tests on many more scenarios.
 const { values } = parseArgs({
   options: {
     seed: { type: 'string' },

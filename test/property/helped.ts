@@ -5,7 +5,9 @@ import { documentOf, type Scenario } from '../../src/engine/scenario/scenario.ts
 import { refusal } from '../support/scenarios.ts'
 import { demand } from './laws.ts'
 
-/** Does what the end of a run proposes first, until nothing is proposed any more; the result of the last run. */
+/**
+ * Reruns a scenario with its first suggested remedy added, until no remedy is left. Returns the result of the last run.
+ */
 export function helped<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, rounds: number): RunResult {
   let next = scenario
   for (let round = 0; ; round++) {

@@ -32,16 +32,16 @@ import {
   relayScenarios,
 } from './arbitraries.ts'
 
-/** Something that is true of every input. Vitest tries some inputs, the fuzzer as many as it is told. */
+/** A property that must hold for every input. Vitest tries a few inputs, and the fuzzer tries as many as requested. */
 export interface Law {
   readonly title: string
   /** How many inputs the test tries. */
   readonly runs: number
-  /** Tries `runs` inputs from `seed`; without it, from the seed that is set for all tests. */
+  /** Tries `runs` inputs generated from `seed`. By default, uses the global seed of the tests. */
   check(runs: number, seed?: number): Failure | undefined
 }
 
-/** The smallest input found that breaks a law. */
+/** The smallest input found that violates a law. */
 export interface Failure {
   readonly error: unknown
   readonly seed: number
@@ -77,7 +77,7 @@ export function demand(condition: boolean, what: () => string): asserts conditio
   if (!condition) throw new Broken(what())
 }
 
-/** Demands that two values are the same JSON; undefined fields count as absent, as they do in a file. */
+/** Throws unless two values have the same JSON. Undefined fields count as absent, as they do in a file. */
 export function same(a: unknown, b: unknown, what: string): void {
   if (a === b) return
   const [left, right] = [String(JSON.stringify(a)), String(JSON.stringify(b))]
@@ -91,7 +91,7 @@ export function same(a: unknown, b: unknown, what: string): void {
 
 type AnyProtocol = Protocol<unknown, unknown, unknown, unknown>
 
-/** The laws of the engine, which hold for any protocol; `lab` names the one that they are tried on. */
+/** Returns the laws of the engine, which hold for any protocol. `lab` names the protocol that they are tested on. */
 export function engineLaws<S, M, T, C>(
   lab: string,
   typed: Protocol<S, M, T, C>,
@@ -206,7 +206,10 @@ export function engineLaws<S, M, T, C>(
   ]
 }
 
-/** @param texts of the recorded states, which frames share. Those of a run in place change, and are read each time. */
+/**
+ * @param texts caches the JSON of recorded states, which frames share. Live states change in place, so they are
+ * serialized each time.
+ */
 function sameWorld(
   frame: World<unknown>,
   live: World<unknown>,
@@ -234,7 +237,10 @@ function describeWorld(world: World<unknown>, tell: (state: unknown) => unknown)
 const plainMessage = ({ id, from, to, message, dueAt_us }: MessageRecord) => [id, from, to, message, dueAt_us]
 const plainTimer = ({ seq, node, timer, dueAt_us }: TimerRecord) => [seq, node, timer, dueAt_us]
 
-/** What is under way after each step, counted by a tap of its own on a run in place. */
+/**
+ * Returns the messages in flight and the pending timers after each step, as seen by an independent observer of an
+ * unrecorded run.
+ */
 function observe(protocol: AnyProtocol, scenario: Scenario) {
   const messages = new Map<number, unknown[]>()
   const timers = new Map<number, unknown[]>()
@@ -261,12 +267,12 @@ function observe(protocol: AnyProtocol, scenario: Scenario) {
 }
 
 /**
- * Everything that a recording holds, as text. A state or operation stands there once, and its number in each world
- * that has it: worlds differ in one node, and a long run has thousands of them.
+ * Serializes everything in a recording. Each state and operation appears once and is referred to by number, because a
+ * long run has thousands of frames that differ in only one node.
  */
 function contents(recording: Recording<unknown>): string {
   const { steps, messages, timers, milestones, initialVerdicts, complete } = recording
-  // `Infinity` is no JSON: what has not ended is written as such.
+  // JSON cannot represent `Infinity`, which marks a message or timer that has not ended.
   const open = (_: string, value: unknown) => (value === Number.POSITIVE_INFINITY ? 'open' : value)
   const numbers = new Map<string, number>()
   const known = new Map<unknown, number>()
@@ -286,7 +292,7 @@ function contents(recording: Recording<unknown>): string {
       operations: operations.map(numberOf),
     }
   })
-  // What a step says is found when somebody asks.
+  // A step's notes are computed lazily, so they must be read explicitly.
   const told = steps.map((step) => ({
     ...step,
     before: numberOf(step.before),
@@ -331,7 +337,7 @@ function deepFrozen<V>(value: V): V {
   return value
 }
 
-/** The same behaviour with everything frozen that leaves a handler or comes into one, but its own state. */
+/** Wraps a behavior so that every value that enters or leaves a handler is frozen, except the node's state. */
 function freezing<S, M, T, C>(behaviour: Behaviour<S, M, T, C>): Behaviour<S, M, T, C> {
   const frozenContext = (ctx: Context<M, T>): Context<M, T> => ({
     self: ctx.self,
@@ -354,10 +360,10 @@ function freezing<S, M, T, C>(behaviour: Behaviour<S, M, T, C>): Behaviour<S, M,
 
 // ---- Chord
 
-/** The node that a walk from `key` meets first. */
+/** Returns the first node at or after `key`, going clockwise. */
 const ownerByWalking = (key: number, members: readonly number[]) => members.find((id) => id >= key) ?? members[0]
 
-/** The properties that do not hold. Of a ring that stores no key nothing can be said of keys. */
+/** Returns the properties that do not hold. In a ring without keys, EveryKeyFound is expected to be undecided. */
 const unkeptIn = ({ properties, nodes }: ReturnType<typeof chordResult>) => {
   const isWithoutKeys = nodes.every(({ keys }) => Object.keys(keys).length === 0)
   const expected = (name: string) => (isWithoutKeys && name === 'EveryKeyFound' ? 'undecided' : 'holds')
@@ -416,7 +422,7 @@ const chordLaws: readonly Law[] = [
     ({ scenario, keys }) => {
       const result = chordResult(scenario)
       const { nodes } = result
-      // A node that leaves tells only its neighbors, so other nodes keep fingers to it.
+      // A node that leaves notifies only its neighbors, so other nodes keep fingers to it.
       const unkept = unkeptIn(result).filter((name) => name !== 'FingersCorrect')
       same(unkept, [], 'the properties that do not hold, and none,')
       const stored = nodes.filter(({ alive }) => alive).flatMap((node) => Object.keys(node.keys).map(Number))
@@ -435,7 +441,8 @@ const chordLaws: readonly Law[] = [
     (scenario) => {
       const run = new Run(chord, scenario)
       const { nodes } = scenario.config as { nodes: readonly number[] }
-      // Each lookup asks each node at most once a node that died, with answer, acknowledgement and timeout.
+      // The step limit assumes that in each lookup, each node queries each failed node at most once, with an answer, an
+      // acknowledgment and a timeout.
       run.toEnd(scenario.actions.length * (4 * nodes.length * nodes.length + 4))
       demand(!run.step(), () => 'a lookup goes on for ever')
       for (const { returned_us, description } of run.kernel.operations)
@@ -464,7 +471,7 @@ const chordLaws: readonly Law[] = [
   ),
 ]
 
-// ---- The format
+// ---- The scenario format
 
 const jsonSchema = (await scenarioJsonSchema()) as unknown as JsonSchema
 
@@ -474,7 +481,7 @@ function readable(document: Document): Scenario {
   return result.scenario
 }
 
-/** A document with one place replaced by anything. */
+/** Documents in which one field is replaced by an arbitrary JSON value. */
 const mutilated: fc.Arbitrary<unknown> = fc
   .record({
     document: chordDocuments,
@@ -543,7 +550,7 @@ const formatLaws: readonly Law[] = [
   ),
 ]
 
-/** Everything that must be true of every scenario. */
+/** All laws that must hold for every scenario. */
 export const laws: readonly Law[] = [
   ...engineLaws('relay', relay, relayScenarios, relayBranchings, 100),
   ...engineLaws('chord', chord, chordScenarios, chordBranchings, 80),
@@ -551,7 +558,7 @@ export const laws: readonly Law[] = [
   ...formatLaws,
 ]
 
-/** A failure in words, with its scenario as a file that shows it. */
+/** Describes a failure, including its scenario as JSON that can be saved to reproduce it. */
 export function describeFailure(failure: Failure): string {
   const { counterexample } = failure
   const isWrapped = typeof counterexample === 'object' && counterexample !== null && 'scenario' in counterexample

@@ -10,7 +10,7 @@ import { pack, unpack } from '../../src/store/pack.ts'
 import { publicNames, publicScenario } from '../support/scenarios.ts'
 import { tries } from '../support/tries.ts'
 
-/** A place anywhere in a tree of interventions, as it can come about on the page. */
+/** Generates a branch and step anywhere in a tree of user actions, as they can arise on the page. */
 const placesIn = (names: readonly string[]) =>
   fc
     .record({
@@ -58,7 +58,7 @@ function originOf(
   return { parent: branch.id, action: actions[kind % actions.length] as Action }
 }
 
-/** Another seed may place other nodes than the actions name; then only the title is edited. */
+/** A different seed may generate nodes that the actions do not name. In that case, only the title is edited. */
 function editedOf(scenario: Scenario, seed: number, title: string): Scenario {
   const edited = { ...scenario, seed, title }
   return checkScenario(documentOf(edited), formats).ok ? edited : { ...scenario, title }
@@ -67,10 +67,10 @@ function editedOf(scenario: Scenario, seed: number, title: string): Scenario {
 describe.each([
   { tier: 'small', names: ['chord-join-50', 'quorum-put-k14'], tags: [], roundTrips: 10, truncations: 1 },
   { tier: 'all', names: publicNames, tags: ['slow'], roundTrips: 60, truncations: tries(15) },
-])('a link into $tier scenarios', ({ names, tags, roundTrips, truncations }) => {
+])('links into $tier scenarios', ({ names, tags, roundTrips, truncations }) => {
   const places = placesIn(names)
 
-  test('read back is the place that it was written for', { tags }, () => {
+  test('parsing a link gives the scenario, branch and step that it was written for', { tags }, () => {
     fc.assert(
       fc.property(places, ({ source, scenario, tree, branch, cursor }) => {
         const path = formatLink({ source, scenario, tree, branch, cursor }) as string
@@ -95,7 +95,7 @@ describe.each([
     )
   })
 
-  test('cut off anywhere is refused, or names less of the same place', { tags }, () => {
+  test('a truncated link is rejected, or gives a less specific position in the same scenario', { tags }, () => {
     let readPrefixes = 0
     fc.assert(
       fc.property(places, (place) => {
@@ -117,8 +117,8 @@ describe.each([
   })
 })
 
-describe('a link', () => {
-  test('made of any characters is read or refused, and never throws', () => {
+describe('link parsing', () => {
+  test('any text is either parsed or rejected, and never throws', () => {
     let refused = 0
     const segment = fc.oneof(
       fc.string({ maxLength: 40 }),
@@ -142,8 +142,8 @@ describe('a link', () => {
   })
 })
 
-describe('what is packed', () => {
-  test('is unpacked the same, and refused with one byte changed', () => {
+describe('packed data', () => {
+  test('survives a round trip, and never unpacks to another value when one byte is changed', () => {
     fc.assert(
       fc.property(fc.json(), fc.nat(), fc.integer({ min: 1, max: 255 }), (json, at, change) => {
         const value = JSON.parse(json)
@@ -153,7 +153,7 @@ describe('what is packed', () => {
         const where = at % bytes.length
         bytes[where] = (bytes[where] as number) ^ change
         const changed = unpack(Buffer.from(bytes).toString('base64url'), 1_000_000)
-        // A few changes name the same data, such as another compression level in the header.
+        // A few changes do not affect the data, such as a different compression level in the header.
         if (changed.ok) expect(changed.value).toEqual(value)
       }),
       { numRuns: 500 },

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { describeFailure } from './laws.ts'
 import { mapReduceLaws } from './mapreduce.ts'
 
-// No limit of time: a slow machine tries the same inputs.
-describe('what is true of every job', { timeout: 0 }, () => {
+// There is no timeout, so a slow machine tries the same inputs.
+describe('laws that hold for every job', { timeout: 0 }, () => {
   describe.each(mapReduceLaws.map((law) => [law.title, law]))('%s', (_, law) => {
     const expectHolds = (runs: number) => {
       const failure = law.check(runs)

@@ -33,25 +33,25 @@ const run = (scenario: Scenario) => {
   return { ...result, ...(result as unknown as Result) }
 }
 
-/** A text as a file holds it: what is no Unicode is replaced. */
+/** Returns a text as it would be read back from a file, with invalid Unicode replaced. */
 const written = (text: string) => new TextDecoder('utf-8', { ignoreBOM: true }).decode(new TextEncoder().encode(text))
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'word' })
 
-/** The words between two spaces without case and punctuation. */
+/** Splits a token into lowercase words without punctuation. */
 const withoutMarks = (text: string) =>
   Array.from(segmenter.segment(text), ({ segment, isWordLike }) =>
     isWordLike ? segment.replace(/^_+|_+$/g, '').toLowerCase() : '',
   ).filter((word) => word !== '')
 
-/** What the scenario's input comes to, counted word by word. */
+/** Counts the words of the scenario's input directly, without MapReduce. */
 function counted({ config }: Scenario): Map<string, number> {
   const { input, words: mode } = config as MapReduceConfig
   const counts = new Map<string, number>()
   const add = (key: string, value: number) => counts.set(key, (counts.get(key) ?? 0) + value)
   const words = (text: string) => {
     let word = ''
-    // A mark at the start of a file is no part of its first word.
+    // A byte order mark at the start of a file is not part of the first word.
     for (const letter of `${written(text).replace(/^\ufeff/, '')} `) {
       if (!' \t\n\r\f'.includes(letter)) word += letter
       else {
@@ -79,7 +79,10 @@ function byBytes(a: string, b: string): number {
   return left.length - right.length
 }
 
-/** Demands that the whole output is the count of the input, and each part sorted by the bytes of its keys. */
+/**
+ * Throws unless the output equals the direct count of the input, and each output file is sorted by the bytes of its
+ * keys.
+ */
 function demandRightOutput(scenario: Scenario, { output }: Result): void {
   const { reducers } = scenario.config as MapReduceConfig
   same(
@@ -129,7 +132,8 @@ export const mapReduceLaws: readonly Law[] = [
     200,
     fileSystems,
     (scenario) => {
-      // Who alone has a block that is being appended to may be down: then it is said whom to recover.
+      // The only datanode with a block that is being appended to may be down. The remedy then names the node to
+      // recover.
       const { properties, blocks } = helped(mapreduce, scenario, 3)
       const violated = Object.keys(properties).filter((name) => properties[name] === 'violated')
       same(violated, [], 'the violated properties')

@@ -16,7 +16,7 @@ import {
   twoGroups,
 } from './arbitraries.ts'
 
-/** Texts of words that come again, in one to four bytes a letter, with and without a line break at the end. */
+/** Texts with repeated words and characters of one to four bytes, with or without a final line break. */
 export const texts: fc.Arbitrary<string> = fc.oneof(
   {
     weight: 4,
@@ -53,7 +53,7 @@ const input = fc.oneof(
 
 const sizeOf = (max: number) => fc.oneof(fc.integer({ min: 1, max: 6 }), fc.integer({ min: 1, max }))
 
-/** A cluster whose tasks take about a second, so that whatever happens happens in the middle of them. */
+/** Clusters whose tasks take about a second, so that random faults hit running tasks. */
 const configs: fc.Arbitrary<Document> = fc
   .record({
     input,
@@ -87,7 +87,7 @@ const namesOf = (config: unknown) => workersOf(config as MapReduceConfig).map(({
 
 const SUBMIT = { do: 'submit' }
 
-/** Nothing fails: nodes may be slow, and nothing more. */
+/** Jobs in which a node may be slow, but nothing fails. */
 export const calmJobs: fc.Arbitrary<Scenario> = fc
   .record({ config: configs, slow: fc.option(fc.nat({ max: 9 }), { nil: undefined }), seed })
   .map(({ config, slow, seed }) => {
@@ -95,7 +95,7 @@ export const calmJobs: fc.Arbitrary<Scenario> = fc
     return read(documentOf(config, [...slowed, SUBMIT], { seed, network: { latency_ms: 5 } }))
   })
 
-/** At most one replica less than there are of each block crashes: what is left suffices. */
+/** Jobs with fewer crashes than replicas per block, so every block survives. */
 export const survivableJobs: fc.Arbitrary<Scenario> = fc
   .record({
     config: configs,
@@ -112,13 +112,12 @@ export const survivableJobs: fc.Arbitrary<Scenario> = fc
     return read(documentOf(config, [slowed, SUBMIT, ...actions], { seed, network: { latency_ms: 5 } }))
   })
 
-/** A draft at a step of a run that is some hundred steps long. */
+/** Seeds for user actions, each at a step of a run that has a few hundred steps. */
 const byHand = fc.array(
   fc.tuple(draft, fc.oneof(fc.nat({ max: 60 }), fc.nat({ max: 400 }))).map(([one, step]) => ({ ...one, step })),
   { maxLength: 6, size: 'max' },
 )
 
-/** What a user does by hand. */
 function intervene({ verb, a, b, c, step }: Draft & { step: number }, config: unknown): Document {
   const workers = namesOf(config)
   const everyone = [...workers, 'client', 'master', 'namenode']
@@ -139,12 +138,12 @@ const scenariosWith = (networks: fc.Arbitrary<unknown>) =>
     return aimed(mapreduce, read(documentOf(config, [SUBMIT, ...actions], { seed, network })))
   })
 
-/** Anything may happen to messages and nodes. */
+/** Jobs with arbitrary network faults and node faults. */
 export const mapReduceScenarios: fc.Arbitrary<Scenario> = scenariosWith(
   fc.oneof(network, fc.constant({ latency_ms: 5 })),
 )
 
-/** The network is reliable but for what the user does to some messages. */
+/** Jobs on a reliable network, where only user actions cause faults. */
 export const meddledJobs: fc.Arbitrary<Scenario> = scenariosWith(fc.constant({ latency_ms: 5 }))
 
 export const mapReduceBranchings: fc.Arbitrary<Branching> = branching(
@@ -152,7 +151,7 @@ export const mapReduceBranchings: fc.Arbitrary<Branching> = branching(
   (one, { config }) => [intervene(one, config)] as unknown as Action[],
 )
 
-/** A text with the size of its splits. */
+/** A text and a split size. */
 export const splitTexts = fc.record({ text: texts, splitBytes: sizeOf(64) })
 
 const RACKS = ['d0', 'd1', 'd2', 'd3', 'd4', 'd5'].map((name, i) => ({
@@ -161,7 +160,7 @@ const RACKS = ['d0', 'd1', 'd2', 'd3', 'd4', 'd5'].map((name, i) => ({
   disk_mb: i === 0 ? 0.01 : 0.002,
 }))
 
-/** A user's act: what, to which node or file, with how many bytes, and how long after the one before. */
+/** A user action: its kind, its node or file, its number of bytes, and its delay after the previous action. */
 const act = fc.record({
   what: fc.constantFrom(
     'append',
@@ -182,8 +181,8 @@ const act = fc.record({
 })
 
 /**
- * HDFS alone: users write, append, read, delete and balance while at most two datanodes are down, on a network that may
- * lose messages.
+ * HDFS without a job. Users write, append, read, delete and rebalance while at most two datanodes are down, on a
+ * network that may lose messages.
  */
 export const fileSystems: fc.Arbitrary<Scenario> = fc
   .record({

@@ -15,8 +15,8 @@ function expectToHold({ check }, runs: number) {
   expect(failure && describeFailure(failure)).toBeUndefined()
 }
 
-// No limit of time: a slow machine tries the same inputs.
-describe('what is true of every cluster that Mesos shares out', { timeout: 0, tags: ['slow'] }, () => {
+// There is no timeout, so a slow machine tries the same inputs.
+describe('laws that hold for every Mesos cluster', { timeout: 0, tags: ['slow'] }, () => {
   for (const law of mesosLaws) test(law.title, () => expectToHold(law, law.runs))
 })
 
@@ -33,7 +33,7 @@ describe('the generated clusters meet the conditions of the laws', { tags: ['slo
       return run.kernel
     })
 
-  test('most calm clusters have no endless task', () => {
+  test('most fault-free clusters have no endless task', () => {
     const results = fc.sample(calmClusters, { numRuns: 12, seed: 1 }).map((scenario) => simulate(mesos, scenario))
     const finite = results.filter(({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'running'))
     expect(finite.length).toBeGreaterThanOrEqual(6)

@@ -26,7 +26,7 @@ import {
 /** Far more steps than any of these small clusters can need. */
 const ENDLESS = 60_000
 
-/** The parts of the lab's result that the laws look at. */
+/** The fields of the lab's result that the laws check. */
 interface Result {
   readonly offers: readonly {
     readonly resources: Readonly<Record<string, Resources>>
@@ -48,14 +48,17 @@ interface Result {
   readonly properties: Readonly<Record<string, string>>
 }
 
-/** The result of a run that must end. */
+/** Returns the result of a run. Throws if the run does not end. */
 function resultOf(scenario: Scenario): Result {
   const run = new Run(mesos, scenario)
   demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
   return simulate(mesos, scenario) as unknown as Result
 }
 
-/** What is wrong in the master's book and on the agents, counted anew from tasks and offers; empty when all is well. */
+/**
+ * Recomputes the resources from tasks and offers, and returns every mismatch in the master's allocation state or on an
+ * agent.
+ */
 function faultsIn(world: World<MesosState>): string[] {
   const master = bookOf(world)
   const faults: string[] = []
@@ -82,7 +85,7 @@ function faultsIn(world: World<MesosState>): string[] {
   return faults
 }
 
-/** All that runs on agents that are up, as "Hadoop’s task 1, attempt 2". */
+/** Returns the tasks that are running on live agents, formatted as "Hadoop’s task 1, attempt 2". */
 function runningIn(world: World<MesosState>): string[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
@@ -94,7 +97,10 @@ const nameOf = ({ framework, task, attempt }: Attempt) => `${framework}’s ${ta
 
 const twice = (names: readonly string[]) => names.filter((name, i) => names.indexOf(name) !== i)
 
-/** Tasks that are in two states or places at once, and offers that nobody knows any more. */
+/**
+ * Returns the tasks that are in two states or on two agents at once, and the offers whose operation disagrees with the
+ * masters' state.
+ */
 function doubtsIn(world: World<MesosState>): string[] {
   const book = bookOf(world)
   const booked = Object.values(book.agents).flatMap(({ state, tasks }) => (state === 'active' ? tasks : []))
@@ -115,7 +121,7 @@ function doubtsIn(world: World<MesosState>): string[] {
   return doubts
 }
 
-/** In what the nodes of a cluster that is whole again still disagree. */
+/** Returns the tasks on which frameworks and agents still disagree after the cluster has recovered. */
 function quarrelsIn(world: World<MesosState>): string[] {
   const running = runningIn(world)
   const believed: string[] = []
@@ -190,7 +196,7 @@ export const mesosLaws: readonly Law[] = [
       const run = new Run(mesos, scenario)
       demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
       const { kernel } = run
-      // What is done by hand at a step may come after the mending.
+      // A user action with `at_step` may happen after the repair actions.
       const isWhole = kernel.addresses.every((address) => kernel.status(address) !== 'crashed')
       if (isWhole && kernel.networkPartition === undefined) same(quarrelsIn(kernel), [], 'the quarrels, and none,')
     },
@@ -243,7 +249,10 @@ export const mesosLaws: readonly Law[] = [
     run.toEnd()
     const { kernel } = run
     const tasksOf = (framework: string) => (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
-    /** Whether the last attempt came to its end: one that was given up as lost is made again. */
+    /**
+     * Returns whether the last attempt of a task finished. An attempt that was declared lost is retried, so it does not
+     * count.
+     */
     const hasFinished = (framework: string, task: string) =>
       tasksOf(framework)[task]?.state !== 'waiting' &&
       kernel.operations.some(({ description, result }) => {

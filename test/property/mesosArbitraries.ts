@@ -23,14 +23,15 @@ import {
 const AGENTS = ['S1', 'S2', 'S3', 'S4']
 const FRAMEWORKS = ['Hadoop', 'MPI', 'Spark']
 
-/** Tenths, so that sums drift where they are not rounded. */
+/** Amounts are multiples of 0.1, which exposes floating-point drift in sums that are not rounded. */
 const amount = (max: number) => fc.integer({ min: 1, max: max * 10 }).map((n) => n / 10)
 
 const task = fc.record(
   {
     cpus: amount(4),
     mem_gb: amount(4),
-    // While a task runs, little happens but reports: a long one costs time and tries nothing new.
+    // Tasks are short. A running task only causes periodic reports, so a long task would cost time and test nothing
+    // new.
     duration_s: fc.integer({ min: 1, max: 4 }),
     prefers: fc.subarray(['S1', 'S2']),
     count: fc.integer({ min: 1, max: 3 }),
@@ -81,7 +82,7 @@ interface Cluster {
 
 const nodesOf = ({ agents, frameworks }: Cluster) => [...agents, ...frameworks].map(({ name }) => name)
 
-/** What anybody may do to anybody at any time. */
+/** Returns an action that is valid at any time. */
 function anything({ verb, a, b, c }: Draft, cluster: Cluster): Document {
   const agent = pick(cluster.agents, a).name
   const { name } = pick(cluster.frameworks, b)
@@ -108,7 +109,7 @@ function anything({ verb, a, b, c }: Draft, cluster: Cluster): Document {
   return { do: 'advance', seconds: c % 12 }
 }
 
-/** A script that is valid: who is there by then does what it can. */
+/** Builds a valid script, in which each action is possible for the nodes that exist at that point. */
 function planned(drafts: readonly Draft[], cluster: Cluster): Document[] {
   const crashed: string[] = []
   const submitted = new Set<unknown>()
@@ -175,15 +176,15 @@ const scenariosOn = (
       ),
     )
 
-/** Clusters in which anything happens: crashes, loss, copies, partitions, answers by hand. */
+/** Clusters with any mix of crashes, lost and duplicated messages, partitions and manual replies to offers. */
 export const mesosScenarios = scenariosOn(['greedy', 'delay', 'manual'], network, {
   max: 8,
   interventions: 4,
 })
 
 /**
- * Clusters that nothing happens to, with quick answers, in which filters last until every framework had its
- * turn. With shorter ones, those that are first in turn get each offer and the others starve.
+ * Fault-free clusters with fast replies. Filters last until every framework has had its turn. With shorter filters, the
+ * first frameworks would get every offer and the others would starve.
  */
 export const calmClusters = scenariosOn(['greedy', 'delay'], fc.constant({ latency_ms: 10 }), {
   max: 0,
@@ -194,7 +195,7 @@ export const calmClusters = scenariosOn(['greedy', 'delay'], fc.constant({ laten
   return { ...scenario, config: { ...config, frameworks, allocation_interval_s: 0.2 } }
 })
 
-/** Clusters in which a node crashes, the network is cut or a message is lost, and nobody mends it. */
+/** Clusters with one crash, network partition or lost message that is never repaired. */
 export const faultyClusters: fc.Arbitrary<Scenario> = fc
   .record({
     scenario: calmClusters,
@@ -212,7 +213,7 @@ export const faultyClusters: fc.Arbitrary<Scenario> = fc
     return aimed(mesos, { ...scenario, actions: [actions[fault] as unknown as Action] })
   })
 
-/** Clusters in which anything happened, and then everybody is back, the network is whole, and time passes. */
+/** Clusters with arbitrary faults, after which all nodes recover, the network heals and time passes. */
 export const mendedClusters: fc.Arbitrary<Scenario> = scenariosOn(['greedy', 'delay'], reliableNetwork, {
   max: 8,
   interventions: 4,
@@ -227,7 +228,7 @@ export const mendedClusters: fc.Arbitrary<Scenario> = scenariosOn(['greedy', 'de
   return { ...scenario, actions: [...scenario.actions, ...(mending as unknown as Action[])] }
 })
 
-/** A scenario as a file with one place replaced by anything, or taken away. */
+/** Scenario documents in which one field is removed or replaced by an arbitrary JSON value. */
 export const mutilatedDocuments: fc.Arbitrary<unknown> = fc
   .record({
     scenario: mesosScenarios,

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { describeFailure } from './laws.ts'
 import { overlayLaws } from './overlays.ts'
 
-// No limit of time: a slow machine tries the same inputs.
-describe('what is true of every overlay', { timeout: 0 }, () => {
+// There is no timeout, so a slow machine tries the same inputs.
+describe('laws that hold for every overlay', { timeout: 0 }, () => {
   for (const law of overlayLaws) {
     test(law.title, () => {
       const failure = law.check(law.runs)

@@ -12,7 +12,7 @@ import { law } from './laws.ts'
 
 const between = (min, max) => fc.integer({ min, max })
 
-/** Parameters, some identifiers of which the first are nodes at the start, keys, and what happens. */
+/** Generates parameters, identifiers (the first of which are the initial nodes), keys and events. */
 const stories = (overlay, verbs, most = 20) =>
   fc.constantFrom([4, 1], [6, 2], [6, 3], [12, 2], [32, 4]).chain(([bits, digitBits]) => {
     const id = between(0, 2 ** bits - 1)
@@ -36,7 +36,7 @@ const stories = (overlay, verbs, most = 20) =>
     })
   })
 
-/** A story as a script that can be done, with who is alive at its end. */
+/** Turns a random case into a valid script, and returns the nodes that are alive at its end. */
 function told({ config, ids, keys, events, seed, latency_ms }) {
   const nodes = ids.slice(0, Math.ceil(ids.length * 0.7))
   const [live, outside, down] = [[...nodes], ids.slice(nodes.length), []]
@@ -54,7 +54,7 @@ function told({ config, ids, keys, events, seed, latency_ms }) {
   return { config: whole, actions, more: { seed, network: { latency_ms } }, live, keys }
 }
 
-/** Every live node looks every key up, and reads it. */
+/** Checks that every live node can look up and read every key. */
 function answersAreRight({ config, actions, more, live, keys }) {
   const asked = live.flatMap((from) =>
     keys.flatMap((key) => ['lookup', 'get'].map((verb) => ({ do: verb, from, key }))),
@@ -72,7 +72,7 @@ function answersAreRight({ config, actions, more, live, keys }) {
   return nodes
 }
 
-/** The script with what the page offers to whoever is stuck, until it offers nothing more. */
+/** Extends a script with the suggested remedies until none is left. */
 function helped(script) {
   const actions = [...script.actions]
   for (let i = 0; i < 20; i++) {
@@ -105,7 +105,7 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
     15,
     stories(overlay, ['join', 'crash'], 14),
     (story) => {
-      // Tables of one node a place have nothing to fall back on.
+      // A routing table with one node per entry has no fallback, so use larger leaf sets and backups.
       const script = told({ ...story, config: { ...story.config, leaves: 4, backups: 1 } })
       answersAreRight({
         ...script,

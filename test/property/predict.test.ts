@@ -39,7 +39,10 @@ function quizOf(scenario: Scenario) {
   }
 }
 
-/** Whether a choice comes true, judged from the run alone; undefined where this cannot tell. */
+/**
+ * Checks a choice against the run itself, independently of the question. Returns undefined if this function cannot
+ * decide.
+ */
 function comesTrue(choice: Choice, { kind, step: index, choices }: Question, { recording }: Trace) {
   const { label, line, marks } = choice
   const step = recording.step(index) as Step<Record<string, unknown>>
@@ -68,7 +71,7 @@ function comesTrue(choice: Choice, { kind, step: index, choices }: Question, { r
   }
 }
 
-describe('no question has two right answers, or none', { timeout: 0 }, () => {
+describe('every question has exactly one correct answer', { timeout: 0 }, () => {
   const cases = [
     ['pointer', chordScenarios, 25],
     ['stale', quorumScenarios, 20],
@@ -81,7 +84,7 @@ describe('no question has two right answers, or none', { timeout: 0 }, () => {
     ['pointer', 'chord-join-50'],
     ['stale', 'quorum-stale-read'],
     ['offered', 'mesos-two-frameworks'],
-  ])('in a built-in run that asks for: %s', (kind, name) => {
+  ])('in a built-in run with a question of kind %s', (kind, name) => {
     checkQuestions(kind, fc.constant(publicScenario(name)), 1)
   })
 
@@ -101,7 +104,7 @@ describe('no question has two right answers, or none', { timeout: 0 }, () => {
   }
 })
 
-// The right choice is given by its position, and the reason by the facts that it must name.
+// Each case gives the correct choice by its index, and a pattern for the facts that the explanation must mention.
 test.each([
   ['chord-join-50', 10, 'pointer', 4, /44 ∈ \(50, 58\)/],
   ['chord-join-50', 11, 'pointer', 5, /50 ∈ \(44, 58\)/],
@@ -112,7 +115,7 @@ test.each([
   ['mesos-two-frameworks', 26, 'offered', 1, /MPI/],
   ['mesos-two-frameworks', 16, 'agent', 0, /2 CPU, 4 GB/],
   ['mapreduce-word-count', 116, 'reducer', 2, /\b2\b/],
-])('the series of %s asks before step %i for: %s', (name, step, kind, right, facts) => {
+])('the quiz of %s asks before step %i a question of kind %s', (name, step, kind, right, facts) => {
   const { trace, series } = quizOf(publicScenario(name))
   const question = series().find((one) => one.step === step) as Question
   const reason = reasonOf(question, trace)
@@ -121,17 +124,17 @@ test.each([
   expect([plain(question.asks), question.right.label, reason]).toMatchSnapshot()
 })
 
-test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a series', (name) => {
+test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a quiz', (name) => {
   expect(quizOf(publicScenario(name)).series().length).toBeGreaterThan(3)
 })
 
-test('each letter is right about as often as the others', () => {
+test('each letter is the correct answer about equally often', () => {
   const choices = Array.from({ length: 9 }, (_, i) => ({ label: String(i), isRight: i === 4 }))
   const places = Array.from({ length: 90 }, (_, step) => narrowed(choices, 3, step).findIndex(({ isRight }) => isRight))
   for (const place of [0, 1, 2]) expect(places.filter((one) => one === place).length).toBeGreaterThan(20)
 })
 
-test('a title is no formula in the file of results', () => {
+test('a title that looks like a formula is escaped in the CSV results', () => {
   const { trace, series } = quizOf(publicScenario('chord-join-50'))
   const answers = series().map((question) => ({ question, choice: question.right }))
   expect(csvOfAnswers('="a"', answers, trace)).toContain(`\r\n"'=""a""",11,`)

@@ -14,8 +14,8 @@ import {
   writeBackScenarios,
 } from './quorumArbitraries.ts'
 
-// No limit of time: a slow machine tries the same inputs.
-describe('what is true of every quorum system', { timeout: 0 }, () => {
+// There is no timeout, so a slow machine tries the same inputs.
+describe('laws that hold for every quorum system', { timeout: 0 }, () => {
   for (const law of quorumLaws) {
     test(law.title, () => {
       const failure = law.check(law.runs)

@@ -16,7 +16,7 @@ import {
   writeBackScenarios,
 } from './quorumArbitraries.ts'
 
-/** The parts of the lab's result that the laws look at. */
+/** The fields of the lab's result that the laws check. */
 interface Result {
   readonly operations: readonly {
     readonly do: string
@@ -40,10 +40,13 @@ export function hasSimultaneousPuts(operations: Result['operations']): boolean {
   return new Set(puts.map(({ invoked_us }) => invoked_us)).size < puts.length
 }
 
-/** Where nothing has happened that could be judged, an outcome is undecided. */
+/** Accepts an undecided outcome, which means that the run had nothing to check. */
 const notViolated = (...outcomes: readonly unknown[]) => same(outcomes.includes('violated'), false, 'a violation')
 
-/** What is true of every order of a register's operations that respects their times. */
+/**
+ * Returns whether an order of the operations respects their times, explains their results and includes every completed
+ * operation.
+ */
 function isExplained(history: readonly HistoryEntry[], order: readonly number[]): boolean {
   let value: string | null = null
   for (const [place, index] of order.entries()) {
@@ -61,7 +64,7 @@ function isExplained(history: readonly HistoryEntry[], order: readonly number[])
   return left.every((one) => one.return === null)
 }
 
-/** Tries every order that respects the times, one operation after the other: slow, and plainly right. */
+/** The reference checker, which tries every order that respects the times. It is slow but obviously correct. */
 function isLinearizable(left: readonly HistoryEntry[], value: string | null = null): boolean {
   if (left.every((one) => one.return === null)) return true
   return left.some((one) => {
@@ -125,7 +128,7 @@ export const quorumLaws: readonly Law[] = [
     writeBackScenarios,
     (scenario) => {
       const { operations, linearizable, properties } = run(scenario)
-      // Puts of one instant are ordered by their writers, which need not be the order of their returns.
+      // Simultaneous puts are ordered by writer, which may differ from the order in which they return.
       if (hasSimultaneousPuts(operations)) return
       same(linearizable.verdict === false, false, 'the verdict')
       notViolated(properties.Linearizable)
@@ -189,7 +192,7 @@ export const quorumLaws: readonly Law[] = [
       [],
       'what did not return ok, and nothing,',
     )
-    // Where the network takes no time, a later put can have the clock of an earlier one, and lose to it.
+    // With zero network latency, a later put can have the same timestamp as an earlier put and lose to it.
     if (hasSimultaneousPuts(operations)) return
     demand(linearizable.verdict !== false, () => 'the run is not linearizable')
   }),
@@ -218,5 +221,5 @@ export const quorumLaws: readonly Law[] = [
   ),
 ]
 
-/** An answer that nobody got has no place in an order. */
+/** A get that never returned is not part of a linearization. */
 const counts = (one: HistoryEntry | undefined) => one?.do !== 'get' || one.return !== null

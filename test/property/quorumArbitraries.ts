@@ -25,7 +25,7 @@ import {
 const CLIENTS = ['alice', 'bob', 'carol']
 const KEYS = ['K1', 'K2']
 
-/** The replicas, how many of them hold a key, and the quorums. */
+/** The nodes, the number of replicas per key (N), and the quorum sizes (W and R). */
 interface Sizes {
   readonly nodes: readonly string[]
   readonly n: number
@@ -46,21 +46,21 @@ const sizes: fc.Arbitrary<Sizes> = upTo(7).chain((count) =>
   ),
 )
 
-/** What a system does besides waiting for W and R replies. */
+/** Options for a strict quorum system, other than W and R. */
 const strictPolicies: fc.Arbitrary<Document> = fc.record({
   read: fc.constantFrom('none', 'asyncRepair', 'blockingRepair', 'writeBack'),
   versions: fc.constantFrom('timestamp', 'vectorClock'),
   merkleDepth: upTo(4),
 })
 
-/** A leader, or nobody who orders updates. */
+/** Replication schemes without quorums: with a leader, or without any ordering of updates. */
 const schemes: fc.Arbitrary<Document> = fc.record({
   scheme: fc.constantFrom('leader', 'everyone'),
   ackAfter: fc.nat({ max: 3 }),
   forward_ms: fc.nat({ max: 40 }),
 })
 
-/** Policies that keep every promise half of the time, and any others. */
+/** Any policies: strict quorums, other replication schemes, or options that weaken the guarantees. */
 const policies: fc.Arbitrary<Document> = fc.oneof(
   strictPolicies,
   schemes,
@@ -92,8 +92,8 @@ const overlapping: fc.Arbitrary<Sizes> = sizes.map((one) => ({
 }))
 
 /**
- * Turns drafts into actions that the nodes can do by then; `losing`: a disk may be lost, which breaks the promises of
- * every system.
+ * Turns seeds into actions that are valid at that point. With `allowsDiskLoss`, a node may lose its disk, which breaks
+ * the guarantees of every configuration.
  */
 function actionsOf(
   { nodes }: Sizes,
@@ -143,7 +143,7 @@ function actionsOf(
     if (verb < 98) return { do: 'heal' }
     return { do: 'advance', seconds: (c % 50) / 1000 }
   })
-  // Everybody asks for something, so that each client is known.
+  // Each client starts with a get, so that the scenario defines every client.
   const first = CLIENTS.map((client) => ({ do: 'get', client, key: 'K1' }))
   const interventions = byHand.map(({ verb, a, b, c, step }): Document => {
     const at = { at_step: step, ...(c % 3 === 0 ? { mark: 'by hand' } : {}) }
@@ -158,7 +158,7 @@ function actionsOf(
   return [...first, ...timed(planned, drafts), ...interventions]
 }
 
-/** What does not fit between an arbitrary scheme and the rest is made to fit. */
+/** Adjusts `ackAfter` to a value that is valid for the scheme and N. */
 function fitted(config: Document): Document {
   if (config.scheme === undefined) return config
   const { scheme, ackAfter, n } = config as { scheme: string; ackAfter: number; n: number }
@@ -177,7 +177,7 @@ function documentOf(config: Document | Sizes, all: readonly Document[]): Documen
   }
 }
 
-/** A get of a client's own choice names replicas, which must be those of its key. */
+/** Lets some gets choose their replicas, which must be replicas of the key. */
 function withFrom(document: Document, choices: readonly Draft[]): Scenario {
   const scenario = read(document)
   const { replicasOf } = placementFor(scenario)
@@ -213,21 +213,22 @@ const scenariosOn = (
       const legs = W === undefined ? {} : { W }
       const actions = actionsOf(some, drafts, byHand, losing)
       const document = documentOf({ ...some, ...policies, timeout_ms, legs }, actions)
-      // While a message is late, replicas go on to compare themselves: with a heavy tail, for hours.
+      // Periodic anti-entropy continues while a message is delayed. With heavy-tailed latency this can take hours, so
+      // limit the run.
       const end = policies.antiEntropy_s === undefined ? {} : { until_ms: 500 }
       return aimed(quorum, withFrom({ ...document, network, seed, ...end }, drafts))
     })
 
-/** Anything: loss, duplication, crashes of replicas and clients, wrong clocks, lost disks, interventions. */
+/** Scenarios with any mix of loss, duplication, replica and client crashes, clock skew, lost disks and user actions. */
 export const quorumScenarios = scenariosOn(sizes, policies, true)
 
-/** Systems that keep their promises: strict quorums that refuse what they cannot do; no disk is lost. */
+/** Strict quorums, which reject an operation if they cannot reach a quorum. No disk is lost. */
 export const strictScenarios = scenariosOn(sizes, strictPolicies, false)
 
-/** The same with W + R > N. */
+/** Like `strictScenarios`, with W + R > N. */
 export const overlappingScenarios = scenariosOn(overlapping, strictPolicies, false)
 
-/** The same with gets that write back, by clocks that are right. */
+/** Like `overlappingScenarios`, with write-back on reads and no clock skew. */
 export const writeBackScenarios = scenariosOn(
   overlapping,
   strictPolicies.map((one) => ({ ...one, read: 'writeBack', versions: 'timestamp' })),
@@ -239,7 +240,10 @@ export const writeBackScenarios = scenariosOn(
   }),
 )
 
-/** A leader that waits for followers; it, or another one, crashes once and for all; nothing else goes wrong. */
+/**
+ * Scenarios with a leader that waits for its followers. The only fault is one permanent crash of the leader or a
+ * follower.
+ */
 export const ledScenarios: fc.Arbitrary<Scenario> = fc
   .record({
     count: fc.integer({ min: 3, max: 5 }),
@@ -264,7 +268,7 @@ export const ledScenarios: fc.Arbitrary<Scenario> = fc
     return read({ ...documentOf(config, actions), network: { latency_ms: 7, loss: 0, duplication: 0 }, seed })
   })
 
-/** Puts here and there, on nodes of which all are up and can talk in the end. */
+/** Random puts and faults, after which all nodes recover and the network heals. */
 const strewn = (some: fc.Arbitrary<Sizes>) =>
   fc
     .record({
@@ -285,7 +289,10 @@ const strewn = (some: fc.Arbitrary<Sizes>) =>
       return { nodes: some.nodes, config: { ...some, ...policies, timeout_ms: 50 }, drafts, actions, seed }
     })
 
-/** In the end every replica is compared with every other: one after the other, or all at once and some twice. */
+/**
+ * Scenarios that end with anti-entropy between every pair of replicas, either sequentially or all at once with some
+ * pairs repeated.
+ */
 export const comparedScenarios: fc.Arbitrary<Scenario> = fc
   .record({ strewn: strewn(sizes), atOnce: fc.boolean(), network: reliableNetwork })
   .map(({ strewn: { nodes, config, drafts, actions, seed }, atOnce, network }) => {
@@ -298,13 +305,13 @@ export const comparedScenarios: fc.Arbitrary<Scenario> = fc
       do: 'antiEntropy',
       node,
       with: other,
-      // In the past: at once, while those before it go on.
+      // A time in the past makes the action start immediately, concurrently with the earlier actions.
       ...(atOnce ? { at_ms: 0 } : {}),
     }))
     return read({ ...documentOf(config, [...actions, ...compared]), network, seed })
   })
 
-/** Replicas that compare themselves by themselves, as often as they can, in a network of bounded delays. */
+/** Scenarios with very frequent periodic anti-entropy, on a network with bounded delays. */
 export const periodicScenarios: fc.Arbitrary<Scenario> = fc
   .record({
     strewn: strewn(sizes.map((one) => ({ ...one, nodes: one.nodes.slice(0, Math.max(one.n, 4)) }))),
@@ -320,7 +327,7 @@ export const periodicScenarios: fc.Arbitrary<Scenario> = fc
     return read({ ...documentOf({ ...config, antiEntropy_s }, all), network, seed })
   })
 
-/** One operation after the other, in a network that loses nothing, with W + R > N and nodes that stay up. */
+/** Sequential operations with W + R > N, without message loss or crashes. */
 export const calmScenarios: fc.Arbitrary<Scenario> = fc
   .record({
     some: overlapping,
@@ -333,7 +340,7 @@ export const calmScenarios: fc.Arbitrary<Scenario> = fc
       const asking = { client: pick(CLIENTS, a), key: pick(KEYS, b) }
       return verb < 50 ? { do: 'put', ...asking, value: `v${i}` } : { do: 'get', ...asking }
     })
-    // Patience: with a heavy tail an answer takes as long as the network allows.
+    // Use a huge timeout, because heavy-tailed latency can delay a reply for a very long time.
     return withFrom({ ...documentOf({ ...some, timeout_ms: 1e8 }, actions), network, seed }, drafts)
   })
 
@@ -342,7 +349,7 @@ export const quorumBranchings: fc.Arbitrary<Branching> = branching(
   (one, { config }) => actionsOf(config as Sizes, [], [one]).slice(CLIENTS.length) as unknown as Action[],
 )
 
-/** A short history of one register, of operations that overlap as they like. */
+/** Short histories of one register, with arbitrarily overlapping operations. */
 export const histories: fc.Arbitrary<HistoryEntry[]> = fc.array(
   fc
     .record({
@@ -358,7 +365,7 @@ export const histories: fc.Arbitrary<HistoryEntry[]> = fc.array(
       const entry = { key: 'x', call, return: end }
       if (verb < 4) return { ...entry, do: 'put', value }
       if (verb < 8) return { ...entry, do: 'get', value: expected }
-      // Without a return its outcome is open, or known from elsewhere.
+      // If a compare-and-set has not returned, its outcome may be unknown or may still be given.
       const isOpen = end === null && value === 'a'
       return { ...entry, do: 'cas', expect: expected, value, ...(isOpen ? {} : { ok }) }
     }),

@@ -9,7 +9,10 @@ import { recorded } from '../support/scenarios.ts'
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5']
 const CLIENTS = ['A', 'B', 'C']
 
-/** Crashes, pauses, cuts, losses and duplicates among requests and changes of members; then all is mended, and asked once more. */
+/**
+ * Builds a scenario that mixes requests and membership changes with crashes, pauses, partitions, losses and duplicates.
+ * At the end, it repairs all faults and sends one more request.
+ */
 function storm(seed, config, without = [], length = 90) {
   const random = new RandomStream(seed, 'workload')
   const any = (list) => list[random.below(list.length)]
@@ -54,7 +57,7 @@ function storm(seed, config, without = [], length = 90) {
   return raftScenario({ clients: CLIENTS, ...config }, actions, { seed, network, without })
 }
 
-/** The five properties are judged after every event, the history at the end. */
+/** Checks the five safety properties after every event, and linearizability at the end. */
 function weather(scenario) {
   const run = new Run(raft, scenario)
   const five = raft.suite.properties.slice(0, 5).map(({ name }) => name)
@@ -77,7 +80,7 @@ for (const [numRuns, minEvents, minAnswered, tags] of [
   [4, 5000, 50, []],
   [process.env.FUZZ_SEED ? 600 : 65, 100_000, 1000, ['slow']],
 ])
-  test(`Raft, figure 3: all five properties hold through ${String(minEvents)} random events, the history is linearizable, and it serves again`, {
+  test(`Raft, figure 3: all five properties hold through ${String(minEvents)} random events, the history is linearizable, and the cluster recovers`, {
     tags,
   }, () => {
     let [events, answered] = [0, 0]
@@ -93,13 +96,13 @@ for (const [numRuns, minEvents, minAnswered, tags] of [
     expect(answered).toBeGreaterThan(minAnswered)
   })
 
-test.each(['vote.once', 'vote.complete'])('the same storms break Raft without %s', (line) => {
+test.each(['vote.once', 'vote.complete'])('the same random faults break Raft without %s', (line) => {
   expect(Array.from({ length: 40 }, (_, seed) => seed).some((seed) => weather(storm(seed, {}, [line])).broken)).toBe(
     true,
   )
 })
 
-test('a storm that is recorded ends as one that is not', () => {
+test('a recorded run with random faults has the same result as an unrecorded run', () => {
   const law = fc.property(fc.nat(), configs, (seed, config) => {
     const scenario = storm(seed, config, [], 30)
     const recording = recorded(raft, scenario)

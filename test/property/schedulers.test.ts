@@ -19,7 +19,7 @@ import { calmClusters, mesosScenarios } from './mesosArbitraries.ts'
 const ENDLESS = 60_000
 const QUICK_RUNS = 2
 
-/** The same scenarios under another scheduler, which may take time to think. */
+/** Runs the same scenarios under another scheduler, whose decisions may take time. */
 const under = (scheduler: SchedulerName, scenarios: fc.Arbitrary<Scenario>) =>
   fc
     .record({
@@ -32,7 +32,7 @@ const under = (scheduler: SchedulerName, scenarios: fc.Arbitrary<Scenario>) =>
       return { ...scenario, config }
     })
 
-/** What is wrong on the agents and in the frameworks' queues; empty when all is well. */
+/** Returns the agents that are over capacity, and the frameworks whose queue does not match their waiting tasks. */
 function faultsIn(world: World<MesosState>): string[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)

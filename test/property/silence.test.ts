@@ -7,7 +7,10 @@ import { publicScenario } from '../support/scenarios.ts'
 import { aimed, pick, twoGroups } from './arbitraries.ts'
 import { helped } from './helped.ts'
 
-/** Of each lab: scenarios, the nodes, what a page can do to one besides a crash, and whether a result leaves work undone. */
+/**
+ * For each lab: its test scenarios, the faults that the page offers for a node besides a crash, and whether a result
+ * has unfinished work.
+ */
 const LABS = {
   chord: {
     scenarios: ['chord-join-50', 'chord-lookup-54', 'chord-replicas-15'],
@@ -53,7 +56,7 @@ const LABS = {
 }
 
 const bases = new Map()
-/** How many steps a scenario has by itself, and who takes part. */
+/** Returns the number of steps and the nodes of a scenario without added faults. */
 function baseOf(name) {
   if (!bases.has(name)) {
     const scenario = publicScenario(name)
@@ -68,7 +71,7 @@ function ended(run) {
   return run
 }
 
-/** One or two of the crashes, losses and cuts that the pages offer, at any step of a scenario. */
+/** Generates scenarios with one or two of the crashes, losses and partitions that the page offers, at any step. */
 const faultsIn = (lab) =>
   fc
     .record({
@@ -92,10 +95,10 @@ const faultsIn = (lab) =>
       return aimed(protocol, { ...scenario, expect: [], actions: [...scenario.actions, ...actions] })
     })
 
-describe.each(Object.keys(LABS))('%s: whatever crashes, is lost or cut off', { timeout: 0 }, (lab) => {
+describe.each(Object.keys(LABS))('%s: with any crash, lost message or partition', { timeout: 0 }, (lab) => {
   const { isUndone } = LABS[lab]
 
-  test('a run that leaves work undone says so, and the remedies bring it to its end', () => {
+  test('a run with unfinished work reports it, and the remedies finish the work', () => {
     let undone = 0
     fc.assert(
       fc.property(faultsIn(lab), (scenario) => {
@@ -105,12 +108,12 @@ describe.each(Object.keys(LABS))('%s: whatever crashes, is lost or cut off', { t
         undone++
         expect(result.stuck).not.toEqual([])
         const last = helped(protocol, scenario, 8)
-        // Where nothing helps, it still says so.
+        // If no remedy helps, the run must still report that it is stuck.
         expect(isUndone(last) && last.stuck.length === 0).toBe(false)
       }),
       { seed: 3, numRuns: 60 },
     )
-    // Else nothing was tried.
+    // Otherwise the test would pass without checking anything.
     expect(undone).toBeGreaterThan(5)
   })
 })

@@ -31,7 +31,7 @@ function expectRightAndWhole(scenario) {
   const { gets, parts, machines } = stack.result(run.kernel)
   expect(gets).toMatchObject([{ key: 'rose', count: 4 }])
   expect(parts.mapreduce.output).toEqual(whole.parts.mapreduce.output)
-  // No room stays taken for a job that is over.
+  // A finished job holds no resources.
   const book = Object.values(run.kernel.state('Mesos').agents)
   expect(book.flatMap(({ tasks }) => tasks)).toEqual([])
   return machines.flatMap(({ name, alive }) => (alive ? [] : name))
@@ -51,12 +51,12 @@ function expectSurvivesAnyCrash(count: number) {
   fc.assert(law, runs(count))
 }
 
-describe('any one machine dies at any step: the count is right, and every layer is whole again', () => {
+describe('if any one machine crashes at any step, the count is correct and every layer recovers', () => {
   test('3 crashes', () => expectSurvivesAnyCrash(3))
   test('40 crashes', { tags: ['slow'] }, () => expectSurvivesAnyCrash(40))
 })
 
-test('the same with 4 to 8 machines and uneven delays, whether it comes back or not', {
+test('a crash is also survived with 4 to 8 machines and varying delays, whether or not the machine recovers', {
   tags: ['slow'],
 }, () => {
   const law = fc.property(
@@ -80,25 +80,25 @@ test('the same with 4 to 8 machines and uneven delays, whether it comes back or 
   fc.assert(law, runs(20))
 })
 
-describe('each part’s result is the one that it has alone', () => {
+describe('each layer gives the same result as when it runs alone', () => {
   const alone = (part, actions, config = {}) => {
     const scenario = partScenario(calm, part)
     return simulate(PROTOCOLS[part], read({ ...scenario, config: { ...scenario.config, ...config }, actions }))
   }
 
-  test('MapReduce: output and counters, with every map at its block', () => {
+  test('MapReduce has the same output and counters, and every map task is data-local', () => {
     const { output, counters } = alone('mapreduce', [{ do: 'submit' }])
     expect(whole.parts.mapreduce).toMatchObject({ output, counters })
     expect(counters.DATA_LOCAL_MAPS).toBe(4)
   })
 
-  test('Mesos: where the other framework’s tasks run, and that they finish', () => {
+  test('Mesos places the other framework’s tasks on the same agents, and they finish', () => {
     const ofMpi = ({ tasks }) => tasks.filter(({ framework }) => framework === 'MPI')
     expect(ofMpi(whole.parts.mesos)).toEqual(ofMpi(alone('mesos', [])))
     expect(ofMpi(whole.parts.mesos)).toHaveLength(2)
   })
 
-  test('Chord: the ring, and the way and owner of every lookup', () => {
+  test('Chord has the same ring, and every lookup has the same path and owner', () => {
     const { nodes, operations } = alone(
       'chord',
       whole.parts.chord.operations.map(({ from, key }) => ({ do: 'lookup', from, key })),
@@ -107,7 +107,7 @@ describe('each part’s result is the one that it has alone', () => {
     expect(operations).toHaveLength(pairs.length + 1)
   })
 
-  test('quorums: what each replica has, placed on a word’s successors', () => {
+  test('the quorum store has the same replicas, placed on each word’s successors', () => {
     const ring = whole.machines.toSorted((a, b) => a.ringId - b.ringId)
     const homes = (word) =>
       [...ring.filter((one) => one.ringId >= ringId(word)), ...ring].slice(0, 3).map(({ name }) => name)
@@ -120,7 +120,7 @@ describe('each part’s result is the one that it has alone', () => {
   })
 })
 
-test('no map runs where Mesos has no room: while another framework has all, the job waits', () => {
+test('the job waits while another framework holds all resources', () => {
   const full = edited((_, { mesos }) =>
     Object.assign(mesos.frameworks[0], { tasks: [{ cpus: 4, mem_gb: 8, duration_s: 20, count: 6 }] }),
   )
@@ -128,7 +128,7 @@ test('no map runs where Mesos has no room: while another framework has all, the 
   expect([at(19_000), at(30_000)]).toEqual([0, 26])
 })
 
-test('a run that cannot get whole ends, also where some heartbeat is always on its way', {
+test('a run that cannot recover ends, even if a heartbeat is always in flight', {
   tags: ['slow'],
 }, () => {
   const busy = edited((one, { chord, mapreduce }) => {
@@ -141,7 +141,7 @@ test('a run that cannot get whole ends, also where some heartbeat is always on i
   expect(new Run(stack, read(busy)).toEnd(50_000)).toBe(true)
 })
 
-describe('the count comes right', { tags: ['slow'] }, () => {
+describe('the count is correct', { tags: ['slow'] }, () => {
   const [submit, get] = calm.actions
   const [crash, recover] = ['crash', 'recover'].map((verb) => (node, more = {}) => ({
     do: verb,
@@ -172,7 +172,7 @@ describe('the count comes right', { tags: ['slow'] }, () => {
     expectRightAndWhole(read({ ...document, actions }))
   })
 
-  test('of a job that takes minutes', () => {
+  test('for a job that takes minutes', () => {
     const long = edited((_, { mapreduce }) => Object.assign(mapreduce, { input: { text: 'a rose is\n'.repeat(200) } }))
     expect(simulate(stack, read(long)).gets).toMatchObject([{ count: 200 }])
   })
@@ -197,7 +197,7 @@ test.each([
     'store',
   ],
   [({ actions }) => actions.push({ do: 'crash', node: 'w7' }), 'actions[2].node', 'w7'],
-])('what does not fit is refused with its cause (%#)', (change, path, value) => {
+])('an invalid configuration is rejected with the reason (%#)', (change, path, value) => {
   const lines = refusal(edited(change))
   expect(lines.find((line) => line.startsWith(`${path}: `))).toContain(value)
   expect(lines).toMatchSnapshot()

@@ -37,14 +37,14 @@ describe('a branch exported by release e3e8da9', () => {
     expect(skipped).toEqual([])
   })
 
-  test('drops the message that it dropped then', async () => {
+  test('drops the same message as in that release', async () => {
     const { scenario, migrated } = await migrateBranch(branchOf('mapreduce-word-count', [DROP]))
     const drops = recorded(protocolOf('mapreduce'), scenario).steps.filter(({ kind }) => kind === 'drop')
     expect(drops).toMatchObject([{ from: 'w1', input: { kind: 'mapDone' } }])
     expect(migrated.map(formatMigratedAction)).toMatchSnapshot()
   })
 
-  test('launches the tasks that it launched then', async () => {
+  test('launches the same tasks as in that release', async () => {
     const actions = [accept('task 1', 'S1', 18), accept('task 2', 'S2', 48)]
     const { scenario } = await migrateBranch(branchOf('mesos-answer-yourself', actions))
     const { tasks } = simulate(protocolOf('mesos'), scenario)

@@ -35,7 +35,7 @@ function reword(text: string, seed: number): string {
   })
 }
 
-/** The ranges of a module's source that hold text for people. */
+/** Returns the ranges of a module's source that contain user-facing text. */
 function proseRanges(program, source: string, file: string): [number, number][] {
   const ranges: [number, number][] = []
   const own = exceptions.filter((exception) => new RegExp(exception.file).test(file))
@@ -70,7 +70,7 @@ function proseRanges(program, source: string, file: string): [number, number][] 
   return ranges
 }
 
-/** With `REWORD=1`, changes the spelling of all prose in `src/`. Only wording snapshots may notice. */
+/** With `REWORD=1`, changes the spelling of all prose in `src/`. Only wording snapshots may be affected. */
 export function rewordPlugin(): Plugin | undefined {
   if (process.env.REWORD !== '1') return undefined
   return {

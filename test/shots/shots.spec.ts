@@ -1,10 +1,10 @@
 import { labPages } from '../e2e/locators/labPages.ts'
 import { open, prefer, present, test } from '../e2e/support/fixtures.ts'
 
-// `npm run shots` writes every page in every layout to shots/, for people to look at.
+// `npm run shots` writes a screenshot of every page in every layout to shots/, for manual review.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, fresh: true })
 
-/** `list`: it leads to what is presented. `key` opens what stands over a run. */
+/** `list` marks a navigation page, which has no presenter mode. `key` is a shortcut that opens a panel over the run. */
 const pages: readonly {
   readonly name: string
   readonly place: string
@@ -69,7 +69,7 @@ for (const { name, place, list, key } of pages) {
         await page.setViewportSize({ width, height })
         await prefer(page, { theme })
         await open(page, place)
-        // What is compared is recorded first.
+        // Wait until the page has recorded or computed its content.
         if (name === 'chord-variants') await page.locator('[data-variant] svg').first().waitFor()
         if (name === 'chord-experiments') await labPages.experimentDone(page).waitFor()
         if (name === 'mesos-four' || name === 'mesos-grain')
@@ -82,7 +82,7 @@ for (const { name, place, list, key } of pages) {
         if (presenter) await present(page)
         if (key) await page.keyboard.press(key)
         if (key === 'w') await page.locator('[data-order]').first().waitFor()
-        // Figures are drawn for the size that their place has got.
+        // Wait two frames, so that figures have adapted to the size of their containers.
         await page.waitForFunction(
           () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(true)))),
         )

@@ -1,6 +1,9 @@
 import type { Experiment, ExperimentResult, Values } from '../../src/experiments/experiment.ts'
 
-/** A small experiment for tests of what runs and shows experiments: heads among `tosses` of an even coin. */
+/**
+ * A small experiment for testing the code that runs and shows experiments. It counts heads in `tosses` tosses of a fair
+ * coin.
+ */
 export const coin: Experiment = {
   name: 'chord/coin',
   title: 'Tosses of a coin',

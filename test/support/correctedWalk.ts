@@ -7,7 +7,7 @@ import { principals, type Survey, survey } from '../../src/protocols/chord/surve
 import type { Id } from '../../src/protocols/dht/identifiers.ts'
 import { chordScenario } from './scenarios.ts'
 
-/** What must hold after every step: Zave's invariant, and the properties that follow from it. */
+/** Zave's invariant and the properties that follow from it. They must hold after every step. */
 const ALWAYS = [
   'AtLeastOneRing',
   'AtMostOneRing',
@@ -18,15 +18,15 @@ const ALWAYS = [
 ]
 
 export interface Walk {
-  /** What broke, and where; undefined if nothing did. */
+  /** Describes the violated property and its step. Undefined if there was no violation. */
   readonly broken: string | undefined
   readonly joins: number
   readonly failures: number
 }
 
 /**
- * Runs the corrected protocol through random joins, failures and maintenance, some of it at the same time, for
- * `steps` steps. Failures keep within Zave's assumption.
+ * Runs the corrected protocol for `steps` steps of random joins, failures and maintenance, some of them concurrent.
+ * Failures respect Zave's assumption.
  */
 export function correctedWalk(seed: number, steps: number): Walk {
   const r = 2 + (seed % 2)
@@ -52,7 +52,7 @@ export function correctedWalk(seed: number, steps: number): Walk {
     if (verb < 7) kernel.execute({ do: 'command', node: pick(members), command: { do: 'stabilize' } })
     else if (verb < 9 && members.length < 16) {
       const joining = dice.below(128)
-      // A name is used again only when nothing in the ring remembers its node.
+      // Reuse an identifier only if no node or message still refers to it.
       if (used.has(joining) && isRemembered(joining, view, kernel.messagesInFlight() as ChordMessage[])) return
       if (kernel.status(joining) === 'up') return
       used.add(joining)
@@ -84,7 +84,7 @@ export function correctedWalk(seed: number, steps: number): Walk {
   return { broken: undefined, joins, failures }
 }
 
-/** Lists that are about to be adopted: whoever is to adopt one may depend on it already. */
+/** Returns the successor lists in messages that are in flight. Their receivers are about to depend on them. */
 function listsInFlight(messages: readonly ChordMessage[]): Id[][] {
   return messages.flatMap((message) => {
     if (message.kind === 'predecessor' || message.kind === 'successors') return [[...(message.successors ?? [])]]
@@ -101,15 +101,15 @@ function isRemembered(id: Id, view: Survey, messages: readonly ChordMessage[]): 
 }
 
 /**
- * Zave's assumption about failures: each member keeps a live node in its list, also in one that is on its way to
- * it, and r + 1 principals are left.
+ * Checks Zave's assumption about failures: each member keeps a live node in its successor list, including any list in
+ * flight to it, and r + 1 principals remain.
  */
 function mayFail(id: Id, view: Survey, messages: readonly ChordMessage[], r: number): boolean {
   const isLeft = (other: Id) => other !== id && view.members.includes(other)
   const lists = view.members
     .filter((member) => member !== id)
     .map((member) => successorsOf(view.states.get(member) as ChordState))
-  // While a list is on its way, what its receiver will have depends on more than this one: nobody fails then.
+  // While a list is in flight, the receiver's future list is not known yet, so no failure is allowed.
   if (listsInFlight(messages).length > 0) return false
   if (!lists.every((list) => list.some(isLeft))) return false
   return principals(view).filter((one) => one !== id).length > r

@@ -4,7 +4,7 @@ import { Run } from '../../src/engine/run/run.ts'
 import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
 import { type AnyProtocol, protocolOf } from '../../src/protocols/registry.ts'
 
-/** What else an action says that is done to a node by hand, in each way that the page offers. */
+/** The extra fields of each variant of a node action that the page offers. */
 const WAYS: Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]>> = {
   slow: [{ factor: 4 }, { factor: 1 }],
   clockSkew: [{ ms: 50 }, { ms: -50 }],
@@ -12,7 +12,7 @@ const WAYS: Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]
 }
 const TO_MESSAGES = ['drop', 'deliver', 'duplicate', 'delay']
 
-/** Everything that a challenge allows to be done by hand to a message or a node, at each step of a run from `start` on. */
+/** Yields every move on a message or node that a challenge allows, at each step of the run from `start` on. */
 export function* deedsIn(scenario: Scenario, start = 0): Generator<Action> {
   const protocol: AnyProtocol = protocolOf(scenario.lab)
   const run = new Run(protocol, scenario)
@@ -37,7 +37,7 @@ export function* deedsIn(scenario: Scenario, start = 0): Generator<Action> {
   } while (run.step())
 }
 
-/** The ways to the goal that take so many deeds. */
+/** Yields the solutions that reach the goal in the given number of moves. */
 export function* waysToGoal(scenario: Scenario, deeds: number): Generator<readonly Action[]> {
   yield* search(scenario, deeds, [])
 }

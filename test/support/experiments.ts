@@ -5,7 +5,7 @@ import { valuesOf } from '../../src/experiments/values.ts'
 
 const UNWATCHED: Control = { progress: () => {}, cancelled: () => false, read: readInput }
 
-/** Runs an experiment by its name, as the command line does. Throws where a value does not fit. */
+/** Runs an experiment by name, as the command line does. Throws if a parameter value is invalid. */
 export async function runExperiment(
   name: string,
   given: Readonly<Record<string, Value>> = {},
@@ -18,7 +18,7 @@ export async function runExperiment(
   return experiment.run(checked.values, control)
 }
 
-/** The faults of values, each as one line. */
+/** Returns the validation errors for the parameter values, one line each. */
 export async function experimentFaults(
   name: string,
   given: Readonly<Record<string, Value>>,
@@ -29,7 +29,7 @@ export async function experimentFaults(
   return 'faults' in checked ? checked.faults.map(({ path, text }) => `${path}: ${text}`) : []
 }
 
-/** The points of a series or reference of a result. */
+/** Returns the points of the named series or reference curve in a result. */
 export function pointsNamed(
   { series, reference }: ExperimentResult,
   name: string,

@@ -1,4 +1,4 @@
-/** A German text of 23 words, as programs save it: the bytes of each file. */
+/** A German text of 23 words. `GERMAN_FILES` holds its bytes in the encodings that common programs write. */
 export const GERMAN = [
   'Für große Texte zählen viele Rechner.',
   'Jeder prüft nur sein Stück, und später fügt einer die Zahlen zusammen.',

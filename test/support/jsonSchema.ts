@@ -1,4 +1,4 @@
-/** The part of JSON Schema that the format of scenarios uses. */
+/** The subset of JSON Schema that the scenario format uses. */
 export interface JsonSchema {
   readonly $schema?: string
   readonly title?: string
@@ -14,7 +14,7 @@ export interface JsonSchema {
   readonly additionalProperties?: boolean | JsonSchema
   readonly propertyNames?: JsonSchema
   readonly items?: JsonSchema
-  /** Schemas of the first items; `items` is about the rest. */
+  /** The schemas of the first items. `items` applies to the remaining items. */
   readonly prefixItems?: readonly JsonSchema[]
   readonly minItems?: number
   readonly maxItems?: number
@@ -40,7 +40,9 @@ const types: Readonly<Record<string, (value: unknown) => boolean>> = {
   null: (value) => value === null,
 }
 
-/** What each word of a schema demands; those about one type pass values of the others, as the standard says. */
+/**
+ * The check for each schema keyword. As the standard requires, a keyword for one type accepts values of other types.
+ */
 const checks: Readonly<Record<string, Check>> = {
   type: ({ type }, value) => types[type as string]?.(value) === true,
   const: (schema, value) => value === schema.const,
@@ -83,7 +85,7 @@ const checks: Readonly<Record<string, Check>> = {
 
 const annotations = ['$schema', 'title', 'description', 'default']
 
-/** Whether a schema accepts a value. Throws on a word that it does not know, rather than pass over it. */
+/** Returns whether a schema accepts a value. Throws on an unknown keyword instead of ignoring it. */
 export function accepts(schema: JsonSchema | boolean, value: unknown): boolean {
   if (typeof schema === 'boolean') return schema
   return Object.keys(schema).every((word) => {

@@ -4,32 +4,32 @@ import type { Address, Context, Role } from '../../src/engine/kernel/role.ts'
 import type { Tap } from '../../src/engine/kernel/tap.ts'
 import { DEFAULT_NETWORK, type NetworkConfig } from '../../src/engine/network/network.ts'
 
-/** A node of the tests: what came in, with the time, and whatever a test keeps. */
+/** The state of a test node: a log of received events with their times, plus any fields that a test adds. */
 export interface LogState {
   log: string[]
   [field: string]: unknown
 }
 
-/** What a test tells a node to do. */
+/** A function that a test runs on a node. */
 export type Order = (ctx: Context<string, string>, state: LogState) => void
 
 type LogRole = Role<LogState, string, string, Order>
 
-/** The kernel under test: messages and timers are words, commands are functions that run on the node. */
+/** The kernel under test. Messages and timers are strings, and commands are functions that run on a node. */
 export interface TestKernel {
   readonly kernel: Kernel<LogState, string, string, Order>
-  /** Runs `order` on a node, as one step. */
+  /** Runs a command on a node, as one step. */
   command(node: Address, order: Order): boolean
   execute(instruction: Instruction<Order>): boolean
   /** Runs until nothing is pending. */
   drain(): void
-  /** What a node logged. */
+  /** Returns a node's log. */
   log(node: Address): string[] | undefined
 }
 
 /**
- * A kernel with the given nodes. Each node logs `message from sender @time` and `timer @time`; `role` adds to
- * that, and runs after it.
+ * Creates a kernel with the given nodes. Each node logs `message from sender @time` and `timer @time`, and then calls
+ * the optional handlers in `role`.
  */
 export function testKernel(
   nodes: readonly Address[],
@@ -85,7 +85,7 @@ export function testKernel(
 
 const ignore = () => {}
 
-/** A tap that sees nothing and runs handlers in place. */
+/** A no-op observer that runs handlers in place. */
 export const silentTap: Tap<LogState> = {
   stepBegins: ignore,
   stepEnds: ignore,

@@ -5,7 +5,10 @@ import type { Bytes, Pair } from '../../src/protocols/mapreduce/state.ts'
 import { toText } from '../../src/protocols/mapreduce/text.ts'
 import { type JobShape, runMap, runReduce } from '../../src/protocols/mapreduce/wordCount.ts'
 
-/** What `wordcount` must print: the job without a cluster, the tasks of the lab one after the other. */
+/**
+ * Computes the expected output of `wordcount` by running the lab's map and reduce tasks sequentially, without a
+ * cluster.
+ */
 export function countWords(data: Buffer, shape: JobShape, splitBytes: number, top: number) {
   const maps: ReturnType<typeof runMap>[] = []
   for (const range of splitRanges(data.length, splitBytes)) {
@@ -22,7 +25,10 @@ export function countWords(data: Buffer, shape: JobShape, splitBytes: number, to
   return { bytes: data.length, splits: maps.length, top: mostFrequent(words, top), counters }
 }
 
-/** The lines of a split: reads on past its end, twice as far each time, until its last line is whole. */
+/**
+ * Returns the lines of a split. Reads past the split's end, doubling the distance each time, until the last line is
+ * complete.
+ */
 function linesOf(data: Buffer, { offset, length }: Range): Bytes[] {
   const split = { offset, length, fileBytes: data.length }
   let more = 4096
@@ -34,7 +40,7 @@ function linesOf(data: Buffer, { offset, length }: Range): Bytes[] {
   return recordsIn(split, text)
 }
 
-/** The most frequent words first, equally frequent ones by their bytes. */
+/** Returns the most frequent words. Ties are ordered by their bytes. */
 function mostFrequent(words: readonly Pair[], top: number): [string, number][] {
   return [...words]
     .sort(([a, m], [b, n]) => Number(n) - Number(m) || (a < b ? -1 : 1))

@@ -9,7 +9,7 @@ const recordingEnds = () => vi.waitFor(() => expect(opened().recordingOn).toBe(f
 
 /** Presses the button of a scenario's summary. Returns a function that reads a fact of the run that follows. */
 export async function factsAfterSuggestion({ byScenario }: Lessons, name: string) {
-  // Going to a step ends the animation, which Node does not have.
+  // Moving to a step cancels the animation frame, and Node.js has no such function.
   vi.stubGlobal('cancelAnimationFrame', () => {})
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })
   await recordingEnds()

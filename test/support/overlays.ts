@@ -19,14 +19,17 @@ export function overlayResult(...parts) {
   return { ...result, violated, node: (id) => result.nodes.find((one) => one.id === id) }
 }
 
-/** Who is responsible for a key, by each paper's definition and a look at every live node. Shares no code with the product. */
+/**
+ * Returns the node responsible for a key, by applying each paper's definition to every live node. It shares no code
+ * with the implementation.
+ */
 export function responsibleFor(key, nodes, { overlay, bits, digitBits = 2 }) {
   const live = nodes.filter(({ alive, member }) => alive && member)
   const least = (distance) => live.map(({ id }) => id).sort((a, b) => distance(a) - distance(b) || a - b)[0]
   if (overlay === 'kademlia') return least((id) => Number(BigInt(id) ^ BigInt(key)))
   if (overlay === 'pastry') return least((id) => Math.min(Math.abs(id - key), 2 ** bits - Math.abs(id - key)))
   if (overlay === 'tapestry') {
-    // How far up from the key's digit each digit is, read as a number.
+    // The distance has one digit per position: how far the node's digit is above the key's digit, modulo the base.
     const base = 2 ** digitBits
     const digit = (id, weight) => Math.floor(id / weight) % base
     const weights = Array.from({ length: bits / digitBits }, (_, i) => base ** i)
@@ -34,7 +37,7 @@ export function responsibleFor(key, nodes, { overlay, bits, digitBits = 2 }) {
       weights.reduce((sum, weight) => sum + ((digit(id, weight) - digit(key, weight) + base) % base) * weight, 0),
     )
   }
-  // The key's bits, and then 3/8 of a cell along each axis.
+  // In CAN, a key's point is given by its bits, plus an offset of 3/8 of a cell along each axis.
   const d = live[0].zones[0].low.length
   const code = (key.toString(2).padStart(bits, '0') + '0'.repeat(d) + '1'.repeat(2 * d)).padEnd(200, '0')
   const holders = live.filter(({ zones }) => zones.some((zone) => code.startsWith(zone.code)))

@@ -5,16 +5,15 @@ import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
 
 /**
- * A small protocol that uses everything that the engine offers: timers of both kinds, cancelling, choices,
- * operations, departure, work that outlives the script. The tests of the engine run on it, so that they say
- * nothing about any lab.
+ * A small protocol that uses every feature of the engine: both kinds of timers, cancellation, choices, operations,
+ * leaving, and work that outlasts the script. The engine's tests use it so that they do not depend on any lab.
  */
 export interface RelayState {
   readonly peers: readonly Address[]
   heard: string[]
-  /** Ticks of background work that are left. */
+  /** The remaining ticks of background work. */
   work: number
-  /** The question that waits for its answer, with its timeout. */
+  /** The pending request and its timeout timer, or null if there is none. */
   waiting: { readonly operation: number; readonly timer: TimerId } | null
 }
 
@@ -31,7 +30,7 @@ export type RelayMessage =
 type RelayTimer = 'alarm' | 'work' | 'timeout'
 
 type RelayCommand =
-  /** Sends a word to a peer; each receiver passes it on to a peer by chance, `hops` times. */
+  /** Sends a word to a peer. Each receiver forwards it to a random peer, up to `hops` times. */
   | { readonly do: 'say'; readonly to: Address; readonly word: string; readonly hops: number }
   | { readonly do: 'wait'; readonly ms: number; readonly kind: 'foreground' | 'background' }
   | { readonly do: 'work'; readonly ticks: number }
@@ -165,7 +164,7 @@ function namesOf(scenario: Scenario): Address[] {
   return [...(scenario.config as { nodes: readonly Address[] }).nodes]
 }
 
-/** A scenario of the relay; by default of three nodes, A, B and C, with delays of 10 ms. */
+/** Builds a relay scenario. By default, it has three nodes (A, B and C) and delays of 10 ms. */
 export function relayScenario(
   actions: readonly Action[],
   { nodes = ['A', 'B', 'C'], ...more }: Partial<Scenario> & { nodes?: readonly Address[] } = {},

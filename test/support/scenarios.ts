@@ -14,7 +14,7 @@ import { chord } from '../../src/protocols/chord/protocol.ts'
 import { loadSandbox } from '../../src/protocols/mapreduce/functions/sandbox.ts'
 import { formats } from '../../src/protocols/registry.ts'
 
-// Some scenarios bring functions of their own: the page loads their interpreter before it runs them.
+// Some scenarios define their own functions, so load the interpreter first, as the page does.
 await loadSandbox()
 
 /** The ring of CS162 slides 10 to 28: m = 6. */
@@ -22,10 +22,10 @@ export const LECTURE_NODES = [4, 8, 15, 20, 32, 35, 44, 58] as const
 
 const scenarios = new URL('../../public/scenarios/', import.meta.url)
 
-/** A document as a lecturer writes it; the tests leave out what has a default. */
+/** A scenario document as a lecturer would write it. Tests omit the fields that have defaults. */
 export type Document = Record<string, unknown>
 
-/** A document of Chord on the lecture's ring; `config` adds to the ring's own. */
+/** Builds a Chord document with the lecture's ring. `config` is merged into the ring's configuration. */
 export function chordDocument(
   actions: readonly Document[],
   { config, ...more }: { config?: Document; [field: string]: unknown } = {},
@@ -40,25 +40,25 @@ export function chordDocument(
   }
 }
 
-/** The scenario of a document that must be right. */
+/** Parses a document into a scenario. Throws if the document is invalid. */
 export function read(document: Document): Scenario {
   const result = checkScenario(document, formats)
   if (!result.ok) throw new Error(`The scenario is refused:\n${faultLines(result.faults).join('\n')}`)
   return result.scenario
 }
 
-/** A scenario of Chord on the lecture's ring. */
+/** Builds a Chord scenario with the lecture's ring. */
 export function chordScenario(...arguments_: Parameters<typeof chordDocument>): Scenario {
   return read(chordDocument(...arguments_))
 }
 
-/** Names of the scenarios that come with the app, without `.json`. */
+/** The names of the built-in scenarios, without `.json`. */
 export const publicNames: readonly string[] = readdirSync(scenarios)
   .filter((file) => file.endsWith('.json'))
   .map((file) => file.replace(/\.json$/, ''))
   .sort()
 
-/** Those that are short enough to be looked at step by step. */
+/** The built-in scenarios that are short enough to check step by step. */
 export const shortNames = publicNames.filter((name) => name !== 'mesos-200-agents')
 
 export function publicFile(name: string): string {
@@ -75,7 +75,7 @@ export function publicScenario(name: string): Scenario {
   return attached(result.scenario)
 }
 
-/** The scenario with the texts of the public files that it names. */
+/** Adds the contents of the public files that a scenario refers to. */
 export function attached(scenario: Scenario): Scenario {
   const names = formats[scenario.lab]?.files?.(scenario) ?? []
   if (names.length === 0) return scenario
@@ -83,14 +83,14 @@ export function attached(scenario: Scenario): Scenario {
   return withFiles(scenario, Object.fromEntries(texts))
 }
 
-/** The lines in which a document is refused; none when it is accepted. */
+/** Returns the validation errors of a document, one line each. Empty if the document is valid. */
 export function refusal(document: unknown): string[] {
   const text = typeof document === 'string' ? document : JSON.stringify(document)
   const result = parseScenario(text, formats)
   return result.ok ? [] : faultLines(result.faults)
 }
 
-/** A scenario recorded to its end. */
+/** Records a scenario to its end. */
 export function recorded<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario): Recording<S> {
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
@@ -99,14 +99,14 @@ export function recorded<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: S
 
 export const recordedChord = (scenario: Scenario) => recorded(chord, scenario)
 
-/** A Chord run in place, after its last step or after `steps` of them. */
+/** Runs a Chord scenario without recording, to its end or for `steps` steps. */
 export function chordRun(scenario: Scenario, steps = Number.POSITIVE_INFINITY) {
   const run = new Run(chord, scenario)
   run.toEnd(steps)
   return run
 }
 
-/** The parts of Chord's result. */
+/** The Chord-specific fields of a result. */
 export interface ChordResult {
   readonly nodes: readonly (ChordState & { readonly id: number; readonly alive: boolean })[]
   readonly operations: readonly {
@@ -132,7 +132,7 @@ export function chordResult(scenario: Scenario) {
   return { ...result, nodes, operations, node }
 }
 
-/** A node's two pointers. */
+/** Returns a node's successor and predecessor. */
 export function pointers(
   state: (address: Address) => ChordState | undefined,
   id: number,

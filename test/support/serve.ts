@@ -1,5 +1,5 @@
-// Serves the built site to the browser tests as the installed command does, but under a path of its own, as on a
-// university's server: an absolute address anywhere would fail.
+// Serves the built site for the browser tests, with the same handler as the installed command. The site is under a
+// subpath, as on a university's server, so any absolute URL fails.
 import { createServer } from 'node:http'
 import { answersFrom } from '../../src/cli/page.ts'
 import { builtPage } from '../../src/cli/place.ts'

@@ -1,6 +1,6 @@
 /**
- * How many inputs a costly property is tried on: the first fifth of `all`, but ten at least. Who looks for new faults
- * with FUZZ_SEED gets all of them.
+ * Returns how many inputs an expensive property test tries: a fifth of `all`, but at least ten. With FUZZ_SEED set, it
+ * tries all of them.
  */
 export function tries(all: number): number {
   return process.env.FUZZ_SEED ? all : Math.min(all, Math.max(10, Math.ceil(all / 5)))

@@ -7,12 +7,14 @@ import { rewordPlugin } from '../reword/plugin.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** The file of the command line, for `node`. */
+    /** The path of the built command line, to pass to `node`. */
     cli: string
   }
 }
 
-/** Builds the command line as the package has it: it starts in a quarter of the time that its sources take. */
+/**
+ * Builds the command line as it is packaged. The built version starts in a quarter of the time that the sources need.
+ */
 export default async function setup(project: TestProject): Promise<() => void> {
   const folder = mkdtempSync(join(tmpdir(), 'clusterscope-'))
   const make = async () => {

@@ -2,15 +2,15 @@ import '@testing-library/jest-dom/vitest'
 import { cleanup, configure } from '@testing-library/react'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 
-// React says on the console what is wrong with a component: twice the same key, an update outside `act`.
+// React reports problems such as duplicate keys or updates outside `act` with console.error, which fails the test.
 beforeEach(() => {
   vi.spyOn(console, 'error')
 })
-// A test that provokes an error clears the spy.
+// A test that causes an error on purpose must clear the spy.
 afterEach(() => expect(console.error).not.toHaveBeenCalled())
 
-// No limit for a slow machine: only what never comes true fails.
+// The timeout is generous, so a slow machine passes and only conditions that never become true fail.
 configure({ asyncUtilTimeout: 60_000 })
 
-// Testing Library cleans up by itself only where the runner's functions are global.
+// Testing Library cleans up automatically only if the test runner's functions are global.
 afterEach(cleanup)

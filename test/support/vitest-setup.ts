@@ -1,8 +1,9 @@
 import fc from 'fast-check'
 import { loadAllProtocols } from '../../src/protocols/registry.ts'
 
-// The same cases in every run: a red test here is red on every machine. FUZZ_SEED looks elsewhere.
+// A fixed seed gives the same cases in every run, so a failure reproduces on every machine. Set FUZZ_SEED to try other
+// cases.
 fc.configureGlobal({ seed: Number(process.env.FUZZ_SEED ?? 20171120) })
 
-// Tests read scenarios of any lab.
+// Tests may read scenarios of any lab.
 await loadAllProtocols()

@@ -1,18 +1,18 @@
-/** A picture of an animation, and where on the canvas it goes: both places are even. */
+/** One frame of an animation and its position on the canvas. Both coordinates must be even. */
 export interface WebpFrame {
   readonly x: number
   readonly y: number
   readonly width: number
   readonly height: number
   readonly duration_ms: number
-  /** A WebP file of its own. */
+  /** The frame's image, as a complete WebP file. */
   readonly picture: Buffer
 }
 
-/** Puts pictures together as one animated WebP, which repeats for ever (developers.google.com/speed/webp/docs/riff_container). */
+/** Combines frames into one animated WebP that loops forever (developers.google.com/speed/webp/docs/riff_container). */
 export function animatedWebp(width: number, height: number, frames: readonly WebpFrame[]): Buffer {
   const head = Buffer.alloc(10)
-  // It is animated, and later pictures let earlier ones shine through.
+  // Sets the flags for animation and transparency, so that earlier frames show through later ones.
   head.writeUInt8(0b10010, 0)
   head.writeUIntLE(width - 1, 4, 3)
   head.writeUIntLE(height - 1, 7, 3)
@@ -35,7 +35,7 @@ function chunk(name: string, content: Buffer): Buffer {
   return Buffer.concat([Buffer.from(name), size, content, Buffer.alloc(content.length % 2)])
 }
 
-/** The chunks of a WebP file that hold its colours and what is transparent. */
+/** Returns the chunks of a WebP file that hold its color and alpha data. */
 function imageIn(file: Buffer): Buffer {
   const chunks: Buffer[] = []
   for (let at = 12; at < file.length; ) {

@@ -84,7 +84,10 @@ export class App {
     await this.settle()
   }
 
-  /** Not for elements under CSS `zoom` in WebKit, which divides their rectangles by the zoom. */
+  /**
+   * Returns an element's bounding box. Do not use it under CSS `zoom` in WebKit, which divides the box by the zoom
+   * factor.
+   */
   async rect(selector: string): Promise<Region> {
     await this.waitFor(selector)
     return this.evaluate((wanted) => {
@@ -141,7 +144,7 @@ export class App {
     return Buffer.from(dataUrl.slice(dataUrl.indexOf(',') + 1), 'base64')
   }
 
-  /** The errors of every page since the last call. */
+  /** Returns the errors of every page loaded since the last call, and clears them. */
   async takeErrors(): Promise<string[]> {
     await this.#collectErrors()
     return this.#errors.splice(0)

@@ -12,7 +12,7 @@ type Engine = (typeof ENGINES)[number]
 
 const LAUNCH_TIMEOUT_MS = 180_000
 
-/** Undefined if the browser is not installed. */
+/** Launches a browser. Returns undefined if it is not installed. */
 async function launch(engine: Engine, server: URL): Promise<Driver | undefined> {
   if (engine === 'Firefox') {
     const path = findFirefox()

@@ -21,8 +21,8 @@ function meanColor(image: PNG, left: number, top: number, size: number): number[
 }
 
 /**
- * The largest difference, from 0 to 255, between the mean colors of two PNG files in any square of `blockSize` pixels.
- * The mean hides anti-aliasing and shifts of a pixel, but not a shape that is missing, misplaced or faded.
+ * Returns the largest difference, from 0 to 255, between the mean colors of two PNG files in any square of `blockSize`
+ * pixels. Averaging hides anti-aliasing and one-pixel shifts, but not a shape that is missing, misplaced or faded.
  */
 export function imageDifference(files: readonly [Buffer, Buffer], blockSize: number, region?: Region) {
   const [first, second] = [PNG.sync.read(files[0]), PNG.sync.read(files[1])]

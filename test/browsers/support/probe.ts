@@ -1,6 +1,6 @@
 declare global {
   interface Window {
-    /** What the probe has recorded since the page loaded. */
+    /** The errors and downloads that the probe has recorded since the page loaded. */
     probe: { errors: string[]; downloads: Blob[] }
   }
 }
@@ -20,7 +20,8 @@ export function installProbe(): void {
     ({ message, target }) => {
       // Firefox fails the preload of a module that it already has. A module that is really missing rejects its import.
       if (target instanceof HTMLLinkElement && target.rel === 'modulepreload') return
-      // A notice, not an exception: a scrollbar came or went while a figure resized, and the next frame resizes it again.
+      // This error is harmless: a scrollbar appeared or disappeared while a figure resized, and the next frame resizes
+      // it again.
       if (message?.startsWith('ResizeObserver loop')) return
       probe.errors.push(target instanceof Element ? target.outerHTML : message)
     },

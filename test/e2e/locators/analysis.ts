@@ -29,7 +29,7 @@ export const why = {
   valuesTab: button('Values'),
   termsTab: button('Glossary'),
   showStep: (scope: Scope, step: number) => button(`Show step ${step}`)(scope),
-  /** A node, a key or a field with its value, as the run names them. */
+  /** The button of a node, a key, or a field with its value, labeled as in the run. */
   value: (scope: Scope, ...parts: (string | number)[]) => button(parts.join(' '))(scope),
 }
 
@@ -50,7 +50,7 @@ export const comparison = {
   openAlone: (scope: Scope, side: Side) => byRole('link', `Open run ${side} on its own`)(scope),
   stepSlider: byRole('slider', 'Step in both runs'),
   statusRows: byRole('rowheader', /status/),
-  /** The row of an invariant that run A violates and run B keeps. */
+  /** The row of an invariant that is violated in run A and holds in run B. */
   violatedOnlyInA: (scope: Scope) => scope.locator('tr:has(td[data-state="violated"] ~ td[data-state="holds"])'),
   unknownScenario: (scope: Scope, side: Side, name: string) =>
     scope.getByRole('heading', { name: new RegExp(`^${side}: .*${name}`) }),

@@ -25,7 +25,7 @@ export const dht = {
 }
 
 export const chord = {
-  /** The name of the figure has the number of nodes, and then the node that is about to join. */
+  /** The accessible name of the figure gives the number of nodes, followed by the node that is about to join. */
   ring: byRole('group', /^Ring of/),
   falseCondition: (line: Scope, condition: string) => line.getByText(`${condition}? no`),
   variantField: field('Protocol'),

@@ -13,7 +13,7 @@ export const challenge = {
   shownSolution: (scope: Scope, moves: number) => scope.getByText(`This sample solution takes ${moves} moves.`),
   message: (scope: Scope, label: string) => scope.locator('[data-flying]').filter({ hasText: label }),
   messageBetween: (scope: Scope, from: string, to: string) => button(new RegExp(`from ${from} to ${to}`))(scope),
-  /** An attempt that dropped a message, and met `met` of the goal's one condition. */
+  /** An attempt that dropped a message. `met` is 1 if it met the goal's only condition, otherwise 0. */
   attempt: (scope: Scope, number: number, dropped: string, met: number) =>
     scope.getByRole('button', { name: `${number} drop ${dropped}` }).filter({ hasText: `${met} of 1` }),
 }
@@ -31,7 +31,10 @@ export const predict = {
   eventTable: byRole('table', /^Events in steps/),
 }
 
-/** Texts that would reveal the answer to the question at a place. The spec also checks that they appear afterward. */
+/**
+ * Texts that would reveal the answer to each scenario's question. The spec also checks that they appear after the
+ * answer.
+ */
 export const SPOILERS = {
   'chord-join-50': /from 44 to 50|58\.pred = 50|50 ∈ \(44|[Pp]redecessor 58 50|keys 46|on arrival/,
   'quorum-put-at-3-get-at-3': /returns v2|3 of 3 responses/,

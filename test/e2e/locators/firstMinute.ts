@@ -7,5 +7,5 @@ export const tour = {
   skip: button('Skip the tour'),
 }
 
-/** Finds the command in the palette that shows the tour again. */
+/** The text that finds the command to restart the tour in the palette. */
 export const TOUR_COMMAND = 'Restart the tour'

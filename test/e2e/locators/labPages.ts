@@ -1,4 +1,4 @@
-// What the sweeps over all labs need of pages that belong to one lab.
+// Locators for lab-specific pages, used by the tests that cover all labs.
 import { button, byLabel, byText, type Scope } from './common.ts'
 
 export const labPages = {

@@ -1,4 +1,4 @@
-// The controls and marks of the MapReduce lab, with HDFS and the result and scan pages.
+// The controls and figure elements of the MapReduce lab, including HDFS and the result and scan pages.
 import { button, byRole, common, type Scope } from './common.ts'
 
 /** An action that asks for its arguments in a form. */

@@ -8,12 +8,12 @@ const AXE_SCRIPT = new URL(import.meta.resolve('axe-core/axe.min.js'))
 
 const STANDARDS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']
 
-/** The rules whose answer another theme can change. */
+/** The rules whose result depends on the theme. */
 const COLOUR_RULES = ['color-contrast', 'link-in-text-block']
 
 /**
- * Expects that axe finds nothing on the page as it stands, in both themes, which follow the system's. Colours should be
- * at rest, so the page needs reduced motion.
+ * Expects axe to find no violation on the current page, in both the light and the dark system theme. The page needs
+ * reduced motion, so that colors are not measured during a fade.
  */
 export async function expectNoViolations(page: Page, where: string) {
   await expectNone(page, `${where}, light`, 'light', { type: 'tag', values: STANDARDS })
@@ -24,11 +24,11 @@ async function expectNone(page: Page, where: string, colorScheme: 'light' | 'dar
   await page.emulateMedia({ colorScheme })
   // The app switches its theme with a script. The manual uses CSS only, and has no such attribute.
   await expect(page.locator(`html:is([data-theme="${colorScheme}"], :not([data-theme]))`)).toBeAttached()
-  // Once a load: to read axe takes the browser as long as to check a page.
+  // Inject axe only once per page load, because parsing it takes as long as checking a page.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(readFileSync(AXE_SCRIPT, 'utf8'))
   const found = await page.evaluate(async (rules) => {
-    // Describing what is right would take most of the time.
-    // No enabled rule reads the style sheets that axe would otherwise copy before every run.
+    // Report only violations, because describing the passed checks would take most of the time. Do not preload style
+    // sheets, which no enabled rule reads.
     const options = { runOnly: rules, resultTypes: ['violations' as const], preload: { assets: ['media'] } }
     const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(options)
     return violations.flatMap(({ id, help, nodes }) =>

@@ -1,6 +1,6 @@
 import { labs } from '../../../src/labs/registry.ts'
 
-/** What every lab of the registry offers. `places` are its built-in scenarios, as the beginnings of their URLs. */
+/** The scenarios and pages of every lab in the registry. Each built-in scenario is given as the start of its URL. */
 export const everyRun = await Promise.all(
   labs.map(async (lab) => {
     const { scenarios, pages } = await lab.loadContents()
@@ -9,8 +9,8 @@ export const everyRun = await Promise.all(
 )
 
 /**
- * The samples of a sweep for every lab of the registry. A lab without an entry in `chosen` gets the default for its
- * first scenario, so a new lab is covered from the start.
+ * Returns the test samples for every lab in the registry. A lab without an entry in `chosen` gets the default for its
+ * first scenario, so a new lab is covered automatically.
  */
 export function samplesByLab<Sample>(
   chosen: Readonly<Record<string, Sample>>,
@@ -21,7 +21,10 @@ export function samplesByLab<Sample>(
   return labs.map(({ id, first }) => [id, chosen[id] ?? defaultFor(first)])
 }
 
-/** The URLs of the labs' pages that are missing from `listed`. All labs share one experiments page. */
+/**
+ * Returns the URLs of the lab pages that are missing from `listed`. The experiments page is skipped, because all labs
+ * share it.
+ */
 export function unlistedPages(listed: readonly string[]): string[] {
   const isListed = (url: string) => listed.some((other) => `${other}/`.startsWith(`${url}/`))
   return everyRun

@@ -1,8 +1,8 @@
 // These functions run in the page, so each contains everything that it uses.
 
 /**
- * The names of the visible controls, whether enabled or not. Marks in the figure or the timeline, pseudocode lines
- * and terms in the sentence are left out.
+ * Returns the names of the visible controls, whether enabled or not. Shapes in the figure or the timeline, pseudocode
+ * lines and terms in the sentence are excluded.
  */
 export function listControls(): string[] {
   const roles = ['button', 'link', 'tab', 'slider', 'checkbox', 'radio', 'switch', 'combobox', 'spinbutton']
@@ -38,7 +38,9 @@ export function findClippedPanes(): string[] {
   })
 }
 
-/** How much of each rendered key object lies inside the window and inside every ancestor that clips, from 0 to 1. */
+/**
+ * Returns, for each rendered key object, the fraction that lies inside the window and inside every clipping ancestor.
+ */
 export function keyObjectVisibility(): number[] {
   const TOLERANCE_PX = 2
   return [...document.querySelectorAll('[data-key-object]')].flatMap((object) => {

@@ -2,18 +2,21 @@ import { test as base, type ConsoleMessage, expect, type Page, type Request, typ
 import { common } from '../locators/common.ts'
 import { BEEN_HERE, type KeptPages, keptPage, knownContext } from './keptPage.ts'
 
-/** What the app keeps in local storage, as far as a test sets it. */
+/** The preferences in local storage that tests can set. */
 export interface Preferences {
   theme?: 'light' | 'dark' | 'system'
 }
 
 interface TestFixtures {
-  /** Whether the test has a browser context of its own. Those that change more of it than its page need one. */
+  /** Whether the test gets its own browser context. A test needs one if it changes more than its page. */
   fresh: boolean
   watch: undefined
 }
 
-/** The test, run with a watch on the page: whatever it complains of or fetches from elsewhere is a failure. */
+/**
+ * Playwright's `test`, extended so that console errors, uncaught exceptions and requests to other origins fail the
+ * test.
+ */
 export const test = base.extend<TestFixtures, { kept: KeptPages }>({
   fresh: [false, { option: true }],
   kept: [({ browser }, provide) => provide({ browser }), { scope: 'worker' }],
@@ -57,7 +60,7 @@ export const test = base.extend<TestFixtures, { kept: KeptPages }>({
 
 export { expect }
 
-/** Sets preferences before the page first loads; what the page itself stores later stays. */
+/** Sets preferences before the page first loads. Preferences that the page stores later are not overwritten. */
 export async function prefer(page: Page, preferences: Preferences) {
   await page.addInitScript(
     ([preferred, known]) => {
@@ -69,10 +72,10 @@ export async function prefer(page: Page, preferences: Preferences) {
 }
 
 /**
- * Opens a place in the app, such as `#/chord/chord-join-50/8`, and waits until it is drawn. A step's number is that of
- * today's run; in an address without the mark of its event it would be that of the first release. In a test that has
- * opened a place before, the page goes there without being loaded again. A run opens in All messages, at step 0 unless
- * the place names a step.
+ * Opens a route, such as `#/chord/chord-join-50/8`, and waits until it is drawn. A run opens in All messages mode, at
+ * step 0 unless the route names a step. The step number refers to the current run: this function adds an event mark,
+ * without which the number would refer to the first release. If the test has already opened a route, the page navigates
+ * without reloading.
  */
 export async function open(page: Page, place: string) {
   const [, run, , step = '0'] = /^(#\/(\w+)\/\2-[\w-]+)(?:\/(\d+))?$/.exec(place) ?? []
@@ -83,31 +86,39 @@ export async function open(page: Page, place: string) {
   await ready(page)
 }
 
-/** Opens a place in the mode that a user gets: a long run opens in key steps, at its first key step. */
+/** Opens a route in the mode that a user gets: a long run opens in key step mode, at its first key step. */
 export async function openAsUser(page: Page, place: string) {
   const hash = place.replace(/^(#\/(\w+)\/\2-[\w-]*\/\d+)$/, '$1/x')
   await page.goto(`./${hash}`)
-  // Once it is there, the page writes the event's own mark. Until then, what was open before is still shown.
+  // The page rewrites the URL with the real event mark once the run is open. Until then, it still shows the previous
+  // run.
   const isRun = /^#\/(\w+)\/\1-[\w-]+(\/\d+\/x(\/all-messages)?)?$/.test(hash)
   if (isRun) await page.waitForFunction((asked) => location.hash !== asked, hash)
-  // These take a moment to record, and on a phone the progress lies over the page meanwhile.
+  // Stack runs take a moment to record, and on a phone the progress indicator covers the page until then.
   if (isRun && hash.startsWith('#/stack/')) await page.locator('main[data-recording=false]').waitFor()
   await ready(page)
 }
 
-/** Waits for a frame of the page with its fonts: figures take the size of their boxes before it is painted. */
+/**
+ * Waits until the page is ready, its fonts are loaded, and a frame is painted. Figures adapt to their containers before
+ * that frame.
+ */
 export async function ready(page: Page) {
-  // Asked at every frame. An `expect` pauses up to half a second, and describes the whole page whenever it is not met.
+  // `waitForFunction` checks at every frame. `expect` would pause for up to half a second, and describe the whole page
+  // after every failed check.
   await page.waitForFunction(() => document.querySelector('main[data-ready="true"]')?.checkVisibility())
   await page.evaluate(async () => {
-    // Fonts are asked for when words are laid out.
+    // Force a layout, because the browser requests fonts only when it lays out text.
     document.body.getBoundingClientRect()
     await document.fonts.ready
     await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)))
   })
 }
 
-/** Keeps files from the page until the answer is called: work that needs them cannot end before a test has stopped it. */
+/**
+ * Delays matching requests until the returned function is called, so that work which needs them cannot finish before
+ * the test stops it.
+ */
 export async function holdBack(page: Page, files: RegExp): Promise<() => void> {
   let release = () => {}
   const released = new Promise<void>((resolve) => {
@@ -117,7 +128,7 @@ export async function holdBack(page: Page, files: RegExp): Promise<() => void> {
   return release
 }
 
-/** Goes to another URL of the app without loading the page again, and without waiting for the page to follow. */
+/** Navigates to another URL of the app without reloading, and without waiting for the page to update. */
 export async function setHash(page: Page, hash: string) {
   await page.evaluate((value) => {
     location.hash = value
@@ -130,7 +141,7 @@ export async function present(page: Page) {
   await ready(page)
 }
 
-/** Brings the state and the messages in flight to the front, where they share their place with other panes. */
+/** Shows the pane with the state and the messages in flight, in labs where it shares its space with other panes. */
 export async function showState(page: Page) {
   const tab = common.stateTab(common.sidebarTabs(page))
   if ((await tab.count()) > 0) await tab.press('Enter')

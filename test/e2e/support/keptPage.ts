@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, Page } from '@playwright/test'
 
-/** What a test may change on its page, and what it is when a test begins. */
+/** The page settings that a test may change, with their values at the start of a test. */
 interface Start {
   readonly baseURL: string
   readonly viewport: { readonly width: number; readonly height: number }
@@ -8,8 +8,8 @@ interface Start {
 }
 
 /**
- * The page that a worker's tests have one after the other, with touch and without. A page that has shown the app
- * before knows its scripts, and shows it again in less than half of the time that a new one takes.
+ * The pages that a worker reuses from test to test, one with touch and one with a mouse. A reused page has the app's
+ * scripts cached, and loads the app in less than half the time of a new page.
  */
 export interface KeptPages {
   readonly browser: Browser
@@ -17,22 +17,27 @@ export interface KeptPages {
   mouse?: Page
 }
 
-/** What is stored of somebody who has been here before, and prefers nothing. */
+/** The stored preferences of a returning visitor who has changed no setting. */
 export const BEEN_HERE = JSON.stringify({ state: {} })
 
-/** The context of somebody who has seen the first minute. The runner gives it the options of the test. */
+/**
+ * Creates the browser context of a returning visitor, who does not get the tour. The test runner applies the test's
+ * options to it.
+ */
 export async function knownContext(browser: Browser): Promise<BrowserContext> {
   const context = await browser.newContext()
   await context.addInitScript((known) => {
     const key = 'clusterscope.preferences'
-    // An embedded page stores nothing, and other pages have no storage.
+    // An embedded page must store nothing, and pages that are not served over HTTP have no storage.
     if (location.protocol === 'http:' && !/[?&]embed/.test(location.search) && !localStorage.getItem(key))
       localStorage.setItem(key, known)
   }, BEEN_HERE)
   return context
 }
 
-/** A page as if it were new: empty, with nothing stored, nothing intercepted and no pointer over it. */
+/**
+ * Returns the reused page, reset to a blank page with no stored data, no intercepted requests and no pointer over it.
+ */
 export async function keptPage(kept: KeptPages, pointer: 'touch' | 'mouse', start: Start): Promise<Page> {
   const page = kept[pointer]
   if (page === undefined || page.isClosed()) {

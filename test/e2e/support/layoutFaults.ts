@@ -1,9 +1,9 @@
-/** A fault of the layout: what is wrong, the texts or controls that have it, and their boxes. */
+/** The description of a layout problem: what is wrong, which texts or controls are affected, and their boxes. */
 export type LayoutFault = string
 
 /**
- * Finds by their boxes, inside the page: text that is cut off, text and controls that lie on each other, small words
- * and small targets. It is sent to the page as it stands, so everything that it uses is inside it.
+ * Measures bounding boxes to find clipped text, overlapping text and controls, small text, and small targets. The
+ * function is sent to the page as source text, so it must contain everything that it uses.
  */
 export async function findLayoutFaults(): Promise<LayoutFault[]> {
   interface Box {
@@ -15,14 +15,14 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
   interface Thing {
     element: Element
     words: string
-    /** What of it is seen. */
+    /** The visible part of the element. */
     box: Box
   }
-  /** Half a pixel here and there is rounding; two pixels are seen. */
+  /** Smaller overlaps come from rounding and are not noticeable. */
   const SLACK = 2
   const SMALLEST_WORDS = 13
   const SMALLEST_TARGET = matchMedia('(pointer: coarse)').matches ? 38 : 24
-  /** Less of a text that ends in an ellipsis says nothing. */
+  /** A text truncated with an ellipsis is meaningless below this width. */
   const LEAST_BEFORE_ELLIPSIS = 40
   const faults = new Set<LayoutFault>()
 
@@ -43,7 +43,8 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
       return known.get(element) as Value
     }
   }
-  // A copy, because every read of a live style is computed again, and ancestors are read once for each of their texts.
+  // Copies the style, because every read of a live style is recomputed, and an ancestor is read once for each text
+  // inside it.
   const styleOf = memoize((element) => {
     const {
       position,
@@ -87,7 +88,10 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
     element.closest('option, title, desc, script, style') === null &&
     !isConcealed(element)
 
-  /** What of a box its ancestors let through, and the one that cuts it off for good. */
+  /**
+   * Returns the part of a box that its ancestors leave visible, and the ancestor that clips it without allowing
+   * scrolling.
+   */
   const clip = (element: Element, box: Box, chain: Iterable<Element> = ancestorsOf(element)) => {
     let seen = box
     let cutter: { element: Element; sides: 'x' | 'y' } | undefined
@@ -138,7 +142,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
         if (rect.width < 1 || rect.height < 1) continue
         const { seen, cutter } = clip(element, rect, [element, ...ancestorsOf(element)])
         const isEmpty = width(seen) <= 0 || height(seen) <= 0
-        // A drawing larger than its window shows one part after the other.
+        // An SVG that is larger than its viewport intentionally shows one part at a time.
         if (isEmpty && cutter?.element instanceof SVGElement) continue
         const endsWell =
           cutter !== undefined &&
@@ -149,7 +153,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
           faults.add(`cut off by ${nameOf(cutter.element)}: “${short}” ${say(rect)}, seen ${say(seen)}`)
         if (isEmpty) continue
         if (size < SMALLEST_WORDS - 0.05) faults.add(`words of ${size.toFixed(1)} px: “${short}”`)
-        // Letters fill the middle of their line.
+        // Letters fill only the middle of their line box.
         const middle = Math.min(height(seen), Number.parseFloat(style.fontSize) * enlarged * 0.72) / 2
         const centre = (seen.top + seen.bottom) / 2
         texts.push({ element, words: short, box: { ...seen, top: centre - middle, bottom: centre + middle } })
@@ -164,7 +168,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
     for (const element of document.querySelectorAll(selector)) {
       const style = styleOf(element)
       if (!isSeen(element) || style.pointerEvents === 'none') continue
-      // A box with words beside it is as large as both.
+      // The target of a control inside a label is the whole label.
       const target = element.closest('label') ?? element
       const rect = target.getBoundingClientRect()
       if (rect.width === 0) continue
@@ -172,7 +176,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
       const words = `${element.getAttribute('aria-label') ?? (target.textContent?.trim().slice(0, 40) || nameOf(element))}`
       if (cutter !== undefined) faults.add(`target cut off by ${nameOf(cutter.element)}: “${words}” ${say(rect)}`)
       if (width(seen) <= 0 || height(seen) <= 0) continue
-      // An invisible part of it can make a target larger than what is seen.
+      // An invisible `::after` element can make a target larger than it looks.
       const more = getComputedStyle(target, '::after')
       const isLarger = more.position === 'absolute' && more.content !== 'none'
       const tall = Math.max(rect.height, isLarger ? Number.parseFloat(more.height) : 0)
@@ -184,7 +188,10 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
     return controls
   }
 
-  /** What lies over the page on purpose: an open menu, a dialog, a heading that stays while the rest scrolls. */
+  /**
+   * Returns the overlay that contains an element, such as a menu, a dialog or a sticky heading. Overlays cover the page
+   * on purpose.
+   */
   const layerOf = (element: Element) =>
     [element, ...ancestorsOf(element)].find(
       (one) => /fixed|sticky/.test(styleOf(one).position) || one instanceof HTMLDialogElement,
@@ -201,7 +208,10 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
     })
   }
 
-  /** Figures are laid out again once their box has another size: two frames that are the same are the end of it. */
+  /**
+   * Waits until two consecutive frames are identical, because figures are laid out again after their container is
+   * resized.
+   */
   const settled = async () => {
     const picture = () =>
       [...document.querySelectorAll('svg text, svg g, main *')]
@@ -210,7 +220,7 @@ export async function findLayoutFaults(): Promise<LayoutFault[]> {
           return Math.round(x + 3 * y + 7 * w + 11 * h)
         })
         .join()
-    // React draws what it has heard in a task of its own, which a slow machine puts off to after the frame.
+    // React renders updates in a separate task, which a slow machine may run after the frame.
     const frame = () =>
       new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve, { timeout: 500 })))
     await frame()

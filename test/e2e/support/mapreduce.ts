@@ -16,7 +16,7 @@ export async function seek(page: Page, step: number) {
   await expectStep(page, step)
 }
 
-/** The first step that runs a line of the listing, at `node` if one is given. */
+/** Returns the first step that runs a line of the listing, at `node` if one is given. */
 export const stepOnLine = (model: RunModel, line: string, node?: string) =>
   model.findStep((step) => (node === undefined || step.node === node) && step.notes.some((note) => note.line === line))
 

@@ -1,4 +1,4 @@
-// The model's view of a run. A spec asks it for step numbers and sentences instead of spelling them out.
+// A run as the engine computes it. Specs read step numbers and sentences from it instead of hard-coding them.
 import type { Page } from '@playwright/test'
 import { plain } from '../../../src/engine/kernel/role.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
@@ -27,12 +27,12 @@ export class RunModel {
     return this.recording.length
   }
 
-  /** The narration at a step, as plain text. While the user predicts, the page does not foretell the next step. */
+  /** Returns the narration at a step, as plain text. During prediction, the narration must not reveal the next step. */
   narrationAt(step: number, foretells = true): string {
     return plain(captionOf(this.recording.frame(step, foretells), this.protocol, openingOf(this.scenario)))
   }
 
-  /** A milestone by its id, such as `adopt(58, 50)`. A repeated one is `adopt(58, 50) #2`. */
+  /** Returns a milestone by its ID, such as `adopt(58, 50)`. The second occurrence is `adopt(58, 50) #2`. */
   milestone(id: string) {
     const all = milestonesIn(this.recording.milestones, { first: 0, last: this.lastStep })
     const found = all.find((milestone) => milestone.id === id)
@@ -44,7 +44,7 @@ export class RunModel {
     return this.milestone(milestoneId).step
   }
 
-  /** The number of the first step that satisfies `matches`. */
+  /** Returns the number of the first step that satisfies `matches`. */
   findStep(matches: (step: Step<unknown>) => boolean): number {
     const found = this.recording.steps.find(matches)
     if (found === undefined) throw new Error(`No step satisfies ${String(matches)}`)
@@ -60,7 +60,7 @@ export class RunModel {
     }))
   }
 
-  /** The branch that results from manual actions, such as `{ do: 'crash', node: 15, at_step: 16 }`. */
+  /** Returns the branch that results from manual actions, such as `{ do: 'crash', node: 15, at_step: 16 }`. */
   withActions(...actions: Scenario['actions']): RunModel {
     return new RunModel({ ...this.scenario, actions: [...this.scenario.actions, ...actions] })
   }
@@ -68,7 +68,10 @@ export class RunModel {
 
 const builtIn = new Map<string, RunModel>()
 
-/** The model of a built-in scenario, such as `chord-join-50`. Call it inside a test: it records the whole run. */
+/**
+ * Returns the model of a built-in scenario, such as `chord-join-50`. Call it inside a test, because it records the
+ * whole run.
+ */
 export async function modelOf(name: string): Promise<RunModel> {
   await loadProtocol(name.split('-')[0])
   const model = builtIn.get(name) ?? new RunModel(publicScenario(name))
@@ -76,27 +79,29 @@ export async function modelOf(name: string): Promise<RunModel> {
   return model
 }
 
-/** The hash of a built-in scenario's result. */
+/** Returns the hash of a built-in scenario's result. */
 export async function hashOf(name: string): Promise<string> {
   await loadProtocol(name.split('-')[0])
   const scenario = publicScenario(name)
   return simulate(protocolOf(scenario.lab), scenario).hash
 }
 
-/** The label of an invariant, by its name in scenario files. */
+/** Returns the label of an invariant, given its name in scenario files. */
 export function labelOf({ protocol }: RunModel, invariant: string): string {
   const found = protocol.suite.properties.find(({ name }) => name === invariant)
   if (found === undefined) throw new Error(`No invariant is named ${invariant}`)
   return found.label
 }
 
-/** The model of a scenario document, such as an exported file. */
+/** Returns the model of a scenario document, such as an exported file. */
 export async function modelOfDocument(document: Record<string, unknown>): Promise<RunModel> {
   await loadProtocol(String(document.lab))
   return new RunModel(read(document))
 }
 
-/** The narration as a screen reader gets it. The visible copy shortens long words, so it can differ from the model. */
+/**
+ * Locates the narration for screen readers. The visible narration shortens long words, so it can differ from the model.
+ */
 export const plainNarration = (page: Pick<Page, 'locator'>) => page.locator('[data-testid="narration"] + p')
 
 /** Expects that the page is at `step` and shows the model's narration of it. */

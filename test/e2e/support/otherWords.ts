@@ -1,11 +1,11 @@
 import { pack } from '../../../src/store/pack.ts'
 
-// Runs whose names and texts are as long as the format lets them be, in Latin, Arabic and Hebrew letters.
+// Scenarios whose names and texts are as long as the format allows, in Latin, Arabic and Hebrew script.
 
 const LONG = 'Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamte'.slice(0, 60)
 const ADDRESS = 'https://example.org/a/rather/long/address?with=parameters#and-a-part'
 const ARABIC = 'مفتاح طويل'
-/** The longest names of a quorum have 24 characters. */
+/** Names in a quorum scenario have at most 24 characters. */
 const HEBREW = { client: 'לקוחותינוהיקריםמכולםתמיד', replica: 'שרת־הנתונים־הראשי־בחיפה', key: 'מפתח־ארוך' }
 
 const chord = {
@@ -88,7 +88,7 @@ const mapreduce = {
   actions: [{ do: 'submit' }],
 }
 
-/** Where each of them opens, at a step, and the steps that show most. */
+/** For each scenario, the steps that display the most text, and a function that returns the URL of a step. */
 export const otherWords = [
   { scenario: chord, steps: [9, 16] },
   { scenario: quorum, steps: [12, 28] },

@@ -1,7 +1,7 @@
 import { questionOf } from '../../../src/scene/predict/series.ts'
 import type { RunModel } from './model.ts'
 
-/** The question that the page asks before a step while the user predicts. */
+/** Returns the question that the page asks before a step during prediction. */
 export async function questionBefore(model: RunModel, step: number) {
   const { scenario, protocol, recording } = model
   const { askers } = await import(`../../../src/labs/${scenario.lab}/questions.ts`)

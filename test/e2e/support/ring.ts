@@ -3,15 +3,15 @@ import { expect, type Page } from '@playwright/test'
 export { asTable, pointersOf } from './ringTable.ts'
 
 /**
- * Everything that one frame shows: narration, figure, cards, listing, inspector and properties. Where a property
- * turns is known when the whole run is recorded.
+ * Serializes everything that the current frame shows: narration, figure, cards, listing, inspector and invariants. It
+ * first waits for the whole run to be recorded, because only then is it known where each invariant changes.
  */
 export async function frameOf(page: Page): Promise<string> {
   await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
   await expect(page.locator('[data-crowd][data-state=playing], [aria-busy=true]')).toHaveCount(0)
   return page.evaluate((selectors) => {
-    // Attributes in alphabetical order: in which order they were set says nothing about what is shown. Nor do the
-    // numbers that menus are given when they are made, nor what the pointer happens to rest on.
+    // Sort the attributes, because their order does not affect what is shown. Also ignore generated menu IDs and hover
+    // state.
     const describe = (element: Element): string => {
       const attributes = [...element.attributes]
         .filter(({ name, value }) => !value.startsWith('radix-') && name !== 'data-meant')
@@ -26,7 +26,7 @@ export async function frameOf(page: Page): Promise<string> {
   }, FRAME_PARTS)
 }
 
-/** What makes up a frame. */
+/** Selectors of the elements that make up a frame. */
 const FRAME_PARTS = [
   '[data-testid="narration"]',
   'main [data-stage] svg',
@@ -46,7 +46,10 @@ export async function expectStep(page: Page, step: number) {
   await expect(page.locator('main')).toHaveAttribute('data-step', String(step))
 }
 
-/** The number of the run's last step, once the whole run is recorded: until then it grows. */
+/**
+ * Returns the number of the run's last step. It first waits for the whole run to be recorded, because the number grows
+ * until then.
+ */
 export async function lastStep(page: Page): Promise<number> {
   const main = page.locator('main')
   await expect(main).toHaveAttribute('data-recording', 'false')

@@ -13,7 +13,7 @@ export async function asTable(page: Page, on = true) {
   await setViewOption(page, common.tableViewToggle(page), on)
 }
 
-/** A node's current pointers in the table view of Chord. */
+/** Returns a node's current pointers from the table view of Chord. */
 export function pointersOf(page: Page, node: number): Promise<Pointers | undefined> {
   return page.locator('[data-ring-table]').evaluate((table: HTMLElement, id) => {
     const row = table.querySelector(`[data-row="${id}"]`)

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { common } from '../locators/common.ts'
 import { expect } from './fixtures.ts'
 
-/** The run on screen has the hash that Node computes for a built-in scenario. */
+/** Expects the run on screen to have the hash that Node.js computes for a built-in scenario. */
 export async function expectSameHash(page: Page, name: string) {
   // Imported on demand, because most tests of a spec do not need the engine.
   const { hashOf } = await import('./model.ts')

@@ -1,14 +1,17 @@
 /**
- * Walks through the run on screen by its keys, inside the page: `steps` single steps, then from beat to beat. Says what
- * stood somewhere else after a step, though it has a place of its own, and which words are smaller than `smallest`
- * pixels. It is sent to the page as it stands, so everything that it uses is inside it.
+ * Steps through the run on screen by keyboard: `steps` single steps, then key steps. Returns a message for each fixed
+ * element that moved, and for each text smaller than `smallest` pixels. The function is sent to the page as source
+ * text, so it must contain everything that it uses.
  */
 export async function findMoved({ steps, smallest }: { steps: number; smallest: number }): Promise<string[]> {
-  /** What the data of a figure call by name; a name that is written in it may stand in a box that grows. */
+  /**
+   * The data attributes that identify figure elements. If an element displays its name, the name is tracked, because
+   * the box around it may grow.
+   */
   const NAMED = ['node', 'card', 'replica', 'task', 'split', 'output', 'share', 'bar'] as const
   const HEADINGS = 'th, h2, h3, [class*="itle_"]'
   const FRAMES = 'section, table, figure, [data-part="timeline"] button'
-  /** Half a pixel here and there is rounding. */
+  /** Smaller shifts come from rounding. */
   const SLACK = 1.5
   const main = document.querySelector('main') as HTMLElement
   const faults = new Set<string>()
@@ -32,19 +35,19 @@ export async function findMoved({ steps, smallest }: { steps: number; smallest: 
       if (size < smallest - 0.05) faults.add(`words of ${size.toFixed(1)} px: “${words.slice(0, 40)}”`)
     }
   }
-  /** Where things stand, by their names. What shares its name with another thing is left out. */
+  /** Returns the box of each tracked element, by name. Elements with a duplicate name are not tracked. */
   const places = () => {
     const found = new Map<string, DOMRect | undefined>()
     const add = (name: string, element: Element) =>
       found.set(name, found.has(name) ? undefined : element.getBoundingClientRect())
     for (const element of main.querySelectorAll<HTMLElement>(NAMED.map((key) => `[data-${key}]`).join())) {
-      // Who waits in a queue moves up.
+      // Entries in the re-replication queue move up on purpose.
       if (!isSeen(element) || element.matches('[data-lacking]')) continue
       const { dataset } = element
       const name = NAMED.flatMap((key) => (dataset[key] === undefined ? [] : [`${key} ${dataset[key]}`])).join(', ')
       const owner = element.parentElement?.closest<HTMLElement>('[data-node]')?.dataset.node
       const full = owner === undefined ? name : `${name} of ${owner}`
-      // Its box may grow with what is in it, or around it.
+      // Track the element's label if it has one, because its box may grow with its content.
       const title = dataset.node ?? dataset.card ?? dataset.share
       const written = [...element.querySelectorAll('*')].find((one) => isSeen(one) && wordsOf(one) === title)
       if (written) add(`the name of ${full}`, written)
@@ -58,7 +61,10 @@ export async function findMoved({ steps, smallest }: { steps: number; smallest: 
     if (voice) add('the sentence', voice)
     return found
   }
-  /** How far a box went. One that grows or shrinks has stayed where a side of it or its middle has. */
+  /**
+   * Returns how far a box moved along one axis. A resized box has not moved if one of its edges or its center stayed in
+   * position.
+   */
   const moved = (from: number, size: number, to: number, now: number) =>
     [to - from, to + now - from - size, to + now / 2 - from - size / 2].reduce((a, b) =>
       Math.abs(b) < Math.abs(a) ? b : a,
@@ -73,7 +79,7 @@ export async function findMoved({ steps, smallest }: { steps: number; smallest: 
       const y = moved(old.y, old.height, place.y, place.height)
       return Math.max(Math.abs(x), Math.abs(y)) > SLACK ? [`${name} by ${x.toFixed(0)}, ${y.toFixed(0)}`] : []
     })
-  /** Presses the key and says whether that led on. React may draw what it has heard a few frames later. */
+  /** Presses the key and returns whether the step changed. React may render the change a few frames later. */
   const stepped = async (shiftKey: boolean) => {
     const { step, steps: last } = main.dataset
     if (step === last) return false
@@ -88,7 +94,7 @@ export async function findMoved({ steps, smallest }: { steps: number; smallest: 
   readWords()
   for (let i = 0; await stepped(i >= steps); i++) {
     let now = places()
-    // Figures are laid out again once their box has another size.
+    // Figures are laid out again after their container is resized, so measure once more.
     if (movedSince(before, now).length > 0) {
       await drawn()
       now = places()

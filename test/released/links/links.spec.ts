@@ -14,7 +14,7 @@ interface ReleasedLink {
   readonly narration?: string
   /** Values that the narration or the page must still show, whatever its wording. */
   readonly must: readonly string[]
-  /** An element that shows that the link has led to the same state. */
+  /** Selects an element that proves that the link opened the same state. */
   readonly selector: string
 }
 

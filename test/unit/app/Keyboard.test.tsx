@@ -10,7 +10,7 @@ import { useView } from '../../../src/store/view.ts'
 import { opened, scenarioOf } from './testLab.ts'
 
 beforeEach(async () => {
-  // Without motion a step is done when its key is down.
+  // With reduced motion, a step completes as soon as its key is pressed.
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
   usePlayer.getState().pause()
   usePreferences.setState({ letterKeys: true })
@@ -19,7 +19,7 @@ beforeEach(async () => {
   await useSession.getState().open(scenarioOf('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 5 })
 })
 
-/** Presses a key on an element; says whether the page took it. */
+/** Presses a key on an element. Returns whether the page handled the key. */
 function press(key: string, options: KeyboardEventInit = {}, target: Element = document.body): boolean {
   return !fireEvent.keyDown(target, { key, ...options })
 }
@@ -35,7 +35,7 @@ function page(rest: React.ReactNode = null) {
 
 const element = (container: Element, selector: string) => container.querySelector(selector) as HTMLElement
 
-describe('the keys', () => {
+describe('keyboard shortcuts', () => {
   test.each([
     ['ArrowRight', 6],
     ['PageDown', 6],
@@ -50,7 +50,7 @@ describe('the keys', () => {
     expect(opened().cursor).toBe(step)
   })
 
-  test('End leads to the end of the run, too, where just the steps up to here are recorded', async () => {
+  test('End goes to the end of the run, even if the run is only partly recorded', async () => {
     page()
     const scenario = scenarioOf('chord-join-50')
     const long = Array.from({ length: 3000 }, (_, i) => ({ do: 'lookup', from: 4, key: i % 64 }))
@@ -64,7 +64,7 @@ describe('the keys', () => {
     expect(opened().cursor).toBe(opened().length)
   })
 
-  test('[ and ] go to the milestones before and after', () => {
+  test('[ and ] go to the previous and next milestones', () => {
     page()
     const steps = opened().recording.milestones.map(({ step }) => step)
     press(']')
@@ -82,7 +82,7 @@ describe('the keys', () => {
     expect(usePlayer.getState().playing).toBe(false)
   })
 
-  test.each(['p', 'P', 'f'])('%s presents, and Esc leaves', (key) => {
+  test.each(['p', 'P', 'f'])('%s starts presenter mode, and Esc exits it', (key) => {
     page()
     press(key)
     expect(useView.getState().presenting).toBe(true)
@@ -90,7 +90,7 @@ describe('the keys', () => {
     expect(useView.getState().presenting).toBe(false)
   })
 
-  test('Esc is left to the browser when nothing is presented', () => {
+  test('Esc is left to the browser outside presenter mode', () => {
     page()
     expect(press('Escape')).toBe(false)
   })
@@ -106,7 +106,7 @@ describe('the keys', () => {
     expect(useDialogs.getState().open).toBe(dialog)
   })
 
-  test('a key that is held down steps on, and does not switch on and off', () => {
+  test('holding a key repeats steps, but does not repeat toggles', () => {
     page()
     press('ArrowRight', { repeat: true })
     expect(opened().cursor).toBe(6)
@@ -114,7 +114,7 @@ describe('the keys', () => {
     expect(useView.getState().presenting).toBe(false)
   })
 
-  test('a part of the page that used the key keeps it', () => {
+  test('a key that a control has already handled is ignored', () => {
     const target = element(page(<button type="button" onKeyDown={(event) => event.preventDefault()} />), 'button')
     press('ArrowRight', {}, target)
     expect(opened().cursor).toBe(5)
@@ -130,7 +130,7 @@ describe('while typing', () => {
     ['a choice', <select key="a" />, 'select'],
     ['an editable text', <div key="a" contentEditable suppressContentEditableWarning />, 'div'],
     ['a text box', <div key="a" role="textbox" tabIndex={0} />, 'div'],
-  ])('in %s no key is taken', (_, field, selector) => {
+  ])('no shortcut applies in %s', (_, field, selector) => {
     const target = element(page(<main>{field}</main>), `main ${selector}`)
     for (const key of ['ArrowRight', 'ArrowLeft', 'Home', 'End', ' ', '.', 'p', '?', '/', '[', 'PageDown']) {
       expect(press(key, {}, target), key).toBe(false)
@@ -156,27 +156,27 @@ describe('on a slider', () => {
     ['PageDown', 6],
     ['Home', 0],
     ['End', 16],
-  ])('%s goes to step %i, and the slider does not move by itself', (key, step) => {
+  ])('%s goes to step %i instead of moving the slider natively', (key, step) => {
     expect(press(key, {}, slider())).toBe(true)
     expect(opened().cursor).toBe(step)
   })
 
-  test('Space plays', () => {
+  test('Space starts playback', () => {
     expect(press(' ', {}, slider())).toBe(true)
     expect(usePlayer.getState().playing).toBe(true)
   })
 
-  test('at the end it stays', () => {
+  test('the right arrow does nothing at the last step', () => {
     useSession.getState().goTo(16)
     expect(press('ArrowRight', {}, slider())).toBe(true)
     expect(opened().cursor).toBe(16)
   })
 
-  test('Alt and an arrow stay the browser’s', () => {
+  test('Alt with an arrow key is left to the browser', () => {
     expect(press('ArrowLeft', { altKey: true }, slider())).toBe(false)
   })
 
-  test('that sets a value keeps its keys', () => {
+  test('a slider that sets a value keeps its own keys', () => {
     const own = element(page(<input type="range" data-own-keys="" />), 'input')
     for (const key of ['ArrowUp', 'ArrowRight', 'Home', 'PageDown']) {
       expect(press(key, {}, own), key).toBe(false)
@@ -190,7 +190,7 @@ describe('on a control', () => {
     ['a button', <button key="a" type="button" />, 'button'],
     ['a check box', <input key="a" type="checkbox" />, 'input'],
     ['a node of the figure', <div key="a" role="button" tabIndex={0} />, 'div'],
-  ])('%s has Space for itself, and the arrows step', (_, control, selector) => {
+  ])('%s keeps Space, but the arrow keys still step', (_, control, selector) => {
     const target = element(page(<main>{control}</main>), `main ${selector}`)
     expect(press(' ', {}, target)).toBe(false)
     expect(usePlayer.getState().playing).toBe(false)
@@ -198,12 +198,12 @@ describe('on a control', () => {
     expect(opened().cursor).toBe(6)
   })
 
-  test('a radio button has the arrows for itself', () => {
+  test('a radio button keeps the arrow keys', () => {
     expect(press('ArrowRight', {}, element(page(<input type="radio" />), 'input'))).toBe(false)
   })
 })
 
-describe('after a control was pressed with a pointer', () => {
+describe('after a control was clicked', () => {
   const clicked = (control: React.ReactNode, selector: string) => {
     const target = element(page(<main>{control}</main>), `main ${selector}`)
     fireEvent.pointerDown(target)
@@ -211,14 +211,14 @@ describe('after a control was pressed with a pointer', () => {
     return target
   }
 
-  test('Space plays, and does not press it again', () => {
+  test('Space starts playback instead of pressing the control again', () => {
     const button = clicked(<button type="button" />, 'button')
     expect(press(' ', {}, button)).toBe(true)
     expect(usePlayer.getState().playing).toBe(true)
     expect(button).not.toHaveFocus()
   })
 
-  test('the arrows step, and a slider beside the run stays where it was set', () => {
+  test('the arrow keys step through the run instead of moving the clicked slider', () => {
     const slider = clicked(<input type="range" data-own-keys="" />, 'input')
     expect(press('ArrowRight', {}, slider)).toBe(true)
     expect(opened().cursor).toBe(6)
@@ -226,13 +226,13 @@ describe('after a control was pressed with a pointer', () => {
     expect(press('ArrowRight', {}, slider)).toBe(true)
   })
 
-  test('a slider of a page without a run moves', () => {
+  test('the arrow keys move a slider on a page without a run', () => {
     const slider = clicked(<input type="range" data-own-keys="" />, 'input')
     useView.setState({ page: { kind: 'lab', lab: 'quorum', id: 'explore', rest: '' } })
     expect(press('ArrowRight', {}, slider)).toBe(false)
   })
 
-  test('Tab leads to controls that have their keys', () => {
+  test('after Tab, the focused control gets its own keys again', () => {
     const slider = clicked(<input type="range" data-own-keys="" />, 'input')
     press('Tab', {}, slider)
     expect(press('ArrowRight', {}, slider)).toBe(false)
@@ -244,13 +244,13 @@ describe('with a dialog or a menu open', () => {
     ['a dialog', <dialog key="a" open />],
     ['a popover', <div key="a" role="dialog" data-state="open" />],
     ['a menu', <div key="a" role="menu" />],
-  ])('%s keeps the keys', (_, open) => {
+  ])('%s blocks the shortcuts', (_, open) => {
     page(open)
     for (const key of ['ArrowRight', ' ', 'p', '/', '?', 'End']) expect(press(key), key).toBe(false)
     expect(opened().cursor).toBe(5)
   })
 
-  test('Ctrl+K is kept from the browser, and closes the palette', () => {
+  test('Ctrl+K closes the palette and does not reach the browser', () => {
     page(<dialog open />)
     useDialogs.getState().show('palette')
     expect(press('k', { ctrlKey: true })).toBe(true)
@@ -260,7 +260,7 @@ describe('with a dialog or a menu open', () => {
   test.each([
     ['a dialog', <dialog key="a" />],
     ['a popover', <div key="a" role="dialog" data-state="closed" />],
-  ])('%s that is closed keeps nothing', (_, closed) => {
+  ])('%s that is closed does not block the shortcuts', (_, closed) => {
     page(closed)
     expect(press('ArrowRight')).toBe(true)
   })
@@ -268,7 +268,7 @@ describe('with a dialog or a menu open', () => {
 
 describe('modifiers', () => {
   test.each([{ ctrlKey: true }, { altKey: true }, { metaKey: true }, { shiftKey: true, ctrlKey: true }])(
-    'an arrow with %o is the browser’s',
+    'an arrow key with %o is left to the browser',
     (modifier) => {
       page()
       expect(press('ArrowRight', modifier)).toBe(false)
@@ -276,7 +276,7 @@ describe('modifiers', () => {
     },
   )
 
-  test('a bracket that is typed with AltGr counts', () => {
+  test('a bracket typed with AltGr works as a shortcut', () => {
     page()
     const event = new KeyboardEvent('keydown', { key: ']', ctrlKey: true, altKey: true, bubbles: true })
     event.getModifierState = (name) => name === 'AltGraph'
@@ -285,7 +285,7 @@ describe('modifiers', () => {
   })
 })
 
-describe('with letter keys switched off', () => {
+describe('with single-key shortcuts disabled', () => {
   beforeEach(() => usePreferences.setState({ letterKeys: false }))
 
   test.each(['p', 'f', '.', '/', '?', '[', ']'])('%s does nothing', (key) => {
@@ -296,18 +296,18 @@ describe('with letter keys switched off', () => {
     expect(useView.getState().presenting).toBe(false)
   })
 
-  test.each(['ArrowRight', 'PageDown', 'End', ' '])('%j stays', (key) => {
+  test.each(['ArrowRight', 'PageDown', 'End', ' '])('%j still works', (key) => {
     page()
     expect(press(key)).toBe(true)
   })
 
-  test('Ctrl+K stays', () => {
+  test('Ctrl+K still works', () => {
     page()
     expect(press('k', { ctrlKey: true })).toBe(true)
   })
 })
 
-describe('on a page of a lab with a timeline of its own', () => {
+describe('on a lab page with its own timeline', () => {
   const moves: StepMove[] = []
   const take = () =>
     takeStepKeys({
@@ -324,7 +324,7 @@ describe('on a page of a lab with a timeline of its own', () => {
     useView.setState({ page: { kind: 'lab', lab: 'chord', id: 'variants', rest: '' } })
   })
 
-  test('the keys of steps make its moves, and the run behind it stays where it is', () => {
+  test('the step keys move the page’s timeline, and the hidden run stays at its step', () => {
     const giveBack = take()
     page()
     for (const key of ['ArrowRight', 'PageUp', 'Home', ']', '[']) expect(press(key)).toBe(true)
@@ -333,14 +333,14 @@ describe('on a page of a lab with a timeline of its own', () => {
     giveBack()
   })
 
-  test('a move that leads nowhere leaves its key to the browser', () => {
+  test('the key of an unavailable move is left to the browser', () => {
     const giveBack = take()
     page()
     expect(press('End')).toBe(false)
     giveBack()
   })
 
-  test('given back, or with the run on screen, the keys are those of the run', () => {
+  test('the page does not get the keys while the run is shown, or after it unregisters', () => {
     const giveBack = take()
     page()
     useView.setState({ page: undefined })

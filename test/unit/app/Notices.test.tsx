@@ -13,7 +13,7 @@ beforeEach(() => {
 
 const show: ReturnType<typeof useNotices.getState>['show'] = (notice) => act(() => useNotices.getState().show(notice))
 
-test('errors are told at once and notes politely, in regions that are always there', () => {
+test('errors are announced assertively and info notices politely, in permanent live regions', () => {
   const { container } = render(<Notices />)
   const region = (live: string) => container.querySelector(`[aria-live=${live}]`)
   expect(region('assertive')).toBeEmptyDOMElement()
@@ -37,7 +37,7 @@ test('a notice is dismissed by its button, and its action runs once', async () =
   expect(titles()).toEqual([])
 })
 
-test('of many lines twelve are shown, the rest is counted, and the keyboard reaches them', () => {
+test('a long notice shows twelve lines, counts the rest, and can be focused', () => {
   render(<Notices />)
   const lines = Array.from({ length: 15 }, (_, i) => `actions[${i}].node: expected an identifier`)
   show({ kind: 'error', title: 'x.json cannot be opened', lines })
@@ -48,7 +48,7 @@ test('of many lines twelve are shown, the rest is counted, and the keyboard reac
   expect(screen.getByRole('group', { name: 'x.json cannot be opened' })).toHaveAttribute('tabindex', '0')
 })
 
-test('a note goes by itself, an error and a note with an action stay', () => {
+test('an info notice disappears after a while, but errors and notices with an action stay', () => {
   vi.useFakeTimers()
   render(<Notices />)
   show({ kind: 'info', title: 'The link is copied', lines: [] })
@@ -63,7 +63,7 @@ test('a note goes by itself, an error and a note with an action stay', () => {
   expect(titles()).toEqual(['A new version is ready', 'It is wrong'])
 })
 
-test('a note that has the focus waits', () => {
+test('an info notice stays while it has the focus', () => {
   vi.useFakeTimers()
   render(<Notices />)
   show({ kind: 'info', title: 'The link is copied', lines: [] })

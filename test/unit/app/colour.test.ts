@@ -6,7 +6,7 @@ const css = readFileSync('src/app/styles/tokens.css', 'utf8')
 type Rgb = readonly [red: number, green: number, blue: number]
 type Tokens = ReadonlyMap<string, Rgb>
 
-/** The colours of the block that a selector opens, in linear light. */
+/** Returns the color tokens in a selector's CSS block, as linear RGB. */
 function tokensOf(selector: string): Tokens {
   const start = css.indexOf(`${selector} {`) >= 0 ? css.indexOf(`${selector} {`) : css.indexOf(`${selector}{`)
   expect(start, selector).toBeGreaterThanOrEqual(0)
@@ -34,7 +34,7 @@ type Matrix = readonly [Rgb, Rgb, Rgb]
 
 const times = (matrix: Matrix, [a, b, c]: Rgb) => matrix.map(([x, y, z]) => x * a + y * b + z * c) as unknown as Rgb
 
-/** Full dichromacy after Machado, Oliveira and Fernandes (2009), on linear light. */
+/** Matrices that simulate full dichromacy in linear RGB, from Machado, Oliveira and Fernandes (2009). */
 const SIGHTS: Readonly<Record<string, Matrix>> = {
   normal: [
     [1, 0, 0],
@@ -73,7 +73,7 @@ function oklab(colour: Rgb): Rgb {
   return times(TO_LAB, times(TO_LMS, colour).map(Math.cbrt) as unknown as Rgb)
 }
 
-/** The distance of two colours to somebody with this sight, in hundredths of OKLab. */
+/** Returns the distance between two colors as seen with this type of vision, in hundredths of an OKLab unit. */
 function distance(one: Rgb, other: Rgb, sight: Matrix): number {
   const shown = (colour: Rgb) =>
     oklab(times(sight, colour).map((channel) => Math.min(1, Math.max(0, channel))) as unknown as Rgb)
@@ -90,7 +90,7 @@ const IDENTITIES = ['cat-1', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
 describe.each([
   ['light', ':root,[data-theme=light]'],
   ['dark', '[data-theme=dark]'],
-])('the colours of the %s theme', (_, selector) => {
+])('the colors of the %s theme', (_, selector) => {
   const spaced = selector.replace(',', ',\n').replace(/=(\w+)/g, '="$1"')
   const tokens = tokensOf(css.includes(`${selector}{`) ? selector : spaced)
   const colour = (name: string): Rgb => {
@@ -108,27 +108,27 @@ describe.each([
     ['on-msg', 'msg'] as const,
   ]
 
-  test('are all there', () => {
+  test('all text and background pairs are found', () => {
     expect(texts).toHaveLength(41)
   })
 
-  test.each(texts)('--%s can be read on --%s', (text, on) => {
+  test.each(texts)('--%s has enough contrast on --%s', (text, on) => {
     expect(contrast(colour(text), colour(on))).toBeGreaterThanOrEqual(4.5)
   })
 
-  describe.each(Object.entries(SIGHTS))('to %s sight', (_, sight) => {
-    test.each(pairs(MEANINGS))('--%s and --%s are two meanings', (one, other) => {
+  describe.each(Object.entries(SIGHTS))('with %s vision', (_, sight) => {
+    test.each(pairs(MEANINGS))('the semantic colors --%s and --%s are distinguishable', (one, other) => {
       expect(distance(colour(one), colour(other), sight)).toBeGreaterThanOrEqual(10)
     })
 
-    test.each(pairs(IDENTITIES))('--%s and --%s are two identities', (one, other) => {
+    test.each(pairs(IDENTITIES))('the category colors --%s and --%s are distinguishable', (one, other) => {
       expect(distance(colour(one), colour(other), sight)).toBeGreaterThanOrEqual(9)
     })
   })
 })
 
-describe('the measure', () => {
-  test('knows black from white, and what a deutan eye confuses', () => {
+describe('the color metrics', () => {
+  test('give black on white a contrast of 21, and show that deutan vision confuses red and green', () => {
     expect(contrast(linear('#000'), linear('#ffffff'))).toBeCloseTo(21)
     expect(oklab(linear('#fff'))[0]).toBeCloseTo(1, 3)
     const [red, green] = [linear('#b06a00'), linear('#6f8400')]

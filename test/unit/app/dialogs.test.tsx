@@ -13,7 +13,7 @@ import { shell } from '../locators/shell.ts'
 import { opened, scenarioOf, testLab } from './testLab.ts'
 
 beforeAll(() => {
-  // happy-dom lays nothing out.
+  // happy-dom does not compute layout.
   Element.prototype.scrollIntoView = vi.fn()
 })
 
@@ -42,7 +42,7 @@ describe('a dialog', () => {
     </>
   )
 
-  test('is named by its title, and gives the focus back', () => {
+  test('is labeled by its title, and restores the focus when it closes', () => {
     const { rerender } = render(page(false))
     screen.getByRole('button', { name: 'before' }).focus()
     rerender(page(true))
@@ -53,7 +53,7 @@ describe('a dialog', () => {
     expect(screen.getByRole('button', { name: 'before' })).toHaveFocus()
   })
 
-  test('is closed by Esc, its button, and a click beside it that also began there', async () => {
+  test('closes on Esc, on its Close button, and on a click that starts and ends on the backdrop', async () => {
     const onClose = vi.fn()
     render(page(true, onClose))
     const dialog = screen.getByRole('dialog')
@@ -69,7 +69,7 @@ describe('a dialog', () => {
   })
 })
 
-describe('the palette', () => {
+describe('the command palette', () => {
   const open = async (commands?: readonly LabCommand[]) => {
     render(<Palette labs={[testLab]} commands={commands} />)
     act(() => useDialogs.getState().show('palette'))
@@ -79,7 +79,7 @@ describe('the palette', () => {
   }
   const options = () => screen.queryAllByRole('option').map(({ textContent }) => textContent)
 
-  test('offers what can be done now, with its keys', async () => {
+  test('lists the enabled commands with their shortcuts', async () => {
     await open()
     const ids = ['forward', 'open-chord-chord-join-50', 'open-chord-chord-lookup-37']
     expect(shell.commandIds()).toEqual(expect.arrayContaining(ids))
@@ -95,7 +95,7 @@ describe('the palette', () => {
     expect(shell.commandIds()).not.toContain('back')
   })
 
-  test('finds commands by parts of their names, and runs the first', async () => {
+  test('finds commands by part of their name, and Enter runs the first match', async () => {
     const input = await open()
     await userEvent.type(input, titleOf('end').slice(3))
     expect(shell.commandIds()[0]).toBe('end')
@@ -111,7 +111,7 @@ describe('the palette', () => {
     expect(location.hash).toBe('#/chord/chord-lookup-37')
   })
 
-  test('offers what only the lab on screen can do, as long as it can', async () => {
+  test('lists the current lab’s commands only while they are enabled', async () => {
     const run = vi.fn()
     const input = await open([
       { id: 'a', title: 'Flood half of the nodes', run, enabled: () => true },
@@ -131,7 +131,7 @@ describe('the palette', () => {
     expect(opened().cursor).toBe(12)
   })
 
-  test('says when there is no such step, or no such command', async () => {
+  test('shows a message if the step or command does not exist', async () => {
     const input = await open()
     await userEvent.type(input, '170')
     expect(options()).toEqual([])
@@ -154,8 +154,8 @@ describe('the palette', () => {
   })
 })
 
-describe('the help', () => {
-  test('lists the keys, and switches the letter keys', async () => {
+describe('the help dialog', () => {
+  test('lists the shortcuts, and toggles single-key shortcuts', async () => {
     usePreferences.setState({ letterKeys: true })
     render(<HelpDialog signs={[{ drawing: null, name: 'Ticket', means: 'an offer' }]} />)
     expect(screen.queryByRole('dialog')).toBeNull()

@@ -24,8 +24,8 @@ function drag(type: 'dragenter' | 'dragover' | 'dragleave' | 'drop', files: read
   )
 }
 
-describe('a file that is dropped on the page', () => {
-  test('has a target to see while it is dragged, and opens', async () => {
+describe('drag and drop', () => {
+  test('a dragged file shows a drop target, and opens when it is dropped', async () => {
     render(<DropZone />)
     expect(drag('dragenter', [])).toBe(true)
     expect(drag('dragover', [])).toBe(true)
@@ -43,7 +43,7 @@ describe('a file that is dropped on the page', () => {
     expect(titles()).toEqual([])
   })
 
-  test('is told from text, which the page leaves alone', () => {
+  test('dragged text is ignored', () => {
     render(<DropZone />)
     expect(drag('dragenter', [], ['text/plain'])).toBe(false)
     expect(drag('drop', [], ['text/plain'])).toBe(false)
@@ -51,7 +51,7 @@ describe('a file that is dropped on the page', () => {
   })
 })
 
-test('a file is chosen through the hidden input, and again after it was changed', async () => {
+test('a file can be chosen through the hidden input, which is then reset so that the same file can be chosen again', async () => {
   const { container } = render(<DropZone />)
   const input = container.querySelector('input') as HTMLInputElement
   await userEvent.upload(input, lookup)
@@ -59,7 +59,7 @@ test('a file is chosen through the hidden input, and again after it was changed'
   expect(input.value).toBe('')
 })
 
-describe('the page keeps what it has, and says what is wrong, when a file', () => {
+describe('opening an unusable file keeps the current run', () => {
   const keeps = async (...files: File[]) => {
     const before = opened()
     await openFiles(files)
@@ -67,7 +67,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     return lastNotice()
   }
 
-  test('is too large, which it says without reading it', async () => {
+  test('a file that is too large is rejected without being read', async () => {
     const big = new File([], 'big.json')
     Object.defineProperty(big, 'size', { value: 70_000_000 })
     const read = vi.spyOn(big, 'arrayBuffer')
@@ -86,7 +86,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     expect(read).not.toHaveBeenCalled()
   })
 
-  test('is not JSON', async () => {
+  test('invalid JSON is reported with its line and column', async () => {
     const notice = await keeps(new File(['{"schema": oops}'], 'a.json'))
     expect(notice).toMatchObject({ kind: 'error', title: expect.stringContaining('a.json') })
     expect(notice?.lines[0].match(/\d+/g)).toEqual(['1', '12'])
@@ -98,7 +98,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     `)
   })
 
-  test('has faults: each on a line, with its path', async () => {
+  test('each validation error is reported on its own line, with its path', async () => {
     const document = {
       ...scenarioOf('chord-join-50'),
       seed: -1,
@@ -117,7 +117,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     `)
   })
 
-  test('cannot be read', async () => {
+  test('an unreadable file is reported', async () => {
     const folder = new File([], 'folder')
     vi.spyOn(folder, 'arrayBuffer').mockRejectedValue(new DOMException('', 'NotFoundError'))
     expect(await keeps(folder)).toMatchObject({ kind: 'error', title: expect.stringContaining('folder') })
@@ -135,7 +135,7 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     ['binary with zeros', new Uint8Array([65, 0, 66])],
     ['in GBK', new Uint8Array([0xc3, 0xa8, 32, 0xb9, 0xb7])],
     ['empty', new Uint8Array()],
-  ])('is neither a scenario nor a text: %s', async (_, bytes) => {
+  ])('a file that is neither a scenario nor text is reported: %s', async (_, bytes) => {
     const found = await keeps(new File([bytes], 'photo.png'))
     expect(found).toMatchObject({
       kind: 'error',
@@ -145,24 +145,24 @@ describe('the page keeps what it has, and says what is wrong, when a file', () =
     expect(noticeText()).toMatchSnapshot()
   })
 
-  test('only until the next file', async () => {
+  test('the error disappears when the next file opens', async () => {
     await keeps(new File([], 'empty.txt'))
     await openFiles([lookup])
     expect(titles()).toEqual([])
   })
 
-  test('is none', async () => {
+  test('an empty selection shows no error', async () => {
     expect(await keeps()).toBeUndefined()
   })
 })
 
-test('a text opens in the lab that works on texts', async () => {
+test('a text file opens in the MapReduce lab', async () => {
   await openFiles([new File(['to be or\nnot to be\n'], 'hamlet.txt', { type: 'text/plain' })])
   expect(opened().scenario.lab).toBe('mapreduce')
   expect(JSON.stringify(opened().scenario.config)).toContain('not to be')
 })
 
-test('a text in Windows-1252 opens with a word about it, one in UTF-16 without', async () => {
+test('a Windows-1252 file opens with a notice about its encoding, and a UTF-16 file opens without one', async () => {
   await openFiles([new File([new Uint8Array([0xe9, 32, 0xe8, 10])], 'fr.txt')])
   expect(opened().scenario.config).toMatchObject({ input: { text: 'é è\n' } })
   expect(lastNotice()).toMatchObject({ kind: 'info', title: expect.stringContaining('fr.txt') })
@@ -178,7 +178,7 @@ test('a text in Windows-1252 opens with a word about it, one in UTF-16 without',
   expect(titles()).toEqual([])
 })
 
-test('a text that is too long to be stepped through opens where all its words are counted', async () => {
+test('a text that is too long to step through opens on the word count result page', async () => {
   const before = opened()
   await openFiles([new File(['to be or '.repeat(1_000_000)], 'long.txt')])
   expect(opened()).toBe(before)
@@ -186,7 +186,7 @@ test('a text that is too long to be stepped through opens where all its words ar
   expect(location.hash).toMatch(/^#\/mapreduce\/result\/kept-\d+$/)
 })
 
-test('of several files the first is opened, and the others are named', async () => {
+test('if several files are given, the first opens and a notice lists the others', async () => {
   await openFiles([lookup, new File([], 'b.json'), new File([], 'c.json')])
   expect(opened().scenario.title).toBe(scenarioOf('chord-lookup-37').title)
   expect(lastNotice()).toMatchObject({
@@ -202,7 +202,7 @@ test('of several files the first is opened, and the others are named', async () 
   `)
 })
 
-test('an action by hand whose event does not happen any more stays at its step, and the page says so', async () => {
+test('a user action whose event no longer occurs stays at its step, with a notice', async () => {
   const document = JSON.parse(scenarioText('chord-join-50'))
   const crash = (at_event) => ({ do: 'crash', node: 4, at_step: 9, at_event })
   const fileWith = (action) =>
@@ -221,7 +221,7 @@ test('an action by hand whose event does not happen any more stays at its step, 
   expect(titles()).toEqual([])
 })
 
-test('what is exported is the branch with its interventions, and importing it gives the same scenario', async () => {
+test('an export contains the branch’s user actions, and importing it gives the same scenario', async () => {
   useSession.getState().act({ do: 'crash', node: 58 })
   const exported = opened().tree.branch(opened().branch).scenario
   expect(exported.actions.at(-1)).toMatchObject({ do: 'crash', node: 58, at_step: 5, at_event: 'join 32>35' })
@@ -251,6 +251,6 @@ test.each([
   ['../..', 'scenario.json'],
   ['', 'scenario.json'],
   ['x'.repeat(120), `${'x'.repeat(60)}.json`],
-])('the file of %j is called %s', (title, name) => {
+])('the title %j gives the file name %s', (title, name) => {
   expect(fileName(title)).toBe(name)
 })

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 
 const PLAYER = '<title>Clusterscope</title><script type="application/json" id="run"></script><p>after</p>'
 
-test('whatever a user writes is text in the page of a run', () => {
+test('user text is escaped in the exported page of a run', () => {
   const title = '</title></script><!--<script>alert(1)</script> $& \u2028\u2029 &lt;'
   const scenario = { lab: 'chord', title, basedOn: 'chord-new', files: { 'a.txt': title } }
   const page = pageWith(PLAYER, scenario as unknown as Scenario, 7)

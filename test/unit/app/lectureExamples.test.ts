@@ -1,5 +1,5 @@
-// The values and sentences of the examples that the browser specs walk through. The specs compare the page with the
-// model; these tests pin what the model answers.
+// Pins the values and sentences of the examples that the browser specs use. The specs compare the page with the model,
+// and these tests check the model's own answers.
 import { expect, test } from 'vitest'
 import { Causes } from '../../../src/engine/causes/causes.ts'
 import { plain } from '../../../src/engine/kernel/role.ts'
@@ -89,7 +89,7 @@ test('before notify(50) arrives, the user is asked which pointer changes', async
   `)
 })
 
-test('the right answers to the questions of the lecture runs', async () => {
+test('the questions in the lecture runs have the expected answers', async () => {
   const rightAnswer = async (name: string, step: number) => (await questionAt(name, step)).question.right.label
   expect(await rightAnswer('mesos-two-frameworks', 21)).toBe('MPI')
   expect(await rightAnswer('mapreduce-word-count', 115)).toBe('r2')
@@ -97,7 +97,7 @@ test('the right answers to the questions of the lecture runs', async () => {
   expect(await rightAnswer('quorum-put-at-3-get-at-3', 28)).toMatchInlineSnapshot(`"Fresh"`)
 })
 
-test('the causes and effects of notify(50)', () => {
+test('the causes and effects of notify(50) are explained', () => {
   const sending = explain('chord-join-50', causesOf, 11)[1]
   const write = explain('chord-join-50', causesOf, 15).find(({ step }) => step === 11)
   const effects = explain('chord-join-50', effectsOf, 11)

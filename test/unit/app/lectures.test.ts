@@ -9,19 +9,22 @@ const rows = {
   'lecture-2': 'K1 K2 K3 K4 K5 K6 K7 K8 R1 R2 R3 R4 R5 R6 R7 H1 H2 H3 H4'.split(' '),
 }
 
-test.each(lectures)('$title has every row of its slides, and each stop with a page opens', async ({ id, stops }) => {
-  const shown = new Set(stops.flatMap((stop) => stop.rows))
-  expect([...shown].sort()).toEqual([...rows[id as keyof typeof rows]].sort())
-  const listed = await listLabs(labs)
-  const missing = stops.flatMap(({ place }) => {
-    const lab = listed.find((one) => one.id === place?.lab)
-    const names = [...(lab?.scenarios ?? []).map(({ name }) => name), ...(lab?.pages ?? []).map((page) => page.id)]
-    return place === undefined || names.includes(place.name) ? [] : [place.name]
-  })
-  expect(missing).toEqual([])
-})
+test.each(lectures)(
+  '$title covers every figure of its slides, and each stop links to an existing scenario or page',
+  async ({ id, stops }) => {
+    const shown = new Set(stops.flatMap((stop) => stop.rows))
+    expect([...shown].sort()).toEqual([...rows[id as keyof typeof rows]].sort())
+    const listed = await listLabs(labs)
+    const missing = stops.flatMap(({ place }) => {
+      const lab = listed.find((one) => one.id === place?.lab)
+      const names = [...(lab?.scenarios ?? []).map(({ name }) => name), ...(lab?.pages ?? []).map((page) => page.id)]
+      return place === undefined || names.includes(place.name) ? [] : [place.name]
+    })
+    expect(missing).toEqual([])
+  },
+)
 
-test('the stops of a lecture follow its slides', () => {
+test('the stops of a lecture are in slide order', () => {
   const numbers = lectures[0].stops.flatMap(({ slideRange }) => slideRange?.[0] ?? [])
   expect(numbers.length).toBeGreaterThan(25)
   expect(numbers).toEqual(numbers.toSorted((a, b) => a - b))

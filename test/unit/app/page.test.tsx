@@ -32,7 +32,7 @@ describe('the theme', () => {
     useView.setState({ presenting: false })
   })
 
-  test('follows the system until the user chooses', () => {
+  test('follows the system until the user chooses a theme', () => {
     render(<Theme />)
     expect(root.dataset.theme).toBe('light')
     systemIsDark = true
@@ -44,7 +44,7 @@ describe('the theme', () => {
     expect(usePreferences.getState().theme).toBe('dark')
   })
 
-  test('of the presenter is marked on the root element', () => {
+  test('presenter mode is marked on the root element', () => {
     render(<Theme />)
     act(() => useView.getState().present(true))
     expect(root.dataset.mode).toBe('presenter')
@@ -55,7 +55,7 @@ describe('the theme', () => {
 
 describe('the error page', () => {
   beforeEach(() => {
-    // React reports the error that it hands to the boundary.
+    // React also logs the error that it passes to the error boundary.
     vi.spyOn(console, 'error').mockImplementation(() => {})
   })
   afterEach(() => void vi.mocked(console.error).mockClear())
@@ -72,7 +72,7 @@ describe('the error page', () => {
     )
   }
 
-  test('says what happened, keeps the link, and copies the details', async () => {
+  test('describes the error, shows the link, and copies the details', async () => {
     const writeText = vi.fn(async (text: string) => void text)
     broken(new Error('The ring has no node 7.'))
     expect(screen.getByRole('alert')).toHaveTextContent('The ring has no node 7')
@@ -88,7 +88,7 @@ describe('the error page', () => {
     vi.unstubAllGlobals()
   })
 
-  test('stands whatever was thrown', () => {
+  test('renders even if the thrown value is not an Error', () => {
     broken(undefined)
     expect(screen.getByRole('heading')).toBeVisible()
     expect(screen.getByRole('heading').textContent).toMatchInlineSnapshot(`"Something went wrong"`)

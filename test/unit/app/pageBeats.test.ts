@@ -15,13 +15,13 @@ async function checkClaims({ loadBeats }) {
   expect(new Set(beats.map(({ rest }) => rest)).size).toBe(beats.length)
 }
 
-// Some pages simulate thousands of requests for their claims. One page stands for them in the quick tier.
+// Some pages simulate thousands of requests to check their claims, so the quick tier checks only one page.
 const isQuick = ({ id }) => id === 'directory'
 const TITLE = 'every claim of $id is so, and each beat has an address of its own'
 test.each(withBeats.filter(isQuick))(TITLE, checkClaims)
 test.each(withBeats.filter((page) => !isQuick(page)))(TITLE, { tags: ['slow'] }, checkClaims)
 
-test('a stop that is a page has 3 to 7 beats', async () => {
+test('a lecture stop on a lab page has 3 to 7 key steps', async () => {
   const loaded = await Promise.all(withBeats.map(async ({ id, loadBeats }) => ({ id, ...(await loadBeats()) })))
   const counts = lectures
     .flatMap(({ stops }) => stops.flatMap(({ place }) => place ?? []))

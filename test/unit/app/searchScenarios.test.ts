@@ -7,13 +7,13 @@ import { removeAccents } from '../../reword/removeAccents.ts'
 
 const labs = await listLabs(all)
 
-describe('the scenarios that come with the app', () => {
-  test.each(labs)('$title: those under one heading stand together', ({ scenarios }) => {
+describe('the built-in scenarios', () => {
+  test.each(labs)('$title: scenarios with the same heading are adjacent', ({ scenarios }) => {
     const headings = scenarios.map(({ group }) => group).filter((group, i, all) => i === 0 || group !== all[i - 1])
     expect(new Set(headings).size).toBe(headings.length)
   })
 
-  // The queries are terms of the field: a scenario must be found by them, whatever its title becomes.
+  // The queries are standard terms. They must find the scenario even if its title changes.
   test.each([
     ['vector', 'scenarios', 'quorum-siblings'],
     ['sloppy', 'scenarios', 'quorum-sloppy'],

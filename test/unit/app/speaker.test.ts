@@ -18,18 +18,18 @@ const shown = (cursor: number, lecture?: Shown['lecture']): Shown => ({
 })
 const inLecture = (at: number) => ({ lecture: 'lecture-1', stops, at, beat: 0 })
 
-describe('what comes next', () => {
+describe('the preview in the speaker window', () => {
   test.each([
     [0, inLecture(0), { kind: 'beat', words: '50 has its successor: *58*.' }],
     [8, inLecture(0), { kind: 'beat', words: 'The ring is whole.' }],
     [9, inLecture(0), { kind: 'stop', words: 'two?' }],
     [9, inLecture(2), undefined],
     [9, undefined, undefined],
-  ])('at step %i', (cursor, lecture, next) => {
+  ])('shows the next item at step %i', (cursor, lecture, next) => {
     expect(nextOf(shown(cursor, lecture))).toEqual(next)
   })
 
-  test('the line has the beats in few words, and the next stop', () => {
+  test('the outline lists short names of the key steps, followed by the next stop', () => {
     expect(lineOf(shown(8, inLecture(0))).map(({ name, tense }) => [name, tense])).toEqual([
       ['50 wants to join', 'past'],
       ['50 has its successor', 'now'],
@@ -39,10 +39,10 @@ describe('what comes next', () => {
   })
 })
 
-describe('ahead or behind', () => {
+describe('the schedule', () => {
   const beatsAt = (path: string) => ({ '/chord/one': 5, '/chord/two': 3 })[path] ?? 0
 
-  test('a stop without beats counts as one, and the beat that is spoken about is not over', () => {
+  test('a stop without key steps counts as one step, and the current key step is not yet done', () => {
     expect(progressOf(shown(0, inLecture(1)), beatsAt)).toEqual({ done: 5, all: 9 })
     expect(progressOf(shown(9, inLecture(1)), beatsAt)).toEqual({ done: 7, all: 9 })
     expect(progressOf(shown(9), beatsAt)).toBeUndefined()
@@ -53,17 +53,17 @@ describe('ahead or behind', () => {
     { after: 45, done: 50, first: 0, ahead: 0 },
     { after: 40, done: 50, first: 0, ahead: 5 },
     { after: 46, done: 50, first: 0, ahead: -1 },
-    // The second half alone has all of the time.
+    // A lecture that starts halfway has the full time for its second half.
     { after: 45, done: 75, first: 50, ahead: 0 },
     { after: 0, done: 100, first: 100, ahead: 0 },
   ])(
-    '$done of 100 beats after $after of 90 minutes, begun at $first: $ahead minutes ahead',
+    '$done of 100 key steps after $after of 90 minutes, starting at $first, is $ahead minutes ahead',
     ({ after, done, first, ahead }) => {
       expect(aheadBy(minutes(after), minutes(90), { done, all: 100 }, first)).toBe(minutes(ahead))
     },
   )
 
-  test('the text gives whole minutes, and tells ahead from behind', () => {
+  test('the text gives whole minutes, and distinguishes ahead from behind', () => {
     const texts = [0, 5, -1, 1].map(minutes).map(aheadWords)
     expect(texts.map((text) => text.match(/\d+/)?.[0])).toEqual([undefined, '5', '1', '1'])
     expect(new Set(texts).size).toBe(4)
@@ -78,6 +78,6 @@ describe('ahead or behind', () => {
   })
 })
 
-test('a stopwatch goes on past the hour in minutes', () => {
+test('the stopwatch keeps counting in minutes after one hour', () => {
   expect([0, 59_999, 4_854_000].map(stopwatch)).toEqual(['0:00', '0:59', '80:54'])
 })

@@ -5,7 +5,7 @@ import { gifOf } from '../../../src/app/export/gif.ts'
 import { handoutOf } from '../../../src/app/export/handout.ts'
 import { slidesOf } from '../../../src/app/export/slides.ts'
 
-/** One grey pixel. */
+/** A PNG of one gray pixel. */
 const png = Uint8Array.from(
   atob('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg=='),
   (letter) => letter.charCodeAt(0),
@@ -22,7 +22,7 @@ const pages = [
   { claim: '<script>alert(1)</script> & 节点 → 50', question: undefined, notes: undefined, picture },
 ]
 
-test('the slides are one a beat, each with its claim and notes as text', async () => {
+test('the slide deck has one slide per key step, with its claim and notes as text', async () => {
   const parts = unzipSync(await slidesOf(title, pages))
   const read = (name: string) => strFromU8(parts[name] as Uint8Array)
   expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(2)
@@ -30,7 +30,7 @@ test('the slides are one a beat, each with its claim and notes as text', async (
   expect(read('ppt/slides/slide2.xml')).toContain('&lt;script&gt;alert(1)&lt;/script&gt; &amp; 节点 → 50</a:t>')
   expect(read('ppt/notesSlides/notesSlide1.xml')).toContain('Is 1 &lt; 2 &amp; 3? Nobody &lt;knows&gt; 50.')
   expect(read('docProps/core.xml')).toContain('a &lt;b&gt; &amp; &quot;c&quot;')
-  // Each part that is named in a list of relations is there.
+  // Every part that a relationships file refers to must exist.
   for (const name of Object.keys(parts).filter((one) => one.endsWith('.rels'))) {
     const folder = name.replace(/_rels\/[^/]+$/, '')
     for (const [, target = ''] of read(name).matchAll(/Target="([^"]+)"/g)) {
@@ -39,7 +39,7 @@ test('the slides are one a beat, each with its claim and notes as text', async (
   }
 })
 
-test('the hand-out has a page a beat; words in letters that PDF readers lack are painted', async () => {
+test('the handout has one page per key step, and text that PDF fonts cannot show is drawn as an image', async () => {
   const painted: string[] = []
   const file = await handoutOf(title, pages, async (words) => {
     painted.push(words)
@@ -51,7 +51,7 @@ test('the hand-out has a page a beat; words in letters that PDF readers lack are
   expect(painted).toEqual([pages[1]?.claim])
 })
 
-test('the animation has a frame for each picture, and goes on for ever', async () => {
+test('the GIF has one frame per image and loops forever', async () => {
   async function* frames() {
     for (const grey of [0, 128, 255]) {
       yield { data: new Uint8ClampedArray(4 * 6).fill(grey), width: 3, height: 2 } as ImageData

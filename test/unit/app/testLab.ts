@@ -18,7 +18,7 @@ export const contents: LabContents = {
   blank: 'chord-new',
 }
 
-/** A lab with two built-in scenarios and nothing to draw. */
+/** A lab with two built-in scenarios and empty views. */
 export const testLab: Lab = {
   id: 'chord',
   title: 'Chord',

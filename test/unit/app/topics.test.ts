@@ -13,7 +13,7 @@ const namesIn = (id: string) => [
   ...labOf(id).pages.map((page) => page.id),
 ]
 
-/** The lab and the scenario or page that a path opens. */
+/** Returns the lab and the scenario or page that a path opens. */
 function resolve(path: string): [lab: string, name: string] {
   const [, lab, name = labOf(lab).first] = path.split('/')
   expect(namesIn(lab)).toContain(name)
@@ -35,7 +35,7 @@ describe.each(TOPICS)('the topic $id', (topic) => {
     else expect(SUBTITLES).toHaveProperty(topic.id)
   })
 
-  test('leads the picker, which lists everything in the lab once', () => {
+  test('comes first in the picker, which lists each scenario and page of the lab once', () => {
     const sections = pickerSections(labOf(topic.lab), topic)
     const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
     expect(names.toSorted()).toEqual(namesIn(topic.lab).toSorted())

@@ -12,12 +12,12 @@ import { useSession } from '../../../src/store/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 import { opened } from './testLab.ts'
 
-// Going to a step ends the animation of the previous one.
+// Moving to a step cancels the animation frame, and Node.js has no such function.
 beforeEach(() => void vi.stubGlobal('cancelAnimationFrame', () => {}))
 
 const labNamed = (name: string) => labs.find(({ id }) => name.startsWith(`${id}-`)) as Lab
 
-/** The entries of Try it at the end of a built-in run. */
+/** Returns the entries of the Try it tab at the end of a built-in run. */
 async function entriesAtEnd(name: string) {
   const lab = await listLab(labNamed(name))
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: Number.MAX_SAFE_INTEGER })

@@ -10,7 +10,7 @@ import { useView } from '../../../src/store/view.ts'
 import { contents, dismissAll, opened, scenarioOf, scenarioText, testLab, titles } from './testLab.ts'
 
 const labs = [testLab]
-/** The lab with these scenarios in place of its own. */
+/** Returns the test lab with these scenarios instead of its own. */
 const withScenarios = (...scenarios: LabContents['scenarios']) => ({
   ...testLab,
   loadContents: async () => ({ ...contents, scenarios }),
@@ -22,7 +22,7 @@ function Page() {
 }
 
 const place = () => location.hash.slice(1)
-/** The place without the mark of its event. */
+/** Returns the current path without its event mark. */
 const plainPlace = () => place().replace(/\/x\w+$/, '')
 const notice = () => useNotices.getState().notices.at(-1)
 /** Matches a title that names the part of the link that is wrong. */
@@ -67,21 +67,21 @@ describe('the home page', () => {
     await act(async () => {})
   }
 
-  test.each(['', '/'])('is what %j opens', async (path) => {
+  test.each(['', '/'])('opens for the path %j', async (path) => {
     await loadHome(path)
     expect(place()).toBe(path)
     expect(useSession.getState().opened).toBeUndefined()
     expect(titles()).toEqual([])
   })
 
-  test('is what a link to no lab opens, and says what is wrong', async () => {
+  test('opens with an error for a link to an unknown lab', async () => {
     await loadHome('/paxos/nothing/3')
     expect(place()).toBe('/')
     expect(titles()).toEqual([naming('paxos')])
     expect(notice()?.title).toMatchInlineSnapshot(`"There is no lab named “paxos”"`)
   })
 
-  test('stays when a link from it cannot be opened, and the way to the lab behind it stays open', async () => {
+  test('stays open if a link cannot be opened, even with a run open behind it', async () => {
     await load('/chord/chord-join-50/8')
     await follow('/')
     await follow('/paxos/nothing/3')
@@ -90,7 +90,7 @@ describe('the home page', () => {
     expect(place()).toBe('/')
   })
 
-  test('is an entry of the history that what is opened from it does not replace', async () => {
+  test('keeps its history entry when a scenario is opened from it', async () => {
     await loadHome('/')
     const before = history.length
     await act(async () => {
@@ -99,7 +99,7 @@ describe('the home page', () => {
     expect(history.length).toBe(before + 1)
   })
 
-  test('keeps what is open, and Back returns to it', async () => {
+  test('keeps the open run, and Back returns to that run', async () => {
     await load('/chord/chord-join-50/8')
     await follow('/')
     expect(useView.getState().page).toEqual({ kind: 'home' })
@@ -136,7 +136,7 @@ describe('the first load', () => {
     },
   )
 
-  test('of a step beyond the end opens the last one, and offers the start', async () => {
+  test('of a step beyond the end opens the last step, and offers to go to the start', async () => {
     await load('/chord/chord-join-50/40')
     expect(opened().cursor).toBe(16)
     expect(plainPlace()).toBe('/chord/chord-join-50/16')
@@ -155,7 +155,7 @@ describe('the first load', () => {
     expect(opened().cursor).toBe(0)
   })
 
-  test('says so where its run is open already, too', async () => {
+  test('of a step beyond the end shows an error even if the run is already open', async () => {
     await load('/chord/chord-join-50/8')
     await follow('/chord/chord-join-50/99')
     await waitFor(() => expect(titles()).toEqual([naming('99')]))
@@ -163,7 +163,7 @@ describe('the first load', () => {
     expect(plainPlace()).toBe('/chord/chord-join-50/16')
   })
 
-  test('what is said of its step goes when another step is shown, and what is said of the page stays', async () => {
+  test('a notice about the linked step disappears at another step, but a general notice stays', async () => {
     await load('/chord/chord-join-50/40')
     act(() => useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
     expect(titles()).toEqual([naming('40'), 'A new version is ready'])
@@ -174,7 +174,7 @@ describe('the first load', () => {
   test.each([
     ['another scenario is opened', '/chord/chord-lookup-37'],
     ['another page is shown', '/'],
-  ])('what is said of the link goes when %s, and what is said of the page stays', async (_, path) => {
+  ])('a notice about the link disappears when %s, but a general notice stays', async (_, path) => {
     await load('/chord/nothing/3')
     act(() => useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
     await act(async () => useSession.getState().goTo(3))
@@ -183,7 +183,7 @@ describe('the first load', () => {
     await waitFor(() => expect(titles()).toEqual(['A new version is ready']))
   })
 
-  test('without a server says so, and tries again when asked', async () => {
+  test('reports a network failure, and retries on request', async () => {
     served.mockRejectedValue(new TypeError('Failed to fetch'))
     history.replaceState(null, '', '#/chord/chord-lost-notify')
     const lab = withScenarios({ name: 'chord-lost-notify', title: 'A lost notify' })
@@ -201,7 +201,7 @@ describe('the first load', () => {
   })
 })
 
-test('a node that is selected, and a word that is followed, are let go by another run', async () => {
+test('opening another run clears the selected node and the followed word', async () => {
   await load('/chord/chord-lookup-37/3')
   act(() => useView.getState().select(8))
   act(() => useView.getState().follow('rose'))
@@ -211,8 +211,8 @@ test('a node that is selected, and a word that is followed, are let go by anothe
   expect(useView.getState().followed).toBeUndefined()
 })
 
-describe('the address', () => {
-  test('follows the steps, at most every 300 ms, without adding to the history', async () => {
+describe('the URL', () => {
+  test('is updated at most every 300 ms while stepping, without adding history entries', async () => {
     await load('/chord/chord-join-50/3')
     vi.useFakeTimers()
     const before = history.length
@@ -228,12 +228,12 @@ describe('the address', () => {
     vi.useRealTimers()
   })
 
-  test('that somebody goes to is not written over by the last steps, which were still to be written', async () => {
+  test('is not overwritten by a pending step update after the user navigates', async () => {
     await load('/chord/chord-join-50/3')
     vi.useFakeTimers()
     act(() => useSession.getState().goTo(4))
     act(() => useSession.getState().goTo(5))
-    // The browser changes the address first, and tells of it later.
+    // The browser changes the URL first, and fires the event later.
     history.replaceState(null, '', '#/chord/chord-lookup-37')
     act(() => void vi.advanceTimersByTime(3000))
     expect(place()).toBe('/chord/chord-lookup-37')
@@ -242,7 +242,7 @@ describe('the address', () => {
     await waitFor(() => expect(opened().source.builtIn).toBe('chord-lookup-37'))
   })
 
-  test('that somebody goes to is not written over by the page of a lab either', async () => {
+  test('is not overwritten by a lab page after the user navigates', async () => {
     const page = { id: 'sizes', title: 'Sizes' }
     const lab = { ...testLab, loadContents: async () => ({ ...contents, pages: [page] }) }
     history.replaceState(null, '', '#/chord/sizes/1')
@@ -255,7 +255,7 @@ describe('the address', () => {
     expect(place()).toBe('/chord/sizes')
   })
 
-  test('gets a new entry for another branch and for an edit; the entry that is left names its last step', async () => {
+  test('gets a new history entry for a new branch or an edit, and the previous entry keeps its last step', async () => {
     await load('/chord/chord-join-50/3')
     const push = vi.spyOn(history, 'pushState')
     const replace = vi.spyOn(history, 'replaceState')
@@ -271,7 +271,7 @@ describe('the address', () => {
     replace.mockRestore()
   })
 
-  test('is not opened again when the page itself wrote it', async () => {
+  test('does not reopen the run when the page itself wrote it', async () => {
     await load('/chord/chord-join-50/3')
     const { recording } = opened()
     act(() => void useSession.getState().act({ do: 'crash', node: 58 }))
@@ -281,7 +281,7 @@ describe('the address', () => {
     expect(branch.recording).not.toBe(recording)
   })
 
-  test('survives a browser that holds writes back', async () => {
+  test('is written later if the browser throttles history updates', async () => {
     await load('/chord/chord-join-50/3')
     const push = vi.spyOn(history, 'pushState').mockImplementation(() => {
       throw new DOMException('too many', 'SecurityError')
@@ -296,7 +296,7 @@ describe('the address', () => {
 })
 
 describe('Back', () => {
-  test('from a branch returns to where it began, keeps the branch, and Forward returns to it', async () => {
+  test('from a branch returns to the fork and keeps the branch, and Forward returns to the branch', async () => {
     await load('/chord/chord-join-50/5')
     const trunk = place()
     const { recording } = opened()
@@ -325,7 +325,7 @@ describe('Back', () => {
 
 describe('a bad link', () => {
   test.each(['/chord/nothing/3', '/chord/~eNqr/3', '/chord/chord-join-50/3/eNqr', '/chord/chord-join-50/x'])(
-    '%s leaves the page and the address as they were',
+    '%s leaves the page and the URL unchanged',
     async (path) => {
       await load('/chord/chord-join-50/7')
       const before = opened()
@@ -338,7 +338,7 @@ describe('a bad link', () => {
   )
 })
 
-test('while a link is loaded, the run on screen takes no clicks and no keys; whoever was in it stays there', async () => {
+test('while a link is loading, the current run ignores input, and its focus is restored afterward', async () => {
   const both = [
     { name: 'chord-join-50', title: '' },
     { name: 'chord-lookup-42', title: '' },
@@ -374,7 +374,7 @@ test('while a link is loaded, the run on screen takes no clicks and no keys; who
   expect(getByRole('button')).toHaveFocus()
 })
 
-test('a link that is slow does not replace what was opened meanwhile', async () => {
+test('a slow link does not replace a run that was opened in the meantime', async () => {
   await load('/chord/chord-join-50/7')
   let answer: (response: Response) => void = () => {}
   served.mockImplementationOnce(
@@ -398,7 +398,7 @@ test('a link that is slow does not replace what was opened meanwhile', async () 
 })
 
 describe('the link to copy', () => {
-  test('is the whole address of the step', async () => {
+  test('is the full URL of the current step', async () => {
     await load('/chord/chord-join-50/7')
     act(() => useSession.getState().goTo(8))
     expect(currentLink()).toMatch(/#\/chord\/chord-join-50\/8\/x\w+$/)
@@ -429,7 +429,7 @@ describe('the link to copy', () => {
   })
 })
 
-test('opening a built-in scenario first writes the step that is left', async () => {
+test('opening a built-in scenario first saves the current step in the history', async () => {
   await load('/chord/chord-join-50/7')
   const replace = vi.spyOn(history, 'replaceState')
   act(() => useSession.getState().goTo(9))

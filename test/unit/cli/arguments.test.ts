@@ -6,31 +6,31 @@ const read = (...args) => {
   return { operands, options: { ...options } }
 }
 
-describe('what follows a verb', () => {
+describe('parsing the arguments after a verb', () => {
   test.each([
     ['before the file', ['--n', '3', 'file']],
     ['after it', ['file', '--n', '3']],
     ['with an equals sign', ['--n=3', 'file']],
-  ])('an option may stand %s', (_, args) => {
+  ])('an option is recognized %s', (_, args) => {
     expect(read(...args)).toEqual({ operands: ['file'], options: { n: '3' } })
   })
 
-  test('a negative number is a value, a dash alone is standard input, and all after -- are files', () => {
+  test('a negative number is a value, a single dash is standard input, and all arguments after -- are files', () => {
     expect(read('--n', '-3', '-', '--', '--odd')).toEqual({ operands: ['-', '--odd'], options: { n: '-3' } })
   })
 
-  test('a switch takes no value from what follows it', () => {
+  test('a boolean flag does not consume the next argument', () => {
     expect(read('--help', 'file')).toEqual({ operands: ['file'], options: { help: undefined } })
   })
 
-  test('an option whose value is missing does not take the next option for it', () => {
+  test('an option with a missing value does not consume the next option', () => {
     const { options } = argumentsOf(['file', '--top', '--reducers', '2'], [])
     const faults = optionFaults(options, ['top', 'reducers'])
     expect(faults).toMatchObject([{ path: '--top' }])
     expect(faults[0].text).toMatchInlineSnapshot(`"this option needs a value"`)
   })
 
-  test('an unknown option names the meant one, or all', () => {
+  test('the error for an unknown option suggests a similar option, or lists all options', () => {
     const known = ['reducers', 'top']
     const say = (options) => optionFaults(options, known, ['quiet']).map(({ path, text }) => `${path} ${text}`)
     const lines = [
@@ -60,12 +60,12 @@ describe('what follows a verb', () => {
 
   const suggested = (typed, names) => names.filter((name) => meant(typed, names)?.includes(name))
 
-  test('a name that resembles none is not guessed', () => {
+  test('no name is suggested if none is similar', () => {
     expect(suggested('chord/churm', ['chord/churn', 'chord/failures'])).toEqual(['chord/churn'])
     expect(meant('entirely', ['run', 'trace'])).toBeUndefined()
   })
 
-  test('names that are equally near, or that contain what was typed, are all named, up to three', () => {
+  test('suggests up to three names that are equally similar or contain the typed text', () => {
     const names = ['lookup-37', 'lookup-42', 'join-50']
     const more = [...names, 'lookup-54', 'lookup-61']
     expect(suggested('lookup-3', names)).toEqual(['lookup-37'])

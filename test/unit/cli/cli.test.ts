@@ -13,7 +13,7 @@ import { chordDocument, publicFile, publicScenario, publicText } from '../../sup
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** The command line as `npm run cli` starts it. */
+/** The arguments that start the command line from its sources, as `npm run cli` does. */
 const SOURCES = ['--import', 'tsx', 'src/cli/main.ts']
 
 function cli(args: readonly string[], input = '', options = {}, program = [inject('cli')]) {
@@ -37,7 +37,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
   })
 
   test.each([['while (true) {}'], ['fetch("/")']])(
-    'a job whose map does %s is stopped, and the result says why',
+    'a job whose map function runs %s fails, and the result gives the reason',
     { tags: ['slow'] },
     (work) => {
       const scenario = publicScenario('mapreduce-word-count')
@@ -50,7 +50,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     },
   )
 
-  test('check - exits with 1 and prints a scenario that run replays, where an order of events breaks a property', {
+  test('check - exits with 1 and prints a counterexample that run can replay, if an order of events violates a property', {
     tags: ['slow'],
   }, () => {
     const document = {
@@ -85,7 +85,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     `)
   })
 
-  test('trace - reads standard input, prints a line a step, and last the object that run prints', () => {
+  test('trace - reads standard input, prints one line per step, and ends with the same result as run', () => {
     const { status, lines, stderr } = cli(['trace', '-'], publicText('chord-lost-notify'))
     expect([status, stderr]).toEqual([0, ''])
     const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>)
@@ -143,7 +143,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     `)
   })
 
-  test('trace prints as it runs: the first line is there long before the last', {
+  test('trace streams its output, so the first line appears before the run ends', {
     tags: ['slow'],
   }, async () => {
     const endless = chordDocument([{ do: 'maintain', rounds: 10_000 }])
@@ -155,7 +155,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect(await once(child, 'close')).toEqual([0, null])
   })
 
-  test('Ctrl+C ends a trace after a whole line, and says nothing more', { tags: ['slow'] }, async () => {
+  test('Ctrl+C ends a trace after a complete line and prints nothing more', { tags: ['slow'] }, async () => {
     const endless = chordDocument([{ do: 'maintain', rounds: 10_000 }])
     const child = spawn(process.execPath, [inject('cli'), 'trace', '-'], { cwd: root })
     child.stdin.end(JSON.stringify(endless))
@@ -167,7 +167,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect(JSON.parse(lines.at(-1) ?? '')).toMatchObject({ index: lines.length })
   })
 
-  test('an expectation that fails gives status 1, the result on stdout and the reason on stderr', () => {
+  test('a failed expectation gives status 1, the result on stdout and the reason on stderr', () => {
     const document = chordDocument([{ do: 'join', node: 50, via: 15 }], {
       expect: [
         { property: 'Ideal', outcome: 'holds' },
@@ -183,7 +183,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect(JSON.parse(stdout)).toMatchObject({ lab: 'chord', expect: [{ met: false }, { met: true }] })
   })
 
-  test('bad input gives status 2, every fault on stderr, and nothing on stdout', () => {
+  test('invalid input gives status 2, every validation error on stderr, and nothing on stdout', () => {
     const document = chordDocument([{ do: 'join', node: 99, via: 15 }], {
       config: { bits: 6, nods: [] },
       seed: 'x',
@@ -201,7 +201,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     }
   })
 
-  test('what is not JSON, and a file that is not there, give status 2', () => {
+  test('invalid JSON, a missing file and a file that is not a scenario give status 2', () => {
     const notJson = cli(['run', '-'], '{"schema": "clusterscope/1",\n "lab" "chord"}')
     expect(notJson).toMatchObject({
       status: 2,
@@ -228,7 +228,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     `)
   })
 
-  test('what is misspelt is answered in one line, with the name that was probably meant', {
+  test('a misspelled name gives a one-line error with a suggestion', {
     tags: ['slow'],
   }, () => {
     const answers = [
@@ -252,7 +252,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     `)
   })
 
-  test('a reader that closes the pipe early, as head does, ends it in silence', async () => {
+  test('exits silently when the reader closes the pipe early, as head does', async () => {
     const child = spawn(process.execPath, [inject('cli'), 'trace', join50], {
       cwd: root,
     })
@@ -261,7 +261,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect(stderr).toBe('')
   })
 
-  test('a full disk gives a message without a stack, and a status of its own', {
+  test('a full disk gives status 4 and a message without a stack trace', {
     skip: !existsSync('/dev/full'),
   }, () => {
     const full = openSync('/dev/full', 'w')
@@ -274,7 +274,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     `)
   })
 
-  test('a file is looked for where npm run was called, then from the root, then among those of the page', {
+  test("a file is searched for in the caller's directory, then the project root, then the built-in files", {
     tags: ['slow'],
   }, () => {
     const env = { ...process.env, npm_lifecycle_event: 'cli', INIT_CWD: join(root, 'test/golden') }
@@ -285,7 +285,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect(JSON.parse(cli(['run', 'chord-join-50']).stdout)).toMatchObject({ lab: 'chord', steps: 16 })
   })
 
-  test('--help and --version answer on standard output', { tags: ['slow'] }, () => {
+  test('--help and --version print to standard output', { tags: ['slow'] }, () => {
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
     expect(cli(['--version'])).toMatchObject({ status: 0, stdout: `${version}\n`, stderr: '' })
     expect(removeAccents(cli(['--help']).stdout)).toContain('linearizable FILE')
@@ -293,7 +293,9 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect(cli(['experiment', 'chord/churn', '--help']).stdout).toContain('--stabilizeMin_s')
   })
 
-  test('no verb, no file or too many give status 2 and the usage', { tags: ['slow'] }, () => {
+  test('a missing verb, a missing file or an extra argument gives status 2 and the usage text', {
+    tags: ['slow'],
+  }, () => {
     for (const args of [[], ['run'], ['run', join50, 'more']]) {
       const { status, stdout, stderr } = cli(args, '', {}, SOURCES)
       expect([status, stdout]).toEqual([2, ''])
@@ -301,7 +303,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     }
   })
 
-  test('experiment NAME prints the result of an experiment; without NAME it lists them', () => {
+  test('experiment NAME prints the result of an experiment, and experiment alone lists all experiments', () => {
     const { status, lines, stderr } = cli(['experiment'])
     expect([status, stderr]).toEqual([0, ''])
     const listed = lines.map((line) => JSON.parse(line) as { name: string; parameters: object })
@@ -316,7 +318,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     })
   })
 
-  test('an unknown experiment, or values that do not fit, give status 2 and nothing on stdout', {
+  test('an unknown experiment or an invalid value gives status 2 and nothing on stdout', {
     tags: ['slow'],
   }, () => {
     for (const args of [

@@ -6,7 +6,7 @@ import { GERMAN_FILES } from '../../support/germanText.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** Gives a verb of the command line bytes on its standard input, one for each character. */
+/** Runs the command line with `bytes` on standard input. Each character of that string is one byte. */
 function cli(args, bytes) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [inject('cli'), ...args], {
     cwd: root,
@@ -19,8 +19,8 @@ function cli(args, bytes) {
 /** Matches one line that names the encoding. */
 const WINDOWS = expect.stringMatching(/^.*-1252.*\n$/)
 
-describe('what people save with other programs', { timeout: 0 }, () => {
-  test('run: four accented words in Windows-1252 are four words', () => {
+describe('input files in other encodings', { timeout: 0 }, () => {
+  test('run: four accented words in Windows-1252 stay four distinct words', () => {
     const document =
       '{"schema": "clusterscope/1", "lab": "mapreduce", "title": "x", "config": {"input": {"text": "\xE9 \xE8 \xEA \xE0"}, "reducers": 1, "workers": 3}, "actions": [{"do": "submit"}]}'
     const { status, stderr, output } = cli(['run', '-'], document)
@@ -37,7 +37,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     ])
   })
 
-  test('wordcount: a byte order mark is no part of the first word', { tags: ['slow'] }, () => {
+  test('wordcount: a byte order mark is not part of the first word', { tags: ['slow'] }, () => {
     const { output, stderr } = cli(['wordcount', '-', '--top', '1'], '\xEF\xBB\xBFto be or not to be\r\nto do\r\n')
     expect([output.top, output.bytes, stderr]).toEqual([[['to', 3]], 27, ''])
   })
@@ -58,7 +58,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     },
   )
 
-  test('wordcount --words plain: case and punctuation make no other words', { tags: ['slow'] }, () => {
+  test('wordcount --words plain: case and punctuation are ignored', { tags: ['slow'] }, () => {
     const { output } = cli(['wordcount', '-', '--words', 'plain'], 'Rose, rose. (Rose)\nis')
     expect(output.top).toEqual([
       ['rose', 3],
@@ -66,7 +66,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     ])
   })
 
-  test('a picture is refused by its name', () => {
+  test('an image is rejected, and the error names its format', () => {
     const { status, stderr } = cli(['wordcount', '-'], '\xFF\xD8\xFF\xE0\0\x10JFIF\0')
     expect([status, stderr]).toEqual([2, expect.stringMatching(/^.*JPEG.*\n$/)])
     expect(stderr).toMatchInlineSnapshot(`
@@ -75,7 +75,7 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     `)
   })
 
-  test('wordcount: a text in GBK is refused, and the cause is named', { tags: ['slow'] }, () => {
+  test('wordcount: a text in GBK is rejected, and the error names the encoding', { tags: ['slow'] }, () => {
     const { status, stderr, output } = cli(['wordcount', '-'], '\xC3\xA8 \xB9\xB7 \xC3\xA8')
     expect([status, output]).toEqual([2, undefined])
     expect(stderr).toMatch(/^.*GBK.*\n$/)
@@ -85,13 +85,13 @@ describe('what people save with other programs', { timeout: 0 }, () => {
     `)
   })
 
-  test('linearizable: two keys in Windows-1252 stay two', { tags: ['slow'] }, () => {
+  test('linearizable: two accented keys in Windows-1252 stay distinct', { tags: ['slow'] }, () => {
     const history =
       '{"do":"put","key":"\xE9","value":1,"call":0,"return":1}\n{"do":"get","key":"\xE8","value":null,"call":2,"return":3}\n'
     expect(cli(['linearizable', '-'], history)).toMatchObject({ stderr: WINDOWS, output: { verdict: true } })
   })
 
-  test('at most 20 faults are printed, then their count', () => {
+  test('at most 20 errors are printed, followed by the number of remaining errors', () => {
     const { status, stderr } = cli(['linearizable', '-'], 'x\n'.repeat(23))
     const lines = stderr.split('\n')
     expect([status, lines.length, lines[20].match(/\d+/g)]).toEqual([2, 22, ['3']])

@@ -9,7 +9,7 @@ import { chordDocument, type Document, publicNames, publicText } from '../../sup
 const schema = (await scenarioJsonSchema()) as unknown as JsonSchema
 const file = new URL('../../../public/scenario.schema.json', import.meta.url)
 
-/** Every schema inside a schema, with its path. */
+/** Yields every schema nested in a schema, with its path. */
 function* inside(value: unknown, path = ''): Generator<[string, JsonSchema]> {
   if (typeof value !== 'object' || value === null) return
   if (!Array.isArray(value)) yield [path, value as JsonSchema]
@@ -17,18 +17,18 @@ function* inside(value: unknown, path = ''): Generator<[string, JsonSchema]> {
 }
 
 describe('public/scenario.schema.json', () => {
-  test('is what `npm run schema` writes', () => {
+  test('equals the output of `npm run schema`', () => {
     const parse = (text: string) => JSON.parse(removeAccents(text))
     expect(parse(readFileSync(file, 'utf8'))).toEqual(parse(JSON.stringify(schema)))
   })
 
-  test('is one document of draft 2020-12 with one branch a lab', () => {
+  test('is a draft 2020-12 schema with one branch per lab', () => {
     expect(schema.$schema).toBe('https://json-schema.org/draft/2020-12/schema')
     expect(schema.oneOf?.map((branch) => branch.properties?.lab?.const)).toEqual(Object.keys(formats))
     expect(schema.oneOf?.every((branch) => branch.title !== undefined && !('$schema' in branch))).toBe(true)
   })
 
-  test('every field says what it means, but for the names of shapes and actions', () => {
+  test('every field except do and kind has a description', () => {
     const silent = [...inside(schema)]
       .filter(([path, field]) => /\/properties\/[^/]+$/.test(path) && field.description === undefined)
       .map(([path]) => path)
@@ -42,7 +42,7 @@ describe('public/scenario.schema.json', () => {
     return options.length > 0 && options.every((option) => option.description !== undefined)
   }
 
-  test('every action says what it does', () => {
+  test('every action has a description', () => {
     const actions = schema.oneOf?.flatMap((lab) => {
       const items = lab.properties?.actions?.items
       return items?.oneOf ?? items?.anyOf ?? []
@@ -68,7 +68,7 @@ describe('public/scenario.schema.json', () => {
     ['an unknown distribution', { ...chordDocument([]), network: { latency_ms: { kind: 'normal', mean: 1 } } }],
   ]
 
-  test.each(wrong)('refuses %s', (_, document) => {
+  test.each(wrong)('rejects %s', (_, document) => {
     expect(accepts(schema, chordDocument([]))).toBe(true)
     expect(accepts(schema, document)).toBe(false)
   })

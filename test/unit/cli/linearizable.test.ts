@@ -6,7 +6,7 @@ const root = fileURLToPath(new URL('../../..', import.meta.url))
 
 type Given = Record<string, unknown>
 
-/** Judges a history as `npm run cli -- linearizable -` does. */
+/** Checks a history as `npm run cli -- linearizable -` does. */
 function judge(history: readonly Given[] | string, options: readonly string[] = []) {
   const input = typeof history === 'string' ? history : history.map((one) => `${JSON.stringify(one)}\n`).join('')
   const { status, stdout, stderr } = spawnSync(process.execPath, [inject('cli'), 'linearizable', '-', ...options], {
@@ -34,7 +34,7 @@ const get = (value: unknown, call: number, end: number | null, more: Given = {})
 })
 
 describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
-  test('put [0,10], get → NIL [20,30] is violated, and the witness is the two operations', () => {
+  test('put [0,10] followed by get → NIL [20,30] is a violation, and the witness contains both operations', () => {
     const history = [put('1', 0, 10), get(null, 20, 30)]
     const { status, output, stderr } = judge(history)
     expect([status, stderr]).toEqual([0, ''])
@@ -45,7 +45,7 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
     })
   })
 
-  test('get → NIL [10,20] is allowed, and the witness is an order', () => {
+  test('get → NIL [10,20] is allowed, and the witness is a linearization order', () => {
     const { output } = judge([put('1', 0, 10), get(null, 10, 20)])
     expect(output).toMatchObject({ verdict: true, witness: [{ line: 2 }, { line: 1 }] })
   })
@@ -63,7 +63,7 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
     `)
   })
 
-  test('keys are judged apart, values may be numbers, a put without a return may have taken effect', {
+  test('keys are checked independently, values may be numbers, and a put without a return may have taken effect', {
     tags: ['slow'],
   }, () => {
     expect(judge([put(1, 0, null), get(1, 5, 6), get(null, 7, 8, { key: 'y' })]).output).toMatchObject({
@@ -73,7 +73,9 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
     expect(judge([put(1, 0, 1), get('1', 5, 6)]).output).toMatchObject({ verdict: false })
   })
 
-  test('compare and set: one of two that expect the same value fails', { tags: ['slow'] }, () => {
+  test('of two concurrent compare-and-set operations that expect the same value, one must fail', {
+    tags: ['slow'],
+  }, () => {
     const cas = (ok: boolean, call: number) => ({
       do: 'cas',
       key: 'x',
@@ -87,14 +89,14 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
     expect(judge([cas(true, 0), cas(true, 1)]).output).toMatchObject({ verdict: false })
   })
 
-  test('a register may begin with another value than NIL', () => {
+  test('a register may have an initial value other than NIL', () => {
     const history = [get(0, 1, 2), { ...put(4, 3, 4), do: 'cas', expect: 0, ok: true }, get(4, 5, 6)]
     expect(judge(history).output).toMatchObject({ verdict: false })
     expect(judge(history, ['--initial', '0']).output).toMatchObject({ verdict: true })
     expect(judge([get(null, 1, 2)], ['--initial', '0']).output).toMatchObject({ verdict: false })
   })
 
-  test('a witness has every digit of its times; an empty history is no operations, and not true', () => {
+  test('a witness keeps every digit of its timestamps, and an empty history has no verdict', () => {
     const line = '{"do":"get","key":"x","value":null,"call":1754000000123456789,"return":1754000000123456790}'
     const { stdout } = spawnSync(process.execPath, [inject('cli'), 'linearizable', '-'], {
       cwd: root,
@@ -112,7 +114,7 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
     `)
   })
 
-  test('every line that is wrong is named, and nothing is printed', () => {
+  test('every invalid line is reported, and no result is printed', () => {
     const { status, output, stderr } = judge(
       [
         '{"do":"pot"}',

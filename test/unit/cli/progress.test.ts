@@ -3,7 +3,7 @@ import { Progress } from '../../../src/cli/progress.ts'
 
 afterEach(() => vi.useRealTimers())
 
-/** What ten minutes of work say on standard error, each word with its second. */
+/** Returns the progress output of ten minutes of work. Each message contains the second at which it was written. */
 function saidIn10Minutes(isTTY: boolean): string[] {
   vi.useFakeTimers()
   const said: string[] = []
@@ -16,11 +16,11 @@ function saidIn10Minutes(isTTY: boolean): string[] {
   return said
 }
 
-test('a log gets a line after 10 seconds, then ever more seldom, at least once in a minute', () => {
+test('a log gets its first line after 10 seconds, then lines at growing intervals of up to one minute', () => {
   expect(saidIn10Minutes(false).slice(0, 5)).toEqual(['10 s\n', '30 s\n', '70 s\n', '130 s\n', '190 s\n'])
 })
 
-test('a terminal has one line that changes, and goes at the end', () => {
+test('a terminal shows one line that is updated in place and cleared at the end', () => {
   const said = saidIn10Minutes(true)
   expect(said.slice(0, 2)).toEqual(['\r\u001b[K1 s', '\r\u001b[K2 s'])
   expect(said.at(-1)).toBe('\r\u001b[K')

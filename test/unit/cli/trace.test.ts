@@ -6,7 +6,7 @@ import { protocolOf } from '../../../src/protocols/registry.ts'
 import { chordScenario, publicScenario, read, shortNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
-/** The steps of a run as `trace` prints them, and its result. */
+/** Returns the steps of a run as `trace` prints them, and the run's result. */
 function traced(scenario, isFull = false) {
   const protocol = protocolOf(scenario.lab)
   const tell = stepTeller(protocol, scenario, isFull)
@@ -18,7 +18,7 @@ function traced(scenario, isFull = false) {
   return { steps, result: stream.result() }
 }
 
-/** The same of a run that is remembered, every field whole. */
+/** Returns the same data as `traced`, but from a recording and with complete fields. */
 function recorded(scenario) {
   const protocol = protocolOf(scenario.lab)
   const tell = stepTeller(protocol, scenario, true)
@@ -41,7 +41,7 @@ testScenarios(shortNames, '%s: the trace has what a recording has, and its field
   expect(traced(scenario)).toEqual(recorded(scenario))
 })
 
-test('the line of a message that is delayed later says when it arrives', () => {
+test('the line that sends a message shows its final arrival time, even if it is delayed later', () => {
   const scenario = chordScenario([
     { do: 'join', node: 50, via: 15 },
     { do: 'delay', message: 1, ms: 300, at_step: 1 },
@@ -52,7 +52,7 @@ test('the line of a message that is delayed later says when it arrives', () => {
   expect({ steps, result }).toEqual(recorded(scenario))
 })
 
-test('of a large field a line has the entries that differ, or all with --full', { tags: ['slow'] }, () => {
+test('a line shows only the changed entries of a large field, or all entries with --full', { tags: ['slow'] }, () => {
   const scenario = read({
     schema: 'clusterscope/1',
     lab: 'mesos',

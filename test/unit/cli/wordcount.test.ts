@@ -22,7 +22,7 @@ function wordcount(args: readonly string[], input = '', program = [inject('cli')
   return { status, stdout, stderr }
 }
 
-/** The words of a text by their counts, the most frequent first, equal ones by their bytes. */
+/** Counts the words of a text without MapReduce. Sorts by descending count, then by bytes. */
 function directly(text: string): [string, number][] {
   const counts = new Map<string, number>()
   for (const word of text.split(/[ \t\n\r\f]+/)) if (word !== '') counts.set(word, (counts.get(word) ?? 0) + 1)
@@ -50,18 +50,21 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     expect(result.MB_per_s).toBeGreaterThanOrEqual(0)
   })
 
-  test.each([1, 7, 100, 4096])('splits of %i bytes count the same words', (splitBytes) => {
+  test.each([1, 7, 100, 4096])('splits of %i bytes give the same counts', (splitBytes) => {
     const text = `${'un été à Où\n'.repeat(20)}${'x '.repeat(3000)}\n漢字 👍 no line break at the end`
     const { top, counters } = countWords(Buffer.from(text), shape, splitBytes, 100)
     expect(top).toEqual(directly(text))
     expect(counters.MAP_INPUT_RECORDS).toBe(text.split('\n').length)
   })
 
-  test.each(['hash', 'text', 'firstLetter'] as const)('the partitioner %s changes no count', (partitioner) => {
-    const text = readFileSync(declaration, 'utf8')
-    const { top } = countWords(Buffer.from(text), { ...shape, partitioner }, 1000, 10_000)
-    expect(top).toEqual(directly(text))
-  })
+  test.each(['hash', 'text', 'firstLetter'] as const)(
+    'the partitioner %s does not change the counts',
+    (partitioner) => {
+      const text = readFileSync(declaration, 'utf8')
+      const { top } = countWords(Buffer.from(text), { ...shape, partitioner }, 1000, 10_000)
+      expect(top).toEqual(directly(text))
+    },
+  )
 
   test('reads standard input, which may be empty', () => {
     const { status, stdout } = wordcount(['-'])
@@ -69,7 +72,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     expect(JSON.parse(stdout)).toMatchObject({ bytes: 0, splits: 1, top: [] })
   })
 
-  test('bytes that are no UTF-8 are words like any others', () => {
+  test('bytes that are not valid UTF-8 are counted as ordinary words', () => {
     const { top, counters } = countWords(Buffer.from([0xff, 0x20, 0xff, 0x0a, 0xfe]), shape, 100, 10)
     expect(counters.REDUCE_INPUT_GROUPS).toBe(2)
     expect(top.map(([, count]) => count)).toEqual([2, 1])
@@ -79,7 +82,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     ['--reducers', '0'],
     ['--top', 'ten'],
     ['--partitioner', 'md5'],
-  ])('%s %s is refused with exit status 2 and nothing on standard output', (option, value) => {
+  ])('%s %s is rejected with exit status 2 and nothing on standard output', (option, value) => {
     const { status, stdout, stderr } = wordcount([declaration, option, value])
     expect([status, stdout, stderr.split('\n').length]).toEqual([2, '', 2])
     expect(stderr).toContain(option)
@@ -87,7 +90,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     expect(stderr).toMatchSnapshot()
   })
 
-  test('an unknown option, and a file that is not there, are refused', () => {
+  test('an unknown option and a missing file are rejected', () => {
     expect(wordcount([declaration, '--fast']).status).toBe(2)
     expect(wordcount(['no-such-file'])).toMatchObject({ status: 2, stdout: '' })
   })
@@ -145,12 +148,12 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
   describe.each([
     ['asTheyStand', 'words'],
     ['plain', 'plainWords'],
-  ])('any text in any pieces gives what the lab gives: %s', (words, map) => {
+  ])("counting a random text in pieces of any size matches the lab's result: %s", (words, map) => {
     test('30 texts', () => expectSameAsLab(words, map, 30))
     test('400 texts', { tags: ['slow'] }, () => expectSameAsLab(words, map, 400))
   })
 
-  test('a text of many megabytes is counted on several threads, in whatever encoding', {
+  test('a text of many megabytes is counted by several workers, in any supported encoding', {
     tags: ['slow'],
   }, () => {
     const folder = mkdtempSync(join(tmpdir(), 'wordcount-'))
@@ -165,7 +168,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
         [late, '1252'],
       ] as const) {
         writeFileSync(file, data)
-        // The sources start their threads in another way than the package.
+        // Also run from the sources, which start their workers differently from the package.
         const program = data === text ? ['--import', 'tsx', 'src/cli/main.ts'] : undefined
         const { status, stdout, stderr } = wordcount([file, '--top', '5', '--split-bytes', '1000000'], '', program)
         expect([status, stderr.includes(note)]).toEqual([0, true])

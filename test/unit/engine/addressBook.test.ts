@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { AddressBook } from '../../../src/engine/kernel/addressBook.ts'
 import { Kernel } from '../../../src/engine/kernel/kernel.ts'
 
-describe('the address book', () => {
-  test('small integers, hashed identifiers, odd numbers and names are all found, and nothing else', () => {
+describe('address lookup', () => {
+  test('finds small integers, hashed identifiers, unusual numbers and names, and no absent address', () => {
     const book = new AddressBook()
     const hashed = Array.from({ length: 5000 }, (_, i) => Math.imul(i + 1, 0x9e3779b1) >>> 0)
     const addresses = [0, 1, 2, 50, ...hashed, -7, 0.5, 2 ** 40, 'S1', '1']
@@ -17,8 +17,8 @@ describe('the address book', () => {
   })
 })
 
-describe('operations that are forgotten', () => {
-  test('are gone, a late answer to one of them is dropped, and the next ones have names of their own', () => {
+describe('forgotten operations', () => {
+  test('are removed, late replies to them are ignored, and their IDs are not reused', () => {
     const kernel = new Kernel<object, number, never, 'ask'>(
       {
         role: () => ({
@@ -43,8 +43,8 @@ describe('operations that are forgotten', () => {
   })
 })
 
-describe('messages in the background', () => {
-  test('do not keep a run from being settled; all others do', () => {
+describe('background messages', () => {
+  test('do not keep a run from settling, unlike other messages', () => {
     const kernel = new Kernel<object, string, never, string>(
       {
         role: () => ({
@@ -69,7 +69,7 @@ describe('messages in the background', () => {
     expect([kernel.settled, kernel.pending]).toEqual([true, 0])
   })
 
-  test('stay out of the count when they are dropped, doubled or delivered by hand', () => {
+  test('still do not keep a run from settling after they are dropped, duplicated or delivered manually', () => {
     const kernel = new Kernel<object, string, never, string>(
       {
         role: () => ({

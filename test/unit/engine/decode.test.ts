@@ -12,7 +12,7 @@ const utf16 = (text, isLittle) =>
     ),
   )
 
-/** The same text, as programs save it. */
+/** The same text in the encodings that editors commonly use. */
 const saved = [
   ['UTF-8', utf8(TEXT)],
   ['UTF-8 with a mark', utf8(`\uFEFF${TEXT}`)],
@@ -22,14 +22,14 @@ const saved = [
   ['UTF-16 BE', utf16(TEXT, false)],
 ]
 
-describe('one text in every encoding that programs save it in', () => {
-  test.each(saved)('%s: beyond doubt, so nothing is said; no mark sticks to the first word', (name, given) => {
+describe('decoding a text in common encodings', () => {
+  test.each(saved)('%s is decoded without a warning and without a byte order mark in the first word', (name, given) => {
     const encoding = name.replace(/ .*/, '')
     expect(decode(given)).toEqual({ ok: true, text: TEXT, encoding, note: undefined })
     expect(decodeToUtf8(given)).toEqual({ ok: true, bytes: utf8(TEXT), encoding, note: undefined })
   })
 
-  test('Windows-1252: read, with a word about it', () => {
+  test('Windows-1252 is decoded with a warning', () => {
     const given = bytes('to be or not to be\nl\x92\xE9t\xE9 \xE0 Paris: 5 \x80\n')
     const { note } = decode(given)
     expect(note).toBeTypeOf('string')
@@ -40,11 +40,11 @@ describe('one text in every encoding that programs save it in', () => {
     expect(decodeToUtf8(given)).toEqual({ ok: true, bytes: utf8(TEXT), encoding: 'Windows-1252', note })
   })
 
-  test('four accented words stay four words', () => {
+  test('four accented words stay four distinct words', () => {
     expect(decode(bytes('\xE9 \xE8 \xEA \xE0'))).toMatchObject({ text: 'é è ê à' })
   })
 
-  test('UTF-8 that is damaged in places: read, with a word about it', () => {
+  test('partly damaged UTF-8 is decoded with a warning', () => {
     const part = utf8('Über größere Wörter kostet es 5 €')
     const { text, note } = decode(part.subarray(0, -1))
     expect(text).toBe('Über größere Wörter kostet es 5 \uFFFD')
@@ -53,7 +53,7 @@ describe('one text in every encoding that programs save it in', () => {
   })
 })
 
-describe('what is refused names the cause', () => {
+describe('rejected input gets an error that names the cause', () => {
   test.each([
     ['GBK', bytes('\xC3\xA8 \xB9\xB7 \xC3\xA8')],
     ['Windows-1251', bytes('\xEF\xF0\xE8\xE2\xE5\xF2 \xEC\xE8\xF0')],
@@ -68,7 +68,7 @@ describe('what is refused names the cause', () => {
   })
 })
 
-test('lines that end with CR alone end with LF; with CR and LF they stay', () => {
+test('CR line endings become LF, and CRLF line endings are kept', () => {
   expect(decode(utf8('a\rb\r'))).toMatchObject({ text: 'a\nb\n' })
   expect(decodeToUtf8(utf8('a\rb\r'))).toMatchObject({ bytes: utf8('a\nb\n') })
   expect(decode(utf8('a\r\nb\r\n'))).toMatchObject({ text: 'a\r\nb\r\n' })

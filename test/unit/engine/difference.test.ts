@@ -4,7 +4,7 @@ import { differingEntries, isSameData } from '../../../src/engine/record/differe
 
 const many = Array.from({ length: 600 }, (_, i) => `task ${i}`)
 
-test('a small field is given whole, a large one by the entries that differ', () => {
+test('a small field is not diffed, and a large field is reduced to its changed entries', () => {
   expect(differingEntries([1, 2], [1, 3])).toBeUndefined()
   expect(differingEntries(null, many)).toBeUndefined()
   expect(differingEntries(many, many.with(7, 'x').with(500, 'y'))).toEqual({
@@ -15,7 +15,7 @@ test('a small field is given whole, a large one by the entries that differ', () 
   expect(differingEntries(many, [...many, 'last'])).toEqual({ before: {}, after: { 600: 'last' } })
 })
 
-test('of a large entry the entries that differ are given, of a small one all of it', () => {
+test('a large nested entry is diffed, and a small nested entry is given in full', () => {
   const before = { F1: { group: '*', tasks: { a: { state: 'waiting', cpus: 1 } } }, F2: many }
   const after = {
     ...before,
@@ -28,14 +28,14 @@ test('of a large entry the entries that differ are given, of a small one all of 
   })
 })
 
-/** What a reader makes of a list and of the entries that differ: those before go, those after come to their places. */
+/** Applies a diff to a list: removes the entries in `before` and inserts the entries in `after` at their indexes. */
 function patched(list, { before, after }) {
   const kept = list.filter((_, i) => !(i in before))
   const length = kept.length + Object.keys(after).length
   return Array.from({ length }, (_, i) => (i in after ? after[i] : kept.shift()))
 }
 
-test('the entries that differ lead from one list to the other', () => {
+test('applying the diff to the first list gives the second list', () => {
   const entries = fc.array(fc.nat(3), { maxLength: 6 })
   const lists = fc.tuple(entries, entries, fc.nat(600))
   fc.assert(
@@ -48,7 +48,7 @@ test('the entries that differ lead from one list to the other', () => {
   )
 })
 
-test('the same data is the same JSON', () => {
+test('two values are the same data exactly if their JSON is equal', () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 2 }), fc.jsonValue({ maxDepth: 2 }), (a, b) => {
       expect(isSameData(a, structuredClone(a))).toBe(true)

@@ -6,7 +6,7 @@ function push(queue: EventQueue, dueAt: number, seq: number, payload: unknown = 
   return queue.push(dueAt, seq, EventKind.timer, seq % 7, seq % 5, payload)
 }
 
-/** Everything that is left, as [dueAt, seq, payload]. */
+/** Pops all remaining events and returns them as [dueAt, seq, payload]. */
 function drained(queue: EventQueue): [number, number, unknown][] {
   const events: [number, number, unknown][] = []
   while (queue.pop()) events.push([queue.poppedDue, queue.poppedSeq, queue.poppedPayload])
@@ -14,7 +14,7 @@ function drained(queue: EventQueue): [number, number, unknown][] {
 }
 
 describe('the event queue', () => {
-  test('pops in the order (dueAt, seq), whatever the order of pushing', () => {
+  test('pops events in (dueAt, seq) order, regardless of the push order', () => {
     const queue = new EventQueue()
     for (const [dueAt, seq] of [
       [30, 1],
@@ -36,7 +36,7 @@ describe('the event queue', () => {
     ])
   })
 
-  test('gives back kind, receiver, sender and the very payload', () => {
+  test('returns the kind, the receiver, the sender and the same payload object', () => {
     const queue = new EventQueue()
     const payload = { a: 1 }
     queue.push(5, 1, EventKind.message, 3, 4, payload)
@@ -46,7 +46,7 @@ describe('the event queue', () => {
     expect(queue.pop()).toBe(false)
   })
 
-  test('nextDue is the time of the next event that is not cancelled, and Infinity when there is none', () => {
+  test('nextDue is the time of the next event that is not canceled, or Infinity if there is none', () => {
     const queue = new EventQueue()
     expect(queue.nextDue()).toBe(Number.POSITIVE_INFINITY)
     const first = push(queue, 5, 1)
@@ -58,7 +58,7 @@ describe('the event queue', () => {
     expect(queue.nextDue()).toBe(Number.POSITIVE_INFINITY)
   })
 
-  test('a cancelled event is never popped and does not count', () => {
+  test('a canceled event is never popped and does not count toward the size', () => {
     const queue = new EventQueue()
     const handles = [3, 1, 2].map((seq) => push(queue, seq * 10, seq))
     expect(queue.cancel(handles[0] as number)).toMatchObject({ seq: 3 })
@@ -67,7 +67,7 @@ describe('the event queue', () => {
     expect(queue.size).toBe(0)
   })
 
-  test('cancelling twice, or after the event was popped, does nothing', () => {
+  test('canceling twice, or after the event was popped, does nothing', () => {
     const queue = new EventQueue()
     const cancelled = push(queue, 1, 1)
     const popped = push(queue, 2, 2)
@@ -78,7 +78,7 @@ describe('the event queue', () => {
     expect(queue.size).toBe(0)
   })
 
-  test('an old handle does not name the event that took its slot', () => {
+  test('a stale handle does not refer to the event that reuses its slot', () => {
     const queue = new EventQueue()
     const old = push(queue, 1, 1)
     queue.pop()
@@ -88,7 +88,7 @@ describe('the event queue', () => {
     expect(drained(queue)).toEqual([[2, 2, '#2']])
   })
 
-  test('forEach visits the pending events and no cancelled one, with handles that cancel them', () => {
+  test('forEach visits only pending events, and their handles can cancel them', () => {
     const queue = new EventQueue()
     const handles = [1, 2, 3, 4].map((seq) => push(queue, 10 - seq, seq))
     queue.cancel(handles[1] as number)
@@ -120,7 +120,7 @@ describe('the event queue', () => {
     expect(events).toEqual(sorted)
   })
 
-  test('behaves as a sorted list under any pushes, pops and cancellations', () => {
+  test('behaves like a sorted list for any sequence of pushes, pops and cancellations', () => {
     const operation = fc.oneof(
       { weight: 5, arbitrary: fc.record({ do: fc.constant('push' as const), dueAt: fc.nat({ max: 20 }) }) },
       { weight: 3, arbitrary: fc.record({ do: fc.constant('pop' as const) }) },

@@ -23,11 +23,14 @@ test.each([
   ['mapreduce-hello-world', 'EachSplitCountedOnce', { actions: [] }],
   ['mapreduce-hello-world', 'BlocksReplicated', { actions: [] }],
   ['overlays-new', 'NoKeyLost', {}],
-])('in %s, %s with nothing to check meets holds and undecided, but not violated', (name, property, change) => {
-  const results = ['holds', 'undecided', 'violated'].map((outcome) => expectation(name, property, outcome, change))
-  expect(results.map(({ actual }) => actual)).toEqual(['undecided', 'undecided', 'undecided'])
-  expect(results.map(({ met }) => met)).toEqual([true, true, false])
-})
+])(
+  'in %s, %s with nothing to check meets the expectations holds and undecided, but not violated',
+  (name, property, change) => {
+    const results = ['holds', 'undecided', 'violated'].map((outcome) => expectation(name, property, outcome, change))
+    expect(results.map(({ actual }) => actual)).toEqual(['undecided', 'undecided', 'undecided'])
+    expect(results.map(({ met }) => met)).toEqual([true, true, false])
+  },
+)
 
 test('a job that never ran does not meet the expectation that its output is correct', () => {
   expect(expectation('mapreduce-hello-world', 'OutputIsDirectCount', 'holds', { actions: [] })).toMatchObject({
@@ -36,7 +39,7 @@ test('a job that never ran does not meet the expectation that its output is corr
   })
 })
 
-test('a property that holds does not meet undecided', () => {
+test('a property that holds does not meet the expectation undecided', () => {
   expect(expectation('chord-lookup-54', 'OrderedRing', 'undecided')).toMatchObject({
     actual: 'holds',
     met: false,

@@ -13,14 +13,14 @@ const challenges = publicNames.filter((name) => name.includes('-challenge-'))
 const after = (scenario: Scenario, deeds = scenario.solution ?? []) =>
   judgeGoal(protocolOf(scenario.lab), { ...scenario, actions: [...scenario.actions, ...deeds] })
 
-describe('the challenges that come with the app', () => {
-  test('are at least nine, in five labs', () => {
+describe('the built-in challenges', () => {
+  test('include at least nine challenges in five labs', () => {
     expect(challenges.length).toBeGreaterThanOrEqual(9)
     expect(new Set(challenges.map((name) => name.split('-')[0])).size).toBe(5)
   })
 
   test.each(challenges)(
-    '%s: its solution is allowed and reaches the goal, and no shorter way does',
+    '%s: the solution is allowed and reaches the goal, and there is no shorter solution',
     (name) => {
       const scenario = publicScenario(name)
       const { solution = [], allowed = [], hints } = scenario
@@ -35,7 +35,7 @@ describe('the challenges that come with the app', () => {
   )
 })
 
-describe('a goal', () => {
+describe('a challenge goal', () => {
   const says = 'Lose one message so that 58 never hears of 50.'
   const document = (parts: unknown, more: object = {}) =>
     chordDocument(
@@ -48,7 +48,7 @@ describe('a goal', () => {
   const adopts = { path: 'nodes.58.predecessor', equals: 50 }
   const keeps = { path: 'nodes.58.predecessor', equals: 44 }
 
-  test('is judged at the end, and at every step where a part says so', () => {
+  test('is evaluated at the end of the run, or at every step for a part with ever: true', () => {
     const scenario = read(
       document([
         { says: 'adopts', check: [adopts] },
@@ -67,7 +67,7 @@ describe('a goal', () => {
     expect(simulate(protocolOf('chord'), scenario).goal).toEqual(goal)
   })
 
-  test('and what belongs to it are refused with their paths', () => {
+  test('invalid goals, allowed actions and hints are rejected with their paths', () => {
     const allowed = [{ do: 'lose' }, { do: 'drop', times: 0 }]
     expect(rejectedPaths(document([{ says: 'x', check: [] }], { allowed, hints: [3] }))).toEqual([
       'goal.parts[0].check',

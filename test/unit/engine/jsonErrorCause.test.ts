@@ -23,7 +23,7 @@ function causeOf(marked: string): string {
   return cause
 }
 
-test('each kind of mistake has its own cause', () => {
+test('each kind of mistake has its own explanation', () => {
   const causes = Object.values(MISTAKES).map((texts) => [...new Set(texts.map(causeOf))])
   expect(causes.map(({ length }) => length)).toEqual(causes.map(() => 1))
   expect(new Set([...causes.flat(), '']).size).toBe(causes.length + 1)

@@ -3,7 +3,7 @@ import type { OperationId, TimerId } from '../../../src/engine/kernel/role.ts'
 import { testKernel } from '../../support/kernel.ts'
 
 describe('steps and time', () => {
-  test('messages of the same time arrive in the order of their sending', () => {
+  test('messages that are due at the same time arrive in the order in which they were sent', () => {
     const { command, drain, log } = testKernel(['A', 'B'])
     command('A', (ctx) => {
       for (const word of ['one', 'two', 'three']) ctx.send('B', word)
@@ -12,7 +12,7 @@ describe('steps and time', () => {
     expect(log('B')).toEqual(['one from A @10', 'two from A @10', 'three from A @10'])
   })
 
-  test('each command, arrival and timer is one step; the clock moves to its time', () => {
+  test('each command, arrival and timer is one step, and the clock moves to the time of that step', () => {
     const { kernel, command } = testKernel(['A', 'B'])
     command('A', (ctx) => {
       ctx.send('B', 'hello')
@@ -26,7 +26,7 @@ describe('steps and time', () => {
     expect([kernel.step(), kernel.steps]).toEqual([false, 3])
   })
 
-  test('the clock can be moved up to the next event and not beyond it, and never back', () => {
+  test('the clock can advance up to the next event, but not past it and never backward', () => {
     const { kernel, command } = testKernel(['A'])
     command('A', (ctx) => void ctx.setTimer('tick', 5_000, 'background'))
     kernel.advanceTo(5_000)
@@ -52,19 +52,19 @@ describe('steps and time', () => {
     expect([kernel.status('C'), kernel.state('C')]).toEqual([undefined, undefined])
   })
 
-  test('a command that makes no node is no step at an address that does not exist', () => {
+  test('a command to an unknown address is not a step if it creates no node', () => {
     const { kernel, command } = testKernel(['A'], { spawn: () => undefined })
     expect(command('B', (_, state) => void state.log.push('never'))).toBe(false)
     expect([kernel.addresses, kernel.steps, kernel.state('B')]).toEqual([['A'], 0, undefined])
     expect(command('A', () => {})).toBe(true)
   })
 
-  test('a node can be added once', () => {
+  test('a node cannot be added twice', () => {
     const { kernel } = testKernel(['A'])
     expect(() => kernel.addNode('A', { log: [] })).toThrow(/\bA\b/)
   })
 
-  test('choices come from the seed', () => {
+  test('random choices are determined by the seed', () => {
     const choices = (seed: number) => {
       const chosen: number[] = []
       const { command } = testKernel(['A'], { seed })
@@ -79,14 +79,14 @@ describe('steps and time', () => {
 })
 
 describe('timers', () => {
-  test('a timer goes off after its delay, on the node that set it', () => {
+  test('a timer fires after its delay, on the node that set it', () => {
     const { command, drain, log } = testKernel(['A', 'B'])
     command('A', (ctx) => void ctx.setTimer('tick', 3_000, 'foreground'))
     drain()
     expect([log('A'), log('B')]).toEqual([['tick @3'], []])
   })
 
-  test('a cancelled timer does not go off; cancelling it again, or after it went off, does nothing', () => {
+  test('a canceled timer does not fire, and canceling it again or after it fired does nothing', () => {
     const { kernel, command, drain, log } = testKernel(['A'])
     let cancelled: TimerId = 0
     let gone: TimerId = 0
@@ -102,7 +102,7 @@ describe('timers', () => {
     expect([kernel.settled, kernel.pending]).toEqual([true, 0])
   })
 
-  test('settled: no message in flight and no foreground timer; background timers do not count', () => {
+  test('a run is settled when no message is in flight and no foreground timer is set', () => {
     const { kernel, command } = testKernel(['A', 'B'])
     const states: boolean[] = [kernel.settled]
     command('A', (ctx) => void ctx.setTimer('background', 90_000, 'background'))
@@ -119,7 +119,7 @@ describe('timers', () => {
     expect(kernel.pending).toBe(1)
   })
 
-  test('cancelling a foreground timer settles, cancelling a background timer does not unsettle', () => {
+  test('canceling the last foreground timer settles the run, and canceling a background timer does not', () => {
     const { kernel, command } = testKernel(['A'])
     const timers: TimerId[] = []
     command('A', (ctx) => {
@@ -133,7 +133,7 @@ describe('timers', () => {
 })
 
 describe('crash, recovery and departure', () => {
-  test('a crash cancels the timers of the node and of no other', () => {
+  test('a crash cancels the timers of the crashed node only', () => {
     const { kernel, command, execute, drain, log } = testKernel(['A', 'B'])
     for (const node of ['A', 'B']) command(node, (ctx) => void ctx.setTimer('tick', 5_000, 'foreground'))
     execute({ do: 'crash', node: 'A' })
@@ -143,7 +143,7 @@ describe('crash, recovery and departure', () => {
     expect(kernel.settled).toBe(true)
   })
 
-  test('each crash cancels what is pending of its node, however many timers were set since the crash before', () => {
+  test('each crash cancels all pending timers of its node, however many were set since the previous crash', () => {
     const { kernel, command, execute } = testKernel(['A', 'B', 'C'])
     const setBy = (node: string, count: number) =>
       command(node, (ctx) => {
@@ -157,11 +157,11 @@ describe('crash, recovery and departure', () => {
       execute({ do: 'recover', node })
       return left
     })
-    // Each time the earliest goes off: one of A, of B, then two of C.
+    // In each round, the earliest timer fires: one of node A, one of node B, then two of node C.
     expect(pending).toEqual([2 * 600, 3 * 600, 4 * 600 - 1, 3 * 600])
   })
 
-  test('what arrives at a crashed node is lost, what it sent before arrives', () => {
+  test('messages to a crashed node are lost, but messages that it sent earlier arrive', () => {
     const { kernel, command, execute, drain, log } = testKernel(['A', 'B'])
     command('A', (ctx) => ctx.send('B', 'from A'))
     command('B', (ctx) => ctx.send('A', 'from B'))
@@ -171,7 +171,7 @@ describe('crash, recovery and departure', () => {
     expect(kernel.steps).toBe(5)
   })
 
-  test('a node that recovers in time receives what was in flight, with its state as it was and no timers', () => {
+  test('a node that recovers in time receives messages in flight, keeps its state, and loses its timers', () => {
     const { command, execute, drain, log, kernel } = testKernel(['A', 'B'])
     command('B', (ctx, state) => {
       state.log.push('before')
@@ -185,7 +185,7 @@ describe('crash, recovery and departure', () => {
     expect(log('B')).toEqual(['before', 'back @0', 'hello from A @10'])
   })
 
-  test('onRecover may set timers and send', () => {
+  test('onRecover can set timers and send messages', () => {
     const { execute, drain, log } = testKernel(['A', 'B'], {
       role: {
         onRecover(_, ctx) {
@@ -200,7 +200,7 @@ describe('crash, recovery and departure', () => {
     expect([log('A'), log('B')]).toEqual([['I am back from B @10'], ['back @0', 'tick @1']])
   })
 
-  test('instructions without an object do nothing and are no step', () => {
+  test('instructions without a valid target do nothing and are not steps', () => {
     const { kernel, command, execute } = testKernel(['A'])
     execute({ do: 'crash', node: 'A' })
     const before = kernel.steps
@@ -218,7 +218,7 @@ describe('crash, recovery and departure', () => {
     expect(kernel.steps).toBe(before)
   })
 
-  test('stop: the node finishes its handler, loses its timers and what arrives, and never recovers', () => {
+  test('after stop, a node finishes its handler, loses its timers and incoming messages, and cannot recover', () => {
     const { kernel, command, execute, drain, log } = testKernel(['A', 'B'])
     command('A', (ctx) => ctx.send('B', 'too late'))
     command('B', (ctx) => {
@@ -234,14 +234,14 @@ describe('crash, recovery and departure', () => {
     expect(kernel.settled).toBe(true)
   })
 
-  test('a node that has stopped comes again with a command that makes nodes', () => {
+  test('a stopped node is recreated by a command that spawns nodes', () => {
     const { kernel, command } = testKernel(['A', 'B'])
     command('B', (ctx) => ctx.stop())
     expect(command('B', () => {})).toBe(true)
     expect(kernel.status('B')).toBe('up')
   })
 
-  test('the stop of one node does not stop the next one that acts', () => {
+  test('stopping one node does not stop the next node that runs', () => {
     const { kernel, command, execute } = testKernel(['A', 'B'])
     command('A', (ctx) => ctx.stop())
     execute({ do: 'heal' })
@@ -251,7 +251,7 @@ describe('crash, recovery and departure', () => {
 })
 
 describe('operations', () => {
-  test('begin opens an operation, reply answers it, and the first answer counts', () => {
+  test('begin opens an operation, reply completes it, and only the first reply counts', () => {
     const { kernel, command } = testKernel(['A', 'B'])
     let id: OperationId = 0
     command('A', (ctx) => {
@@ -281,7 +281,7 @@ describe('operations', () => {
     expect(kernel.operations).toEqual([])
   })
 
-  test('the answer is judged at the moment when it is given', () => {
+  test('the result of an operation is checked at the moment of the reply', () => {
     const { kernel, command } = testKernel(['A'], {
       judge: (operation, world) => ({ result: operation.result, log: [...(world.state('A')?.log ?? [])] }),
     })
@@ -306,7 +306,7 @@ describe('interventions on a message', () => {
     return test
   }
 
-  test('deliver: it arrives now', () => {
+  test('deliver makes the message arrive immediately', () => {
     const { execute, drain, log, kernel } = withMessages()
     expect(execute({ do: 'deliver', message: 2 })).toBe(true)
     expect([log('B'), kernel.now_us]).toEqual([['second from A @0'], 0])
@@ -315,14 +315,14 @@ describe('interventions on a message', () => {
     expect(kernel.settled).toBe(true)
   })
 
-  test('delay: it arrives that much later, behind what was sent after it', () => {
+  test('delay postpones the arrival, so later messages can overtake it', () => {
     const { execute, drain, log } = withMessages()
     execute({ do: 'delay', message: 1, by_us: 5_000 })
     drain()
     expect(log('B')).toEqual(['second from A @10', 'first from A @15'])
   })
 
-  test('delay by nothing keeps its place among the messages of the same time', () => {
+  test('a delay of 0 keeps the order of messages that are due at the same time', () => {
     const { execute, drain, log } = withMessages()
     execute({ do: 'delay', message: 1, by_us: 0 })
     drain()
@@ -337,7 +337,7 @@ describe('interventions on a message', () => {
     expect(log('B')).toEqual(['second from A @10', 'first from A @22'])
   })
 
-  test('drop: it never arrives, and nobody waits for it', () => {
+  test('a dropped message never arrives, and the run does not wait for it', () => {
     const { execute, drain, log, kernel } = withMessages()
     execute({ do: 'drop', message: 1 })
     execute({ do: 'drop', message: 2 })
@@ -347,7 +347,7 @@ describe('interventions on a message', () => {
     expect(execute({ do: 'deliver', message: 1 })).toBe(false)
   })
 
-  test('duplicate: it arrives twice, the copy behind the others of the same time', () => {
+  test('a duplicated message arrives twice, with the duplicate after other messages due at the same time', () => {
     const { execute, drain, log, kernel } = withMessages()
     execute({ do: 'duplicate', message: 1 })
     expect(kernel.pending).toBe(3)
@@ -363,7 +363,7 @@ describe('interventions on a message', () => {
     expect([log('B'), kernel.pending]).toEqual([[], 1])
   })
 
-  test('a timer is not a message', () => {
+  test('a timer cannot be dropped like a message', () => {
     const { command, execute, drain, log } = testKernel(['A'])
     command('A', (ctx) => void ctx.setTimer('tick', 1_000, 'foreground'))
     expect(execute({ do: 'drop', message: 1 })).toBe(false)
@@ -372,8 +372,8 @@ describe('interventions on a message', () => {
   })
 })
 
-describe('explaining', () => {
-  test('what a handler says is not evaluated at full speed, and reaches a tap that listens', () => {
+describe('explanation notes', () => {
+  test('notes are not evaluated without an observer, and are passed to an observer that wants them', () => {
     const heard: unknown[] = []
     let atFullSpeed: unknown = 'unset'
     const plain = testKernel(['A'])

@@ -10,18 +10,18 @@ function delays(latency: Latency, count = 100_000): Float64Array {
 
 const mean = (values: Float64Array) => values.reduce((sum, x) => sum + x, 0) / values.length
 
-/** The share of `values` above `limit`. */
+/** Returns the fraction of `values` above `limit`. */
 const above = (values: Float64Array, limit: number) => values.filter((x) => x > limit).length / values.length
 
 describe('latency distributions', () => {
-  test('a number of milliseconds is that many microseconds, always, and draws no random number', () => {
+  test('a constant latency is converted to microseconds and draws no random number', () => {
     const stream = new RandomStream(1, 'latency')
     const sample = latencySampler(12.3456)
     expect([sample(stream), sample(stream)]).toEqual([12_346, 12_346])
     expect(stream.float()).toBe(new RandomStream(1, 'latency').float())
   })
 
-  test('uniform: within min and max, mean (min + max) / 2, a quarter in each quarter', () => {
+  test('uniform: values are within min and max, the mean is (min + max) / 2, and the top quarter has 25% of them', () => {
     const values = delays({ kind: 'uniform', min: 5, max: 20 })
     expect(Math.min(...values.slice(0, 5000))).toBeGreaterThanOrEqual(5_000)
     expect(values.every((x) => x >= 5_000 && x <= 20_000)).toBe(true)
@@ -57,7 +57,7 @@ describe('latency distributions', () => {
     expect(Math.abs(mean(values) / (0.9 * 1_500 + 0.1 * 150_000) - 1)).toBeLessThan(0.02)
   })
 
-  test('delays are whole microseconds, and bounded where the tail is not', () => {
+  test('delays are whole microseconds and are capped even for an unbounded tail', () => {
     const heavy = delays({ kind: 'pareto', xm: 1, alpha: 0.01 }, 2000)
     expect(heavy.every((x) => Number.isSafeInteger(x))).toBe(true)
     expect(Math.max(...heavy)).toBe(1e10)

@@ -29,29 +29,29 @@ const cas = (expected: string | null, value: string, ok: boolean, call: number, 
 const verdict = (...history: HistoryEntry[]) => linearizability(history).verdict
 
 describe('histories of one register', () => {
-  test('an empty history, and a get of what was never put', () => {
+  test('an empty history is linearizable, and a get of a value that was never put is not', () => {
     expect(verdict()).toBe(true)
     expect(verdict(get(null, 0, 1))).toBe(true)
     expect(verdict(get('a', 0, 1))).toBe(false)
   })
 
-  test('a get after a put sees it', () => {
+  test('a get after a put must see the new value', () => {
     expect(verdict(put('a', 0, 1), get('a', 2, 3))).toBe(true)
     expect(verdict(put('a', 0, 1), get(null, 2, 3))).toBe(false)
     expect(verdict(put('a', 0, 1), put('b', 2, 3), get('a', 4, 5))).toBe(false)
   })
 
-  test('a get beside a put may see either value', () => {
+  test('a get that is concurrent with a put may see either value', () => {
     expect(verdict(put('a', 0, 9), get(null, 1, 2))).toBe(true)
     expect(verdict(put('a', 0, 9), get('a', 1, 2))).toBe(true)
   })
 
-  test('once a get has seen the new value, no later one may see the old', () => {
+  test('once a get has seen the new value, no later get may see the old value', () => {
     expect(verdict(put('a', 0, 9), get(null, 1, 2), get('a', 3, 4))).toBe(true)
     expect(verdict(put('a', 0, 9), get('a', 1, 2), get(null, 3, 4))).toBe(false)
   })
 
-  test('puts that overlap may take effect in either order, but in one order for all', () => {
+  test('concurrent puts may take effect in either order, but all gets must see the same order', () => {
     const puts = [put('a', 0, 9), put('b', 0, 9)]
     expect(verdict(...puts, get('a', 10, 11))).toBe(true)
     expect(verdict(...puts, get('b', 10, 11))).toBe(true)
@@ -66,15 +66,15 @@ describe('histories of one register', () => {
     expect(verdict(put('a', 5, null), get('a', 1, 2))).toBe(false)
   })
 
-  test('operations that touch in time are concurrent', () => {
+  test('operations whose intervals touch are concurrent', () => {
     expect(verdict(put('a', 0, 1), get(null, 1, 2))).toBe(true)
   })
 
-  test('a get without a return says nothing', () => {
+  test('a get without a return is ignored', () => {
     expect(verdict(put('a', 0, 1), get('z', 2, null))).toBe(true)
   })
 
-  test('compare and set changes the value only when it is as expected', () => {
+  test('compare-and-set changes the value only if it equals the expected value', () => {
     expect(verdict(cas(null, 'a', true, 0, 1), get('a', 2, 3))).toBe(true)
     expect(verdict(cas('z', 'a', true, 0, 1))).toBe(false)
     expect(verdict(cas('z', 'a', false, 0, 1), get(null, 2, 3))).toBe(true)
@@ -84,27 +84,27 @@ describe('histories of one register', () => {
 })
 
 describe('keys', () => {
-  test('are judged one after the other, and who watches hears how many are done', () => {
+  test('are checked one after another, with progress reported to a callback', () => {
     const heard: string[] = []
     const history = [put('1', 0, 1), put('2', 0, 1, 'y'), get('2', 2, 3, 'y')]
     linearizability(history, undefined, ({ done, keys }) => void heard.push(`${done} of ${keys}`))
     expect(heard).toEqual(['0 of 2', '1 of 2'])
   })
 
-  test('are judged apart', () => {
+  test('are checked independently', () => {
     expect(verdict(put('a', 0, 1, 'x'), get(null, 2, 3, 'y'))).toBe(true)
     expect(verdict(put('a', 0, 1, 'x'), get('a', 2, 3, 'x'), get('a', 4, 5, 'y'))).toBe(false)
   })
 })
 
 describe('witnesses', () => {
-  test('an order that explains every answer', () => {
+  test('the witness of a linearizable history is an order that explains every result', () => {
     const history = [put('a', 0, 9), put('b', 0, 9), get('a', 1, 2), get('b', 3, 4)]
     const { witness } = linearizability(history)
     expect(witness).toEqual([0, 2, 1, 3])
   })
 
-  test('the few operations that no order explains, out of a long history', () => {
+  test('the witness of a violation in a long history contains only the conflicting operations', () => {
     const earlier = Array.from({ length: 200 }, (_, i) => [
       put(`v${i}`, 4 * i, 4 * i + 1),
       get(`v${i}`, 4 * i + 2, 4 * i + 3),
@@ -121,13 +121,13 @@ describe('witnesses', () => {
   })
 })
 
-describe('size', () => {
-  test('an answer that nobody put is found without a search', () => {
+describe('large histories', () => {
+  test('a get of a value that was never put is found without a search', () => {
     const puts = Array.from({ length: 24 }, (_, i) => put(`v${i}`, 0, 100))
     expect(linearizability([...puts, get('none', 101, 102)], 1)).toEqual({ verdict: false, witness: [24] })
   })
 
-  test('a long sequential history takes no search', () => {
+  test('a long sequential history needs no backtracking', () => {
     const history = Array.from({ length: 200_000 }, (_, i) =>
       i % 2 === 0 ? put(`v${i}`, 2 * i, 2 * i + 1) : get(`v${i - 1}`, 2 * i, 2 * i + 1),
     )
@@ -136,7 +136,7 @@ describe('size', () => {
     expect(witness).toHaveLength(200_000)
   })
 
-  test('in a long history an old value at the end is found, with what hid it', () => {
+  test('a stale read at the end of a long history is found, together with a put that overwrote its value', () => {
     const puts = Array.from({ length: 10_000 }, (_, i) => put(`v${i}`, 2 * i, 2 * i + 1))
     const { verdict, witness } = linearizability([...puts, get('v5000', 30_000, 30_001)], 20_000)
     expect(verdict).toBe(false)
@@ -144,7 +144,7 @@ describe('size', () => {
     expect(witness).toEqual(expect.arrayContaining([5000, 10_000]))
   })
 
-  test('many puts at once are decided: what nobody sees has one place, and what is still to be seen stays', () => {
+  test('many concurrent puts are decided within a small search budget', () => {
     const puts = Array.from({ length: 24 }, (_, i) => put(`v${i}`, 0, 100))
     expect(linearizability([...puts, get('v1', 101, 102)], 50).verdict).toBe(true)
     const { verdict, witness } = linearizability([...puts, get('v1', 101, 102), get('v2', 103, 104)], 50)
@@ -152,19 +152,19 @@ describe('size', () => {
     expect(witness).toEqual([1, 2, 24, 25])
   })
 
-  test('a compare and set that may have been does not have to see its value', () => {
+  test('a compare-and-set without a return need not take effect', () => {
     const open = { ...cas('a', 'b', true, 0, 1), return: null }
     expect(verdict(put('a', 0, 1), open, put('c', 2, 3), get('c', 4, 5))).toBe(true)
   })
 
-  test('puts without a return that nobody saw cost nothing', () => {
+  test('puts without a return do not slow the search if no get saw them', () => {
     const lost = Array.from({ length: 500 }, (_, i) => put(`lost${i}`, i, null))
     const history = [...lost, put('a', 1000, 1001), get('a', 1002, 1003), get('b', 1004, 1005)]
     expect(linearizability(history, 100).verdict).toBe(false)
   })
 
-  test('a history that is too tangled is not decided, and says so', () => {
-    // Whether the compare and set fails depends on every value: none of them is unseen.
+  test('a history that exceeds the search budget gets no verdict', () => {
+    // The failed compare-and-set could have seen any of these values, so no put can be treated as unseen.
     const puts = Array.from({ length: 24 }, (_, i) => put(`v${i}`, 0, 100))
     const failed = cas('v1', 'x', false, 0, 100)
     expect(linearizability([...puts, failed, get('v1', 101, 102), get('v2', 103, 104)], 50)).toEqual({
@@ -173,7 +173,7 @@ describe('size', () => {
     })
   })
 
-  test('what is looked at is bounded as well as what is tried: many puts without a return, all of them seen', () => {
+  test('the budget also limits scanning, for many puts without a return that are all seen', () => {
     const wide = (count: number) => [
       ...Array.from({ length: count }, (_, i) => put(`v${i}`, 0, null)),
       ...Array.from({ length: count }, (_, i) => get(`v${i}`, 2 * i + 1, 2 * i + 2)),
@@ -182,9 +182,9 @@ describe('size', () => {
     const [count, bound] = [5000, 100]
     const search = new RegisterSearch(wide(count), bound)
     expect(search.run()).toBeUndefined()
-    // The walk in which the bound is reached is walked to its end: at most all operations.
+    // The scan that reaches the budget runs to its end, which covers at most all operations.
     expect(search.spent).toBeLessThanOrEqual(bound + (2 * count) / 64 + 1)
-    // A level of the search that kept its alternatives would have looked at all puts at each of its levels.
+    // If each level of the search stored its alternatives, it would have scanned all puts at every level.
     expect(search.order.length).toBeLessThan(10)
   })
 })

@@ -8,7 +8,7 @@ import { histories } from '../../property/quorumArbitraries.ts'
 
 const span = (call: number, end: number | null) => ({ call, return: end })
 
-/** Each point lies within its interval, and none before the one of the operation before it. */
+/** Expects each point to lie within its operation's interval, and not before the previous point. */
 function expectPointsOf(order: readonly ReturnType<typeof span>[]) {
   const points = linearizationPoints(order)
   order.forEach((one, i) => {
@@ -18,21 +18,21 @@ function expectPointsOf(order: readonly ReturnType<typeof span>[]) {
 }
 
 describe('linearization points', () => {
-  test('the middle of what is open to each operation', () => {
+  test('each point is in the middle of the time range in which its operation can take effect', () => {
     expect(linearizationPoints([span(0, 10), span(20, 30)])).toEqual([5, 25])
-    // The put must be over when the get that saw it returns.
+    // The put must take effect before the get that saw it returns.
     expect(linearizationPoints([span(0, 100), span(10, 30), span(40, 90)])).toEqual([15, 20, 65])
   })
 
-  test('an operation without a return takes effect as soon as the order lets it', () => {
+  test('an operation without a return takes effect as early as the order allows', () => {
     expect(linearizationPoints([span(0, 4), span(3, null), span(5, null)])).toEqual([2, 3, 5])
   })
 
-  test('an operation without a return that comes last stands after the one before it', () => {
+  test('a final operation without a return is not placed before the previous operation', () => {
     expect(linearizationPoints([span(2, 5), span(1, null), span(0, null)])).toEqual([3.5, 3.5, 3.5])
   })
 
-  test('of every order that some instants explain: within the intervals, in the order', () => {
+  test('for any feasible order, the points are within their intervals and in order', () => {
     const before = fc.nat({ max: 5 })
     const after = fc.option(fc.nat({ max: 5 }), { nil: null, freq: 2 })
     const one = fc.record({ pause: fc.nat({ max: 3 }), before, after })
@@ -48,7 +48,7 @@ describe('linearization points', () => {
     )
   })
 
-  test('of every linearizable history: within the intervals, in the order of the witness', () => {
+  test('for any linearizable history, the points are within their intervals and in witness order', () => {
     let linearizable = 0
     fc.assert(
       fc.property(histories, (history) => {
@@ -66,7 +66,7 @@ describe('linearization points', () => {
 describe('the smallest violation', () => {
   const violates = (history: Parameters<typeof linearizability>[0]) => linearizability(history).verdict === false
 
-  test('put [0,10], get → NIL [20,30] is violated by both; get → NIL [10,20] is allowed', () => {
+  test('put [0,10] and get → NIL [20,30] form a violation, but get → NIL [10,20] is allowed', () => {
     const history = (call: number, end: number) => [
       { do: 'put' as const, key: 'x', value: '1', call: 0, return: 10 },
       { do: 'get' as const, key: 'x', value: null, call, return: end },
@@ -75,7 +75,7 @@ describe('the smallest violation', () => {
     expect(linearizability(history(10, 20)).verdict).toBe(true)
   })
 
-  test('no answer of it can be left out, nor a put that nobody in it has seen', () => {
+  test('is still a violation, and stops being one if any get is removed', () => {
     let violations = 0
     fc.assert(
       fc.property(histories, (history) => {

@@ -13,7 +13,7 @@ function narration(...actions: readonly Action[]): string[] {
   return recorded(relay, relayScenario(actions)).steps.map((step) => narratePlainly(step, names))
 }
 
-/** A step as a role may have explained it. */
+/** Returns a step with the given notes, as if a role had written them. */
 function explained(notes: Step<RelayState>['notes']): Step<RelayState> {
   const step = recorded(relay, relayScenario([send])).step(2) as Step<RelayState>
   return Object.create(step, { notes: { value: notes } })
@@ -38,7 +38,7 @@ describe('sentences', () => {
     ])
   })
 
-  test('plain words name keys as keys', () => {
+  test('plain text puts the word "key" before a key', () => {
     expect(plain(say`${node('N1')} stores ${key('K14')} by ${call('put')}: ${change('new')}`)).toBe(
       'N1 stores key K14 by put: new',
     )
@@ -49,18 +49,18 @@ describe('narration of a step that a role explains', () => {
   const says = say`${node(58)} changes its predecessor`
   const sends = say`sends ${call('notify(58)')} to ${node(4)}`
 
-  test('what it decides, then what it sends', () => {
+  test('gives the decision first, then the messages sent', () => {
     expect(narratePlainly(explained([{ says }, { sends }]), names)).toBe(
       '58 changes its predecessor. It sends notify(58) to 4.',
     )
   })
 
-  test('only one of the two', () => {
+  test('works with only a decision or only a sent message', () => {
     expect(narratePlainly(explained([{ says }]), names)).toBe('58 changes its predecessor.')
     expect(narratePlainly(explained([{ sends }]), names)).toMatchInlineSnapshot(`"Node B sends notify(58) to 4."`)
   })
 
-  test('several of each', () => {
+  test('joins several decisions and several sent messages', () => {
     const more = say`tells ${node(8)}`
     expect(narratePlainly(explained([{ says }, { sends }, { says: say`it rests` }, { sends: more }]), names)).toBe(
       '58 changes its predecessor. it rests. It sends notify(58) to 4 and tells 8.',
@@ -88,7 +88,7 @@ describe('narration of steps that no role explains', () => {
     `)
   })
 
-  test('partition, healing, time that passes, a timer, and a message without words', () => {
+  test('a partition, healing, a clock advance, a timer, and a message without notes', () => {
     expect(
       narration(
         { do: 'partition', groups: [['A'], ['B', 'C']] },
@@ -123,13 +123,13 @@ describe('narration of steps that no role explains', () => {
     expect(meddle({ do: 'deliver' })).toMatchInlineSnapshot(`"B hears one."`)
   })
 
-  test('an arrival that a partition stops says so', () => {
+  test('a message lost to a partition is explained', () => {
     expect(narration(send, { do: 'partition', groups: [['A'], ['B']], at_step: 1 }).at(-1)).toMatchInlineSnapshot(
       `"The message “one” from node A is lost, because a network partition separates it from node B."`,
     )
   })
 
-  test('every narration ends with one full stop', () => {
+  test('every narration ends with exactly one period', () => {
     const all = narration(
       send,
       { do: 'crash', node: 'B', at_step: 1 },
@@ -141,7 +141,7 @@ describe('narration of steps that no role explains', () => {
     for (const text of all) expect(text).toMatch(/[^.]\.$/)
   })
 
-  test('nodes stay nodes, for the views', () => {
+  test('nodes remain structured parts of the sentence, so that views can render them', () => {
     const recording = recorded(relay, relayScenario([{ do: 'crash', node: 'B' }]))
     expect(narrate(recording.step(1) as Step<RelayState>, names)).toEqual([
       expect.any(String),
@@ -152,8 +152,8 @@ describe('narration of steps that no role explains', () => {
   })
 })
 
-describe('words for losses and lines', () => {
-  test('each reason has its words; a message that arrives has none', () => {
+describe('loss descriptions and line lookup', () => {
+  test('each loss reason has a description, and a delivered message has none', () => {
     const record = recorded(relay, relayScenario([send])).message(1)
     if (record === undefined) throw new Error('nothing was sent')
     expect(lossWords(record)).toBeUndefined()
@@ -161,7 +161,7 @@ describe('words for losses and lines', () => {
     expect(lossWords({ ...record, lost: 'dropped' })).toMatchInlineSnapshot(`"dropped"`)
   })
 
-  test('a line is found by its name, with its procedure', () => {
+  test("a line and its procedure are found by the line's ID", () => {
     const listing = relay.listing(relayScenario([]))
     expect(findLine(listing, 'hear.note')).toEqual({ procedure: listing[0], line: listing[0]?.lines[0] })
     expect(findLine(listing, 'hear.nothing')).toBeUndefined()

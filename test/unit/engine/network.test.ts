@@ -16,14 +16,14 @@ describe('the network', () => {
     expect(Math.abs(share(50_000, () => lossy.duplicates()) - 0.05)).toBeLessThan(0.005)
   })
 
-  test('loss 0 loses nothing, loss 1 everything; so does duplication', () => {
+  test('loss and duplication never occur with probability 0, and always occur with probability 1', () => {
     expect(share(1000, () => network().loses())).toBe(0)
     expect(share(1000, () => network().duplicates())).toBe(0)
     expect(share(1000, () => network({ loss: 1 }).loses())).toBe(1)
     expect(share(1000, () => network({ duplication: 1 }).duplicates())).toBe(1)
   })
 
-  test('a cut keeps groups apart, in both directions, and a node that no group names from everybody', () => {
+  test('a partition separates groups in both directions, and isolates a node that is in no group', () => {
     const cut = network()
     cut.partition([
       [1, 2],
@@ -54,7 +54,7 @@ describe('the network', () => {
     ).toEqual([true, true, true, true, true, true])
   })
 
-  test('a second cut replaces the first, and healing ends it', () => {
+  test('a second partition replaces the first, and healing ends it', () => {
     const cut = network()
     cut.partition([[1], [2, 3]])
     cut.partition([[1, 2], [3]])
@@ -81,7 +81,7 @@ describe('messages in the network', () => {
     expect(log('B')).toEqual([])
   })
 
-  test('with duplication 1 everything arrives twice, each with a delay of its own', () => {
+  test('with duplication 1 every message arrives twice, with independent delays', () => {
     const { command, drain, log } = testKernel(['A', 'B'], {
       network: { duplication: 1, latency_ms: { kind: 'uniform', min: 1, max: 100 } },
     })
@@ -92,14 +92,14 @@ describe('messages in the network', () => {
     expect(new Set(times).size).toBe(2)
   })
 
-  test('a message to oneself arrives at once, is never lost nor doubled, and draws no delay', () => {
+  test('a message from a node to itself arrives immediately and is never lost or duplicated', () => {
     const { command, drain, log } = testKernel(['A'], { network: { loss: 1, duplication: 1 } })
     command('A', (ctx) => ctx.send('A', 'note'))
     drain()
     expect(log('A')).toEqual(['note from A @0'])
   })
 
-  test('a cut loses what is sent across it', () => {
+  test('a message sent across a partition is lost', () => {
     const { execute, command, drain, log, kernel } = testKernel(['A', 'B', 'C'])
     execute({ do: 'partition', groups: [['A', 'B'], ['C']] })
     command('A', (ctx) => {
@@ -111,7 +111,7 @@ describe('messages in the network', () => {
     expect([log('B'), log('C')]).toEqual([['near from A @10'], []])
   })
 
-  test('a cut loses what was in flight when it came, at the time of arrival', () => {
+  test('a message that is in flight when a partition starts is lost at its arrival time', () => {
     const { execute, command, drain, log, kernel } = testKernel(['A', 'C'])
     command('A', (ctx) => ctx.send('C', 'late'))
     execute({ do: 'partition', groups: [['A'], ['C']] })
@@ -121,19 +121,19 @@ describe('messages in the network', () => {
     expect([kernel.steps, kernel.now_us]).toEqual([3, 10_000])
   })
 
-  test('a node that the cut does not name is alone, until a command puts it on a side', () => {
+  test('a node that is in no group is isolated until a command assigns it to a side', () => {
     const { kernel, command, execute, drain, log } = testKernel(['A', 'B'])
     execute({ do: 'partition', groups: [['A'], ['B']] })
     command('C', (ctx) => ctx.send('B', 'alone'))
     execute({ do: 'command', node: 'C', command: (ctx) => ctx.send('B', 'beside'), beside: 'B' })
-    // It stays there.
+    // The node stays on the side to which it was first assigned.
     execute({ do: 'command', node: 'C', command: (ctx) => ctx.send('A', 'moved'), beside: 'A' })
     drain()
     expect([log('A'), log('B')]).toEqual([[], ['beside from C @10']])
     expect(kernel.networkPartition).toEqual([['A'], ['B', 'C']])
   })
 
-  test('a cut that heals in time loses nothing that was in flight', () => {
+  test('a partition that heals before the arrival loses no message', () => {
     const { execute, command, drain, log } = testKernel(['A', 'C'])
     command('A', (ctx) => ctx.send('C', 'late'))
     execute({ do: 'partition', groups: [['A'], ['C']] })
@@ -142,7 +142,7 @@ describe('messages in the network', () => {
     expect(log('C')).toEqual(['late from A @10'])
   })
 
-  test('faults do not move the delays of the messages that arrive (each purpose has its own random stream)', () => {
+  test('loss and duplication do not change the delays of other messages, because they use separate random streams', () => {
     const arrivals = (faults: object) => {
       const { command, drain, log } = testKernel(['A', 'B'], {
         network: { ...faults, latency_ms: { kind: 'uniform', min: 1, max: 100 } },

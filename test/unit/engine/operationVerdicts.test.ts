@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { tiers } from '../../../src/protocols/tiers/protocol.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
-test('a step that only asks or answers, and changes no node, has the verdicts of its world', () => {
+test('verdicts are up to date after a step that only begins or completes an operation', () => {
   const recording = recorded(tiers, publicScenario('tiers-stale'))
   for (const { index, verdicts } of recording.steps)
     expect(verdicts, `step ${index}`).toEqual(tiers.suite.check(recording.frame(index)))

@@ -51,7 +51,7 @@ test.each(labsWithPartitions)('%s accepts and applies overlapping groups', (lab)
   expect([...brokenLinks(run.kernel.networkPartition)]).toEqual([[a, c]])
 })
 
-test('Raft: with one link down, the server that hears both sides moves to a later term', () => {
+test('Raft: with one link down, the server that is connected to both sides moves to a later term', () => {
   const scenario = read({
     schema: 'clusterscope/1',
     lab: 'raft',

@@ -7,8 +7,8 @@ import { chordScenario, publicScenario } from '../../support/scenarios.ts'
 
 const chord = protocolOf('chord')
 
-describe('names of events', () => {
-  test('say what happens, where, and which time; one alone is named as among all', () => {
+describe('event names', () => {
+  test('are unique, and are the same whether computed one at a time or all together', () => {
     const run = outlineOf(chord, publicScenario('chord-join-50'), 1000)
     expect(eventNames(run)).toContain('notify 50>58')
     expect(eventNames(run)).toEqual(run.steps.map((_, i) => eventName(run, i + 1)))
@@ -17,18 +17,18 @@ describe('names of events', () => {
   })
 })
 
-describe('an action that names its event', () => {
+describe('an action that is anchored to an event', () => {
   const lookup = { do: 'lookup', from: 4, key: 37 }
   const run = outlineOf(chord, chordScenario([lookup]), 1000)
   const flying = run.messages[2]
   const drop = named({ do: 'drop', message: flying?.id, at_step: flying?.sentStep }, run)
 
-  test('stays where the run is the same', () => {
+  test('keeps its step if the run is unchanged', () => {
     const scenario = chordScenario([lookup, drop])
     expect(placeActions(chord, scenario)).toEqual({ scenario, strays: [] })
   })
 
-  test('goes with its event and its message where steps come before them', () => {
+  test('moves with its event and its message if earlier steps are inserted', () => {
     const { scenario, strays } = placeActions(chord, chordScenario([{ do: 'lookup', from: 44, key: 50 }, lookup, drop]))
     const moved = scenario.actions.at(-1)
     expect(strays).toEqual([])
@@ -37,7 +37,7 @@ describe('an action that names its event', () => {
     expect(moved?.message).toBeGreaterThan(drop.message as number)
   })
 
-  test('stays at its number where the event is gone', () => {
+  test('keeps its step number, and is reported, if the event no longer occurs', () => {
     const crash = { do: 'crash', node: 58, at_step: 2, at_event: 'notify 1>2' }
     const { scenario, strays } = placeActions(chord, chordScenario([lookup, crash]))
     expect(scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 2 })

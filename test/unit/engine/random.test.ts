@@ -9,7 +9,7 @@ describe('random streams', () => {
   })
 
   test('the numbers are the same on every machine', () => {
-    // Pinned: a change here changes every recorded run of every scenario.
+    // These values are pinned, because changing them would change every recorded run of every scenario.
     expect(draws(new RandomStream(1, 'latency'), 3)).toMatchInlineSnapshot(`
       [
         0.4880379492242878,
@@ -32,14 +32,14 @@ describe('random streams', () => {
     `)
   })
 
-  test('purposes and seeds give different numbers', () => {
+  test('different purposes and seeds give different numbers', () => {
     const purposes: Purpose[] = ['latency', 'loss', 'workload', 'choices']
     const seeds = [0, 1, 2, 2 ** 32, 2 ** 32 + 1, Number.MAX_SAFE_INTEGER]
     const first = seeds.flatMap((seed) => purposes.map((purpose) => new RandomStream(seed, purpose).float()))
     expect(new Set(first).size).toBe(first.length)
   })
 
-  test('a draw from loss or choices does not move latency (each purpose has its own random stream)', () => {
+  test('drawing from the loss or choices stream does not affect the latency stream', () => {
     const plain = new RandomStreams(3)
     const disturbed = new RandomStreams(3)
     const expected = draws(plain.latency, 50)
@@ -51,7 +51,7 @@ describe('random streams', () => {
     expect(got).toEqual(expected)
   })
 
-  test('below(n) gives every number of 0..n-1 about equally often, and nothing else', () => {
+  test('below(n) returns only the numbers 0..n-1, each about equally often', () => {
     const stream = new RandomStream(11, 'choices')
     const drawn = Array.from({ length: 10_000 }, () => stream.below(5))
     expect(new Set(drawn)).toEqual(new Set([0, 1, 2, 3, 4]))
@@ -61,7 +61,7 @@ describe('random streams', () => {
     expect(stream.below(1)).toBe(0)
   })
 
-  test('neighbouring seeds are not alike: their first numbers are spread over [0, 1)', () => {
+  test('the first numbers of consecutive seeds are spread evenly over [0, 1)', () => {
     const first = Array.from({ length: 2000 }, (_, seed) => new RandomStream(seed, 'latency').float())
     const mean = first.reduce((sum, x) => sum + x, 0) / first.length
     expect(Math.abs(mean - 0.5)).toBeLessThan(0.03)

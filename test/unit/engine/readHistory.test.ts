@@ -3,7 +3,7 @@ import { contentOf, judgeHistory } from '../../../src/engine/check/judgeHistory.
 import { looksLikeHistory, readHistory } from '../../../src/engine/check/readHistory.ts'
 import { expectErrors } from '../protocols/quorum/rejections.ts'
 
-/** The verdict on a text, and the lines of its witness. */
+/** Returns the verdict for a history text followed by the line numbers of its witness, or the validation errors. */
 function judged(text, initial = null) {
   const read = readHistory(text)
   if (!read.ok) return read.faults
@@ -13,8 +13,8 @@ function judged(text, initial = null) {
 
 const lines = (...records) => records.map((one) => (typeof one === 'string' ? one : JSON.stringify(one))).join('\n')
 
-describe('one record an operation', () => {
-  test('nanoseconds have 19 digits: the order of two times 60 ns apart counts', () => {
+describe('histories with one record per operation', () => {
+  test('19-digit nanosecond timestamps that are 60 ns apart keep their order', () => {
     const put = (value, call, end) => `{"do": "put", "value": ${value}, "call": ${call}, "return": ${end}}`
     const text = lines(
       put(1, '1754000000123456789', '1754000000124456789'),
@@ -22,11 +22,11 @@ describe('one record an operation', () => {
       '{"do": "get", "value": 1, "call": 1754000000125456909, "return": 1754000000126456909}',
     )
     expect(judged(text)).toEqual([false, 1, 2, 3])
-    // Seconds with nine places, as `date +%s.%N` writes them.
+    // Seconds with nine decimal places, as `date +%s.%N` writes them.
     expect(judged(text.replaceAll('1754000000', '1754000000.'))).toEqual([false, 1, 2, 3])
   })
 
-  test('values with 19 digits that differ in the last one are two values', () => {
+  test('19-digit values that differ only in the last digit stay distinct', () => {
     const record = (verb, value, at) => `{"do":"${verb}","value":${value},"call":${at},"return":${at + 1}}`
     const text = lines(record('put', '9007199254740993', 0), record('get', '9007199254740992', 2))
     expect(judged(text)[0]).toBe(false)
@@ -34,7 +34,7 @@ describe('one record an operation', () => {
     expect(contentOf(operations[0].given.value)).toBe('9007199254740993')
   })
 
-  test('a put with ok: false and a return did not happen; without a return it may have', () => {
+  test('a put with ok: false had no effect if it returned, and may have had an effect otherwise', () => {
     const history = (end) =>
       lines(
         { do: 'put', value: 1, call: 1, return: 2 },
@@ -45,7 +45,7 @@ describe('one record an operation', () => {
     expect(judged(history(null))).toEqual([true, 1, 2, 3])
   })
 
-  test('a list, and objects over several lines, are read as well', () => {
+  test('a JSON array and multi-line objects are also accepted', () => {
     const records = [
       { do: 'put', value: 1, call: 1, return: 2 },
       { do: 'get', value: null, call: 3, return: 4 },
@@ -54,7 +54,7 @@ describe('one record an operation', () => {
     expect(judged(records.map((one) => JSON.stringify(one, null, 2)).join('\n'))).toEqual([false, 1, 7])
   })
 
-  test('no operations, or none that happened: no verdict, and the reason', () => {
+  test('a history without effective operations gets a reason instead of a verdict', () => {
     const failed = lines({ do: 'put', value: 1, call: 1, return: 2, ok: false })
     const judge = (text) => judgeHistory(readHistory(text).operations, null, 10)
     const verdicts = [judge('\n'), judge(failed)]
@@ -69,11 +69,11 @@ describe('one record an operation', () => {
   })
 })
 
-describe('two events an operation', () => {
+describe('histories with two events per operation', () => {
   const jepsen = (...events) =>
     events.map(([process, type, f, value]) => `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}`)
 
-  test('EDN as Jepsen writes it: paired by process, :fail did not happen, nobody knows of :info', () => {
+  test('Jepsen EDN events are paired by process, where :fail had no effect and the outcome of :info is unknown', () => {
     const history = (type) =>
       jepsen(
         [0, 'invoke', 'write', 3],
@@ -92,7 +92,7 @@ describe('two events an operation', () => {
     expect(judged(`; a comment\n[${history('ok')}]`)).toEqual([true, 2, 5, 7, 9])
   })
 
-  test('several registers: [key value], [key [old new]]; records with tags and more fields', () => {
+  test('supports several registers as [key value] and [key [old new]], tagged records and extra fields', () => {
     const text = jepsen([0, 'invoke', 'write', '[7 1]'], [0, 'ok', 'write', '[7 1]'], [1, 'invoke', 'read', '[8 nil]'])
       .concat(
         '#jepsen.history.Op{:index 3, :process 1, :type :ok, :f :read, :value [8 nil], :error ["a\nb" {:x #{1}}]}',
@@ -102,7 +102,7 @@ describe('two events an operation', () => {
     expect(judged(text)).toEqual([true, 1, 6, 3])
   })
 
-  test('JSON lines: in the order of their times, to the nanosecond', () => {
+  test('JSON lines are sorted by time, with nanosecond precision', () => {
     const event = (process, type, f, value, time) =>
       `{"process":"${process}","type":"${type}","f":"${f}","value":${value},"time":1754000000123456${time}}`
     const text = lines(
@@ -114,7 +114,7 @@ describe('two events an operation', () => {
     expect(judged(text)).toEqual([false, 3, 1])
   })
 
-  test('what does not fit is named by its line', () => {
+  test('invalid events are reported with their line numbers', () => {
     const events = jepsen(
       [0, 'invoke', 'write', 3],
       [0, 'invoke', 'write', 4],
@@ -132,7 +132,7 @@ describe('two events an operation', () => {
   })
 })
 
-test('a history is told from a scenario and from a text', () => {
+test('a history is distinguished from a scenario and from plain text', () => {
   expect(looksLikeHistory('{:process 0, :type :invoke, :f :read}')).toBe(true)
   expect(looksLikeHistory('{"client":1,"do":"put","value":"{","call":1,"return":2}')).toBe(true)
   expect(looksLikeHistory('[\n {"f":"read","type":"invoke"}]')).toBe(true)

@@ -21,7 +21,7 @@ const record = (actions: readonly Action[], more: Parameters<typeof relayScenari
 const stepOf = (recording: Recording<RelayState>, index: number) => recording.step(index) as Step<RelayState>
 
 describe('steps', () => {
-  test('a step says when it was, what it was, where, and what came in', () => {
+  test('a step records its time, kind, node and input', () => {
     const recording = record([tell('A', 'B', 'one')])
     expect(recording.length).toBe(2)
     expect(stepOf(recording, 1)).toMatchObject({
@@ -50,7 +50,7 @@ describe('steps', () => {
     expect(recording.step(3)).toBeUndefined()
   })
 
-  test('notes are kept in order; the last line named is the running one', () => {
+  test('notes are kept in order, and the last line that they name is the running line', () => {
     const recording = record([tell('A', 'B', 'one')])
     expect(stepOf(recording, 2).notes.map((note) => note.line)).toEqual(['hear.note'])
     expect(runningLine(stepOf(recording, 2))).toBe('hear.note')
@@ -59,7 +59,7 @@ describe('steps', () => {
     expect(runningLine(twoLines)).toBe('b')
   })
 
-  test('changes name the field with its value before and after, and nothing that stayed equal', () => {
+  test('changes list only the modified fields, with their old and new values', () => {
     const recording = record([tell('A', 'B', 'one'), tell('A', 'B', 'two'), { do: 'work', node: 'A', ticks: 0 }])
     expect(changesOf(stepOf(recording, 1))).toEqual([])
     expect(changesOf(stepOf(recording, 4))).toEqual([
@@ -68,7 +68,7 @@ describe('steps', () => {
     expect(changesOf(stepOf(recording, 5))).toEqual([])
   })
 
-  test('a new status is a change: creation, crash, recovery, departure', () => {
+  test('creation, crash, recovery and departure are recorded as status changes', () => {
     const recording = record([
       tell('D', 'A', 'new here'),
       { do: 'crash', node: 'D' },
@@ -88,7 +88,7 @@ describe('steps', () => {
     ])
   })
 
-  test('causedBy leads from a message to its sending and from a timer to its setting', () => {
+  test('causedBy points to the step that sent the message or set the timer', () => {
     const recording = record([
       { do: 'wait', node: 'A', ms: 3, kind: 'background' },
       tell('A', 'B', 'one'),
@@ -107,7 +107,7 @@ describe('steps', () => {
     ])
   })
 
-  test('a step keeps the state before and after, and they share what did not change', () => {
+  test('the states before and after a step share their unchanged parts', () => {
     const recording = record([tell('A', 'B', 'one')])
     const { before, after } = stepOf(recording, 2)
     expect([before?.heard, after?.heard]).toEqual([[], ['one']])
@@ -122,7 +122,7 @@ describe('messages', () => {
       recording.frame(cursor).inFlight.map((message) => message.id),
     )
 
-  test('a message is in flight from its sending to its arrival, in the order of sending', () => {
+  test('a message is in flight from sending to arrival, and messages are listed in sending order', () => {
     const recording = record([tell('A', 'B', 'one'), tell('A', 'C', 'two', { at_ms: 4 }), tell('C', 'A', 'three')])
     expect(inFlight(recording)).toEqual([[], [1], [1, 2], [2], [], [3], []])
     expect(recording.frame(2).inFlight).toMatchObject([
@@ -131,7 +131,7 @@ describe('messages', () => {
     ])
   })
 
-  test('a message that the network loses at once is never in flight, and the step that sent it shows it', () => {
+  test('a message that the network loses immediately is never in flight, and is shown at the step that sent it', () => {
     const recording = record([tell('A', 'B', 'one')], {
       network: { latency_ms: 10, loss: 1, duplication: 0 },
     })
@@ -142,12 +142,12 @@ describe('messages', () => {
     expect(recording.frame(0).lostNow).toEqual([])
   })
 
-  test('lostNow names no message that is still on its way', () => {
+  test('lostNow does not include messages that are still in flight', () => {
     const recording = record([tell('A', 'B', 'one')])
     expect(recording.frame(1).lostNow).toEqual([])
   })
 
-  test('every loss says why: the network, a cut at sending, a cut at arrival, a receiver that is down, a drop', () => {
+  test('every loss has a reason: the network, a partition at sending or arrival, a crashed receiver, or a drop', () => {
     const why = (actions: readonly Action[], loss = 0) =>
       record(actions, { network: { latency_ms: 10, loss, duplication: 0 } }).message(1)?.lost
     const send = tell('A', 'B', 'one')
@@ -161,7 +161,7 @@ describe('messages', () => {
     expect(why([tell('A', 'nobody', 'one')])).toBe('receiverDown')
   })
 
-  test('an arrival that nobody receives is a step of its own kind, on the receiver', () => {
+  test('an arrival at a crashed node is a step of kind lost on that node', () => {
     const recording = record([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 1 }])
     expect(stepOf(recording, 3)).toMatchObject({
       kind: 'lost',
@@ -173,7 +173,7 @@ describe('messages', () => {
     expect(stepOf(recording, 3).after).toBeUndefined()
   })
 
-  test('a copy knows its original, whoever made it', () => {
+  test('a duplicate refers to its original, whether the user or the network created it', () => {
     const byHand = record([tell('A', 'B', 'one'), { do: 'duplicate', message: 1, at_step: 1 }])
     expect(byHand.messages).toMatchObject([
       { id: 1, copyOf: undefined },
@@ -189,7 +189,7 @@ describe('messages', () => {
     ])
   })
 
-  test('a delayed message was due at its old time before the delay, and is due at the new one after it', () => {
+  test('a delayed message shows its old due time before the delay and its new due time after it', () => {
     const recording = record([tell('A', 'B', 'one'), { do: 'delay', message: 1, ms: 5, at_step: 1 }])
     const due = (cursor: number) => recording.frame(cursor).inFlight.map(({ dueAt_us }) => dueAt_us)
     expect([due(1), due(2)]).toEqual([[10_000], [15_000]])
@@ -197,7 +197,7 @@ describe('messages', () => {
     expect(recording.prefix(2).frame(2).inFlight).toMatchObject([{ id: 1, dueAt_us: 15_000 }])
   })
 
-  test('a message must not hold a part of its sender’s state', () => {
+  test('a message must not share objects with its sender’s state', () => {
     const aliasing: RelayProtocol = {
       ...relay,
       behaviour: (scenario) => ({
@@ -214,7 +214,7 @@ describe('messages', () => {
 })
 
 describe('timers', () => {
-  test('a timer is set until it goes off, is cancelled, or its node crashes', () => {
+  test('a timer stays set until it fires, is canceled, or its node crashes', () => {
     const recording = record([
       { do: 'wait', node: 'A', ms: 30, kind: 'background' },
       { do: 'wait', node: 'B', ms: 5, kind: 'background' },
@@ -239,7 +239,7 @@ describe('timers', () => {
 })
 
 describe('the world at a cursor', () => {
-  test('states, statuses, addresses and time are those of that moment', () => {
+  test('states, statuses, addresses and time match the cursor position', () => {
     const recording = record([tell('A', 'B', 'one'), tell('D', 'B', 'two'), { do: 'crash', node: 'B' }])
     const seen = Array.from({ length: 6 }, (_, cursor) => {
       const frame = recording.frame(cursor)
@@ -270,7 +270,7 @@ describe('the world at a cursor', () => {
     ])
   })
 
-  test('the cut in force is that of the moment', () => {
+  test('the network partition matches the cursor position', () => {
     const recording = record([{ do: 'partition', groups: [['A'], ['B']] }, { do: 'heal' }])
     expect([0, 1, 2].map((cursor) => recording.frame(cursor).networkPartition)).toEqual([
       undefined,
@@ -279,7 +279,7 @@ describe('the world at a cursor', () => {
     ])
   })
 
-  test('verdicts are those of the moment, the start included', () => {
+  test('verdicts match the cursor position, including the initial state', () => {
     const recording = record([
       tell('A', 'B', 'one'),
       tell('A', 'B', 'two'),
@@ -291,7 +291,7 @@ describe('the world at a cursor', () => {
     expect(verdicts[2]?.where).toEqual(['B'])
   })
 
-  test('there is no world outside 0..length', () => {
+  test('a cursor outside 0..length is rejected', () => {
     const recording = record([tell('A', 'B', 'one')])
     for (const cursor of [-1, 3, 0.5, Number.NaN]) expect(() => recording.frame(cursor)).toThrow(RangeError)
     expect(recording.frame(2).next).toBeUndefined()
@@ -301,7 +301,7 @@ describe('the world at a cursor', () => {
 })
 
 describe('milestones', () => {
-  test('the script’s mark goes before a property restored, and that before the protocol’s own', () => {
+  test('a mark in the scenario takes precedence over a restored property, which takes precedence over a protocol milestone', () => {
     const recording = record([tell('A', 'B', 'one', { mark: 'start' }), tell('A', 'B', 'two')])
     expect(recording.milestones).toMatchObject([
       { step: 1, label: 'start' },
@@ -311,17 +311,17 @@ describe('milestones', () => {
   })
 })
 
-describe('recording in parts', () => {
+describe('incremental recording', () => {
   const actions = [tell('A', 'B', 'one'), tell('B', 'C', 'two'), { do: 'ask', node: 'C', to: 'A' }]
 
-  test('advance records that many steps, and says when the run has ended', () => {
+  test('advance records the given number of steps and returns whether the run has ended', () => {
     const recorder = new Recorder(relay, relayScenario(actions))
     expect([recorder.advance(3), recorder.recording.length, recorder.recording.complete]).toEqual([false, 3, false])
     expect([recorder.advance(100), recorder.recording.length, recorder.recording.complete]).toEqual([true, 7, true])
     expect(recorder.advance(1)).toBe(true)
   })
 
-  test('the result is the one of the simulation', () => {
+  test('the result equals that of a plain simulation', () => {
     const scenario = relayScenario(actions, { expect: [{ property: 'EvenlyHeard', outcome: 'holds' }] })
     const recorder = new Recorder(relay, scenario)
     recorder.advance(Number.POSITIVE_INFINITY)
@@ -360,7 +360,7 @@ describe('branches', () => {
     }
   })
 
-  test('a branch shares the past, goes its own way, and leaves the first recording as it was', () => {
+  test('a branch shares earlier steps, diverges, and leaves the original recording unchanged', () => {
     const whole = record(actions)
     const before = JSON.stringify([whole.steps, whole.messages, whole.timers, whole.milestones])
     const branched = relayScenario([...actions, { do: 'drop', message: 1, at_step: 2, mark: 'dropped by hand' }])
@@ -379,7 +379,7 @@ describe('branches', () => {
     expect(recorder.result()).toEqual(simulate(relay, branched))
   })
 
-  test('there is no branch from a step that the recording or the run does not have', () => {
+  test('branching from a step beyond the recording or the run is rejected', () => {
     const whole = record(actions)
     const fork = (scenario: typeof actions, cursor: number) => () =>
       new Recorder(relay, relayScenario(scenario), { recording: whole, cursor })

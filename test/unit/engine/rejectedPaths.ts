@@ -3,7 +3,7 @@ import { faultLines } from '../../../src/engine/scenario/fault.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { formats } from '../../../src/protocols/registry.ts'
 
-/** The paths of a document's validation errors. The messages go into a wording snapshot. */
+/** Returns the paths of a document's validation errors, and compares the messages with a wording snapshot. */
 export function rejectedPaths(document: unknown): string[] {
   const result = parseScenario(typeof document === 'string' ? document : JSON.stringify(document), formats)
   if (result.ok) return []

@@ -4,7 +4,7 @@ import type { Action } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayProtocol, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
-/** The relay, whose nodes find the word "tick" not worth a stop. */
+/** The relay protocol, changed so that receiving the word "tick" is a routine step. */
 const withRoutine: RelayProtocol = {
   ...relay,
   behaviour(scenario) {
@@ -31,47 +31,47 @@ const say = (word: string, more: Partial<Action> = {}): Action => ({
   ...more,
 })
 
-/** 1 says tick, 2 hears it; 3 says tock, 4 hears it; 5 and 6 tick again. */
+/** Steps 1 and 2 send and receive "tick", steps 3 and 4 "tock", and steps 5 and 6 "tick" again. */
 const recording = recorded(withRoutine, relayScenario([say('tick'), say('tock'), say('tick')]))
 
-describe('steps that are routine', () => {
-  test('are passed over forwards and backwards', () => {
+describe('routine steps', () => {
+  test('are skipped when stepping forward and backward', () => {
     expect([0, 1, 2, 3, 4, 5].map((cursor) => recording.stopAfter(cursor))).toEqual([1, 3, 3, 4, 5, 5])
     expect([6, 5, 4, 3, 2, 1].map((cursor) => recording.stopBefore(cursor))).toEqual([5, 4, 3, 1, 1, 0])
   })
 
-  test('are no stop at the end, either: stepping ends with the last step that says something', () => {
+  test('are also skipped at the end, so stepping ends at the last step that is not routine', () => {
     expect(recording.stopAfter(5)).toBe(5)
     expect(recording.stopAfter(6)).toBe(6)
     expect(recording.frame(5).next).toBeUndefined()
   })
 
-  test('stand between the stops, which are one unit apart', () => {
+  test('are positioned between the stops, which are one unit apart', () => {
     expect([0, 1, 2, 3, 4, 5, 6].map((step) => recording.placeOf(step))).toEqual([0, 1, 1.5, 2, 3, 4, 5])
-    // Half-way to the next stop is half-way on the axis; beyond the end it goes on.
+    // Fractional steps are interpolated, and steps beyond the end are extrapolated.
     expect([recording.placeOf(4.5), recording.placeOf(7)]).toEqual([3.5, 6])
     expect([0, 1, 2, 3, 4, 5].map((number) => recording.stopAt(number))).toEqual([0, 1, 3, 4, 5, 6])
   })
 
-  test('keep their places in a fork', () => {
+  test('keep their positions in a prefix of the recording', () => {
     expect(recording.prefix(5).placeOf(5)).toBe(4)
     expect(recording.prefix(2).stopAfter(1)).toBe(1)
   })
 
-  test('are not what a frame looks forward to', () => {
+  test('are never the next step of a frame', () => {
     expect(recording.frame(1).next?.index).toBe(3)
     expect(recording.frame(3).next?.index).toBe(4)
   })
 
-  test('that the scenario marks are worth a stop', () => {
-    // The mark of an action stands on its first step, which is the sending here: a routine step has none.
+  test('are stops if the scenario marks them', () => {
+    // The mark of an action goes on its first step, which here is the send and not the routine arrival.
     const marked = recorded(withRoutine, relayScenario([say('tick', { mark: 'first' })]))
     expect(marked.stopAfter(0)).toBe(1)
     expect(marked.step(1)?.milestone?.label).toBe('first')
   })
 })
 
-test('a protocol may say how long each of its messages takes', () => {
+test('a protocol can set the transit time of each message', () => {
   const slowWord: Protocol<never, never, never, never> = {
     ...(relay as unknown as Protocol<never, never, never, never>),
     behaviour: (scenario) => ({

@@ -21,7 +21,7 @@ const wait = (node: string, ms: number, kind: 'foreground' | 'background', more:
   ...more,
 })
 
-/** Each step as `milliseconds kind node words`. */
+/** Returns each step of a run as `milliseconds kind node input`. */
 function story(scenario: Scenario): string[] {
   return recorded(relay, scenario).steps.map((step) => {
     const words =
@@ -44,7 +44,7 @@ const marks = (scenario: Scenario) =>
     .map((step) => `${step.index} ${step.kind} ${step.milestone?.label}`)
 
 describe('an action without a time starts when the previous action has settled', () => {
-  test('the first happens at the start, each other when nothing is in flight', () => {
+  test('the first action starts immediately, and each later action starts when no message is in flight', () => {
     expect(story(relayScenario([tell('A', 'B', 'one'), tell('B', 'C', 'two')]))).toEqual([
       '0 command A say',
       '10 message B one',
@@ -53,7 +53,7 @@ describe('an action without a time starts when the previous action has settled',
     ])
   })
 
-  test('a foreground timer is waited for, a background timer is not', () => {
+  test('the next action waits for a foreground timer but not for a background timer', () => {
     expect(story(relayScenario([wait('A', 7, 'foreground'), wait('A', 9, 'background'), tell('A', 'B', 'x')]))).toEqual(
       [
         '0 command A wait',
@@ -66,11 +66,11 @@ describe('an action without a time starts when the previous action has settled',
     )
   })
 
-  test('the run ends when all has settled, background timers or not', () => {
+  test('the run ends when it has settled, even if background timers are set', () => {
     expect(story(relayScenario([wait('A', 9, 'background')]))).toEqual(['0 command A wait'])
   })
 
-  test('an action for "all" gives its instructions one by one, each when the one before has settled', () => {
+  test('an action for "all" runs on one node at a time, each after the previous one has settled', () => {
     expect(story(relayScenario([tell('all', 'B', 'hi')]))).toEqual([
       '0 command A say',
       '10 message B hi',
@@ -87,7 +87,7 @@ describe('an action without a time starts when the previous action has settled',
     ).toEqual(['0 crash B', '0 command C quit', '0 command A wait'])
   })
 
-  test('an action that has lost its object is no step and holds nothing up', () => {
+  test('an action without a valid target is not a step and does not delay later actions', () => {
     expect(
       story(relayScenario([{ do: 'recover', node: 'A' }, { do: 'drop', message: 5 }, tell('A', 'B', 'one')])),
     ).toEqual(['0 command A say', '10 message B one'])
@@ -95,7 +95,7 @@ describe('an action without a time starts when the previous action has settled',
 })
 
 describe('actions with at_ms', () => {
-  test('it happens at that time, whatever is in flight', () => {
+  test('the action happens at that time, even if messages are in flight', () => {
     expect(story(relayScenario([tell('A', 'B', 'slow'), tell('C', 'B', 'fast', { at_ms: 4 })]))).toEqual([
       '0 command A say',
       '4 command C say',
@@ -104,7 +104,7 @@ describe('actions with at_ms', () => {
     ])
   })
 
-  test('what is due at the very time comes first', () => {
+  test('events that are due at the same time happen first', () => {
     expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_ms: 10 }]))).toEqual([
       '0 command A say',
       '10 message B one',
@@ -112,14 +112,14 @@ describe('actions with at_ms', () => {
     ])
   })
 
-  test('when nothing happens before, the clock jumps to it', () => {
+  test("the clock jumps to the action's time if nothing happens earlier", () => {
     expect(story(relayScenario([tell('A', 'B', 'x', { at_ms: 500 })]))).toEqual([
       '500 command A say',
       '510 message B x',
     ])
   })
 
-  test('an action for "all" happens on all of them at once', () => {
+  test('an action for "all" happens on all nodes at once', () => {
     expect(story(relayScenario([tell('all', 'B', 'hi', { at_ms: 3 })]))).toEqual([
       '3 command A say',
       '3 command B say',
@@ -130,7 +130,7 @@ describe('actions with at_ms', () => {
     ])
   })
 
-  test('one whose time has gone by happens as soon as its turn comes', () => {
+  test('an action whose time has passed happens as soon as it is next in the script', () => {
     expect(
       story(relayScenario([wait('A', 50, 'foreground'), tell('A', 'B', 'a'), tell('A', 'B', 'b', { at_ms: 20 })])),
     ).toEqual([
@@ -143,7 +143,7 @@ describe('actions with at_ms', () => {
     ])
   })
 
-  test('an action without a time, after one with a time, waits until that has settled', () => {
+  test('an untimed action after a timed action waits until the run has settled', () => {
     expect(story(relayScenario([tell('A', 'B', 'x', { at_ms: 5 }), tell('B', 'A', 'y')]))).toEqual([
       '5 command A say',
       '15 message B x',
@@ -154,13 +154,13 @@ describe('actions with at_ms', () => {
 })
 
 describe('advance', () => {
-  test('time passes, what is due in it happens, then the next action', () => {
+  test('lets time pass and runs the events due in that time before the next action', () => {
     expect(
       story(relayScenario([wait('A', 9, 'background'), { do: 'advance', seconds: 0.02 }, tell('A', 'B', 'x')])),
     ).toEqual(['0 command A wait', '9 timer A alarm', '20 advance', '20 command A say', '30 message B x'])
   })
 
-  test('what is due at its very end still belongs to it', () => {
+  test('includes events that are due exactly at its end', () => {
     expect(story(relayScenario([wait('A', 20, 'background'), { do: 'advance', seconds: 0.02 }]))).toEqual([
       '0 command A wait',
       '20 timer A alarm',
@@ -168,7 +168,7 @@ describe('advance', () => {
     ])
   })
 
-  test('it starts when the action before has settled', () => {
+  test('starts when the previous action has settled', () => {
     expect(story(relayScenario([tell('A', 'B', 'x'), { do: 'advance', seconds: 1 }]))).toEqual([
       '0 command A say',
       '10 message B x',
@@ -176,13 +176,13 @@ describe('advance', () => {
     ])
   })
 
-  test('advance 0 is a step at the same time', () => {
+  test('advancing by 0 is a step that does not change the time', () => {
     expect(story(relayScenario([{ do: 'advance', seconds: 0 }]))).toEqual(['0 advance'])
   })
 })
 
 describe('the end of a run', () => {
-  test('work that only background timers move is finished first, so that no job stays unfinished', () => {
+  test('pending work that only background timers drive is finished before the run ends', () => {
     expect(story(relayScenario([{ do: 'work', node: 'A', ticks: 2 }]))).toEqual([
       '0 command A work',
       '3 timer A work',
@@ -190,13 +190,13 @@ describe('the end of a run', () => {
     ])
   })
 
-  test('until_ms: background timers go on to that time, and no further', () => {
+  test('background timers keep firing up to until_ms, but not later', () => {
     const scenario = relayScenario([wait('all', 30, 'background')], { until_ms: 30 })
     expect(story(scenario).slice(3)).toEqual(['30 timer A alarm', '30 timer B alarm', '30 timer C alarm'])
     expect(story({ ...scenario, until_ms: 29 })).toHaveLength(3)
   })
 
-  test('until_ms cuts off messages in flight, work and actions that come later', () => {
+  test('until_ms cuts off messages in flight, pending work and later actions', () => {
     expect(
       story(
         relayScenario([{ do: 'work', node: 'A', ticks: 9 }, tell('A', 'B', 'x'), tell('A', 'B', 'y', { at_ms: 8 })], {
@@ -219,7 +219,7 @@ describe('the end of a run', () => {
 describe('interventions: actions with at_step', () => {
   const base = [tell('A', 'B', 'one'), tell('B', 'C', 'two')]
 
-  test('it happens right after that step, whatever is in flight, and stands outside the order of the others', () => {
+  test('an intervention happens right after its step, regardless of messages in flight and its position in the script', () => {
     expect(story(relayScenario([...base, { do: 'crash', node: 'B', at_step: 1 }]))).toEqual([
       '0 command A say',
       '0 crash B',
@@ -234,7 +234,7 @@ describe('interventions: actions with at_step', () => {
     ])
   })
 
-  test('at_step 0 is before everything, and after the last step is still in time', () => {
+  test('at_step can be 0, before all steps, or the number of the last step', () => {
     expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'crash', node: 'B', at_step: 0 }]))[0]).toBe('0 crash B')
     expect(story(relayScenario([tell('A', 'B', 'one'), tell('B', 'A', 'more', { at_step: 2 })]))).toEqual([
       '0 command A say',
@@ -244,11 +244,11 @@ describe('interventions: actions with at_step', () => {
     ])
   })
 
-  test('one at a step that the run does not reach does not happen', () => {
+  test('an intervention at a step that the run never reaches does not happen', () => {
     expect(story(relayScenario([tell('A', 'B', 'one'), { do: 'heal', at_step: 3 }]))).toHaveLength(2)
   })
 
-  test('several at the same step happen in the order of the file, each a step', () => {
+  test('interventions at the same step happen in file order, each as its own step', () => {
     const both = [
       { do: 'partition', groups: [['A'], ['B']], at_step: 1 },
       { do: 'heal', at_step: 1 },
@@ -264,7 +264,7 @@ describe('interventions: actions with at_step', () => {
     ])
   })
 
-  test('one right after a step comes before what is left of those at an earlier step', () => {
+  test('an intervention at a later step interrupts the remaining interventions of an earlier step', () => {
     expect(
       story(
         relayScenario([
@@ -277,7 +277,7 @@ describe('interventions: actions with at_step', () => {
     ).toEqual(['0 command A say', '0 heal', '0 crash C', '0 command A say', '0 command B say', '0 message A hi'])
   })
 
-  test('they meddle with messages by their ids', () => {
+  test('interventions refer to messages by ID', () => {
     const send = tell('A', 'B', 'one')
     const meddled = (more: Partial<Action> & { do: string }) =>
       story(relayScenario([send, { message: 1, at_step: 1, ...more }])).slice(1)
@@ -287,7 +287,7 @@ describe('interventions: actions with at_step', () => {
     expect(meddled({ do: 'duplicate' })).toEqual(['0 duplicate one', '10 message B one', '10 message B one'])
   })
 
-  test('an advance made by hand holds the script, and one of the script is not lost over it', () => {
+  test('a manual advance pauses the script, and an advance in the script still completes', () => {
     expect(
       story(
         relayScenario([{ do: 'advance', seconds: 5 }, { do: 'advance', seconds: 2, at_step: 0 }, tell('A', 'B', 'x')]),
@@ -306,7 +306,7 @@ describe('interventions: actions with at_step', () => {
 })
 
 describe('marks', () => {
-  test('an action marks its first step, and no other', () => {
+  test('an action marks only its first step', () => {
     expect(
       marks(relayScenario([tell('all', 'B', 'hi', { mark: 'greeting' }), tell('A', 'C', 'x', { mark: 'end' })])),
     ).toEqual(['1 command greeting', '7 command end'])
@@ -318,7 +318,7 @@ describe('marks', () => {
     ])
   })
 
-  test('the mark of an action that does nothing is not given to another', () => {
+  test('the mark of an action that does nothing does not move to another step', () => {
     expect(
       marks(
         relayScenario([{ do: 'recover', node: 'A', mark: 'nothing' }, wait('A', 1, 'foreground'), tell('A', 'B', 'x')]),
@@ -344,7 +344,7 @@ describe('marks', () => {
 })
 
 describe('limits', () => {
-  test('toEnd runs as many steps as it may, and says whether the end was reached', () => {
+  test('toEnd runs at most the given number of steps and returns whether the run has ended', () => {
     const run = new Run(relay, relayScenario([tell('A', 'B', 'x'), tell('B', 'C', 'y')]))
     expect([run.toEnd(3), run.kernel.steps]).toEqual([false, 3])
     expect([run.toEnd(), run.kernel.steps]).toEqual([true, 4])

@@ -16,18 +16,18 @@ import {
 } from '../../support/scenarios.ts'
 import { rejectedPaths } from './rejectedPaths.ts'
 
-/** A document with one action after three that are right, so that it is `actions[3]`. */
+/** Returns a document with three valid actions followed by `action`, which is therefore `actions[3]`. */
 const withAction = (action: unknown) =>
   chordDocument([{ do: 'heal' }, { do: 'heal' }, { do: 'heal' }, action as Document])
 const withConfig = (config: Document) => chordDocument([], { config })
 
-describe('what is right is read', () => {
+describe('valid scenarios are parsed', () => {
   test.each(publicNames)('public/scenarios/%s.json', (name) => {
     expect(refusal(publicText(name))).toEqual([])
     expect(publicScenario(name)).toMatchObject({ schema: 'clusterscope/1', lab: name.split('-')[0] })
   })
 
-  test('what is left out gets its default', () => {
+  test('omitted fields get their defaults', () => {
     expect(
       read({
         schema: 'clusterscope/1',
@@ -60,7 +60,7 @@ describe('what is right is read', () => {
     })
   })
 
-  test('every action of the format is read', () => {
+  test('every action of the format is accepted', () => {
     const actions = [
       { do: 'join', node: 50, via: 15, mark: 'join' },
       { do: 'create', node: 1 },
@@ -115,15 +115,15 @@ describe('what is right is read', () => {
     expect(read(chordDocument([], { network: { latency_ms } })).network.latency_ms).toEqual(latency_ms)
   })
 
-  test('"$schema" is kept, and a byte order mark is not minded', () => {
+  test('"$schema" is kept, and a byte order mark is ignored', () => {
     const document = { $schema: '../scenario.schema.json', ...chordDocument([]) }
     expect(refusal(`\uFEFF${JSON.stringify(document)}`)).toEqual([])
     expect(read(document)).toHaveProperty('$schema', '../scenario.schema.json')
   })
 })
 
-describe('what is wrong is said, with the path of the field, for all errors at once', () => {
-  test('six mistakes in six places give six lines', () => {
+describe('all validation errors are reported at once, with their paths', () => {
+  test('six mistakes give six errors', () => {
     expect(
       rejectedPaths({
         ...chordDocument([{ do: 'join', node: 4, via: 15 }, { do: 'lookup', form: 4, from: 8, key: 1 }, {}]),
@@ -134,7 +134,7 @@ describe('what is wrong is said, with the path of the field, for all errors at o
     ).toEqual(['actions[0].node', 'actions[1].form', 'actions[2].do', 'network.loss', 'speed', 'until_ms'])
   })
 
-  test('an impossible identifier', () => {
+  test('an identifier that is out of range', () => {
     expect(rejectedPaths(withAction({ do: 'join', node: 99, via: 15 }))).toEqual(['actions[3].node'])
   })
 
@@ -220,11 +220,11 @@ describe('what is wrong is said, with the path of the field, for all errors at o
     expect(rejectedPaths(document)).toEqual(paths)
   })
 
-  test('nothing of a refused document is loaded', () => {
+  test('a rejected document yields no scenario', () => {
     expect(parseScenario(JSON.stringify(withConfig({ bits: 99 })), formats)).not.toHaveProperty('scenario')
   })
 
-  test('a document is not changed by reading it', () => {
+  test('parsing does not modify the document', () => {
     const document = chordDocument([{ do: 'heal' }])
     const before = JSON.stringify(document)
     read(document)
@@ -233,7 +233,7 @@ describe('what is wrong is said, with the path of the field, for all errors at o
   })
 })
 
-describe('who is in the ring, followed from action to action', () => {
+describe('ring membership is tracked from action to action', () => {
   const faultsOf = (...actions: Document[]) => rejectedPaths(chordDocument(actions))
 
   test('a member cannot join or be created again', () => {
@@ -243,11 +243,11 @@ describe('who is in the ring, followed from action to action', () => {
     ])
   })
 
-  test('a join can be tried again, because its message may be lost', () => {
+  test('a join can be retried, because its message may be lost', () => {
     expect(faultsOf({ do: 'join', node: 50, via: 15 }, { do: 'join', node: 50, via: 4 })).toEqual([])
   })
 
-  test('who is asked must be there by then', () => {
+  test('an action can refer only to nodes that are in the ring at that time', () => {
     expect(
       faultsOf(
         { do: 'join', node: 50, via: 51 },
@@ -260,34 +260,34 @@ describe('who is in the ring, followed from action to action', () => {
     expect(faultsOf({ do: 'join', node: 50, via: 15 }, { do: 'lookup', from: 50, key: 1 })).toEqual([])
   })
 
-  test('who has failed can recover or join again, and nothing else', () => {
+  test('a failed node can only recover or join again', () => {
     const fail = { do: 'fail', node: 15 }
     expect(faultsOf(fail, { do: 'lookup', from: 15, key: 1 })).toHaveLength(1)
     expect(faultsOf(fail, { do: 'recover', node: 15 }, { do: 'lookup', from: 15, key: 1 })).toEqual([])
     expect(faultsOf(fail, { do: 'join', node: 15, via: 4 })).toEqual([])
   })
 
-  test('only who has crashed can recover', () => {
+  test('only a crashed node can recover', () => {
     expect(faultsOf({ do: 'recover', node: 15 }, { do: 'recover', node: 50 })).toEqual([
       'actions[0].node',
       'actions[1].node',
     ])
   })
 
-  test('who has left may join again, but not recover', () => {
+  test('a node that has left can join again but cannot recover', () => {
     expect(faultsOf({ do: 'leave', node: 15 }, { do: 'join', node: 15, via: 4 })).toEqual([])
     expect(faultsOf({ do: 'leave', node: 15 }, { do: 'recover', node: 15 })).toEqual(['actions[1].node'])
     expect(faultsOf({ do: 'leave', node: 'all' }, { do: 'lookup', from: 4, key: 1 })).toHaveLength(1)
   })
 
-  test('a group names nodes of the ring’s size, each once', () => {
+  test('a partition group must contain valid identifiers without duplicates', () => {
     expect(faultsOf({ do: 'partition', groups: [[4, 99], [8], [4, 4]] })).toEqual([
       'actions[0].groups[0][1]',
       'actions[0].groups[2][1]',
     ])
   })
 
-  test('nothing is known of nodes that interventions bring or take, nor of those in faulty actions', () => {
+  test('nodes that interventions or invalid actions add or remove cause no further errors', () => {
     expect(
       faultsOf(
         { do: 'join', node: 50, via: 15, at_step: 3 },
@@ -300,7 +300,7 @@ describe('who is in the ring, followed from action to action', () => {
     expect(faultsOf({ do: 'join', node: 50, via: 99 }, { do: 'stabilize', node: 50 })).toEqual(['actions[0].via'])
   })
 
-  test('the members of a ring that is drawn from the seed are known too', () => {
+  test('the members of a ring generated from the seed are also tracked', () => {
     const drawn = (seed: number, from: number) =>
       chordDocument([{ do: 'lookup', from, key: 1 }], { seed, config: { nodes: { count: 8 } } })
     const everyId = Array.from({ length: 64 }, (_, id) => id)
@@ -312,7 +312,7 @@ describe('who is in the ring, followed from action to action', () => {
   })
 })
 
-describe('what is not JSON', () => {
+describe('invalid JSON', () => {
   const cases: readonly [what: string, text: string, lineAndColumn: number[]][] = [
     ['nothing', '', []],
     ['spaces', ' \n\t', []],
@@ -340,7 +340,7 @@ describe('what is not JSON', () => {
     expect((refusal(text)[0].match(/\d+/g) ?? []).slice(0, 2).map(Number)).toEqual(lineAndColumn)
   })
 
-  test('JSON that is no scenario', () => {
+  test('valid JSON that is not a scenario', () => {
     for (const text of ['null', '[1]', '"text"', '5', 'true']) {
       expect(rejectedPaths(text)).toEqual([''])
     }
@@ -348,11 +348,11 @@ describe('what is not JSON', () => {
 })
 
 describe('hostile documents', () => {
-  test('a huge text is refused before it is parsed', () => {
+  test('a huge text is rejected before it is parsed', () => {
     expect(rejectedPaths(' '.repeat(MAX_CHARACTERS + 1))).toEqual([''])
   })
 
-  test('deep nesting does not exhaust the stack, wherever it stands', () => {
+  test('deep nesting does not overflow the stack, at any position', () => {
     const deep = `${'['.repeat(100_000)}${']'.repeat(100_000)}`
     const deepObjects = `${'{"a":'.repeat(100_000)}1${'}'.repeat(100_000)}`
     const around = (value: string) => JSON.stringify(chordDocument([{ do: 'HERE' }])).replace('"HERE"', value)
@@ -361,12 +361,12 @@ describe('hostile documents', () => {
     }
   })
 
-  test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])('%s is no lab', (lab) => {
+  test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'prototype'])('%s is not a valid lab', (lab) => {
     expect(rejectedPaths({ ...chordDocument([]), lab })).toEqual(['lab'])
   })
 
   test.each(['__proto__', 'constructor', 'toString', 'valueOf', 'hasOwnProperty', 'prototype'])(
-    '%s is no field, neither of the document nor of an action; as a key it is a name like any other',
+    '%s is rejected as a field of the document or of an action, but accepted as a key name',
     (name) => {
       const asField = JSON.stringify({ ...chordDocument([]), HERE: { polluted: 1 } }).replace('HERE', name)
       expect(rejectedPaths(asField)).toEqual([`${name}`])
@@ -378,23 +378,23 @@ describe('hostile documents', () => {
     },
   )
 
-  test.each(['__proto__', 'constructor', 'toString'])('%s is no action', (verb) => {
+  test.each(['__proto__', 'constructor', 'toString'])('%s is not a valid action', (verb) => {
     expect(rejectedPaths(withAction({ do: verb }))).toEqual(['actions[3].do'])
   })
 
-  test('very many faults are all reported', () => {
+  test('thousands of errors are all reported', () => {
     const nodes = Array.from({ length: 4_000 }, () => 99)
     expect(refusal(withConfig({ nodes })).length).toBeGreaterThanOrEqual(4_000)
     const actions = Array.from({ length: 10_000 }, () => ({ do: 'create', node: 99 }))
     expect(refusal(chordDocument(actions))).toHaveLength(10_000)
   })
 
-  test('more time than exact virtual time holds is refused', () => {
+  test('a total duration too long for exact virtual time is rejected', () => {
     const actions = Array.from({ length: 101 }, () => ({ do: 'advance', seconds: 1e6 }))
     expect(rejectedPaths(chordDocument(actions))).toEqual(['actions'])
   })
 
-  test('a ring whose pointers would fill the memory is refused, and maintenance without end', () => {
+  test('a ring whose pointers would exhaust memory, and excessive maintenance, are rejected', () => {
     const config = { bits: 32, nodes: { count: 1_000_000 }, successors: 20 }
     expect(rejectedPaths(withConfig(config))).toContain('config.successors')
     expect(
@@ -405,7 +405,7 @@ describe('hostile documents', () => {
     ).toEqual(['actions[0].rounds'])
   })
 
-  test('too many actions are refused', () => {
+  test('too many actions are rejected', () => {
     const actions = Array.from({ length: 10_001 }, () => ({ do: 'heal' }))
     expect(rejectedPaths(chordDocument(actions))).toEqual(['actions'])
   })
@@ -417,20 +417,20 @@ describe('hostile documents', () => {
   })
 })
 
-describe('writing', () => {
+describe('serialization and error formatting', () => {
   test.each(publicNames)('%s: parse → serialize → parse is the identity', (name) => {
     const scenario = publicScenario(name)
     const again = parseScenario(serializeScenario(scenario), formats)
     expect(again).toEqual({ ok: true, scenario: documentOf(scenario) })
   })
 
-  test('a scenario that is written ends with a line break, and can be checked as it is', () => {
+  test('a serialized scenario ends with a line break, and a parsed scenario passes validation unchanged', () => {
     const scenario = publicScenario('chord-join-50')
     expect(serializeScenario(scenario).endsWith('}\n')).toBe(true)
     expect(checkScenario(scenario, formats)).toEqual({ ok: true, scenario })
   })
 
-  test('faults become lines with their path, or alone', () => {
+  test('a validation error is formatted as a line that starts with its path, if it has one', () => {
     expect(
       faultLines([
         { path: 'a.b', text: 'is wrong' },
@@ -439,7 +439,7 @@ describe('writing', () => {
     ).toEqual(['a.b: is wrong', 'all is wrong'])
   })
 
-  test('the properties that expect may name are those of the protocol', () => {
+  test('the properties allowed in expect are the properties of the protocol', () => {
     for (const [lab, { properties }] of Object.entries(formats)) {
       expect(properties).toEqual(protocolOf(lab).suite.properties.map(({ name }) => name))
     }

@@ -15,19 +15,19 @@ const uniform = { latency_ms: { kind: 'uniform', min: 1, max: 9 }, loss: 0, dupl
 const hashOf = (scenario: Scenario) => simulate(relay, scenario).hash
 
 describe('the hash of a run', () => {
-  test('same scenario and seed: same hash; it is 64 hexadecimal digits', () => {
+  test('the same scenario and seed give the same hash of 64 hexadecimal digits', () => {
     const scenario = relayScenario(actions, { network: uniform })
     expect(hashOf(scenario)).toBe(hashOf(scenario))
     expect(hashOf(scenario)).toMatch(/^[0-9a-f]{64}$/)
   })
 
-  test('it is pinned: the same in every version of Node and in the browser', () => {
+  test('is pinned, so it is the same in every version of Node.js and in the browser', () => {
     expect(hashOf(relayScenario(actions, { network: uniform }))).toMatchInlineSnapshot(
       `"093935eca9ff5aa854310bc7d71c01ec5263ecac60b8bc0b419fa211a6c0258d"`,
     )
   })
 
-  test('the seed, the delays, the actions and the nodes all move it', () => {
+  test('depends on the seed, the delays, the actions and the nodes', () => {
     const hashes = [
       relayScenario(actions, { network: uniform }),
       relayScenario(actions, { network: uniform, seed: 2 }),
@@ -38,7 +38,7 @@ describe('the hash of a run', () => {
     expect(new Set(hashes).size).toBe(hashes.length)
   })
 
-  test('words do not move it: title, summary, marks, expectations', () => {
+  test('does not depend on the title, summary, marks or expectations', () => {
     const spoken = relayScenario(
       actions.map((action) => ({ ...action, mark: 'here' })),
       { title: 'other', summary: 'other', expect: [{ property: 'EvenlyHeard', outcome: 'holds' }] },
@@ -46,7 +46,7 @@ describe('the hash of a run', () => {
     expect(hashOf(spoken)).toBe(hashOf(relayScenario(actions)))
   })
 
-  test('a step’s time, kind, node, sender and input all count, and so does every last state', () => {
+  test('depends on each step’s time, kind, node, sender and input, and on the final states', () => {
     const event = {
       kind: 'message',
       node: 1,
@@ -71,7 +71,7 @@ describe('the hash of a run', () => {
 })
 
 describe('the result of a run', () => {
-  test('steps, time, the protocol’s own part, properties and expectations', () => {
+  test('contains the steps, the time, the protocol’s own fields, properties and expectations', () => {
     const result = simulate(
       relay,
       relayScenario([{ do: 'say', node: 'A', to: 'B', word: 'one', hops: 0 }], {
@@ -94,7 +94,7 @@ describe('the result of a run', () => {
     })
   })
 
-  test('a property that the protocol does not have is never met', () => {
+  test('an expectation about an unknown property is never met', () => {
     const scenario = relayScenario([], { expect: [{ property: 'Nonsense', outcome: 'holds' }] })
     expect(simulate(relay, scenario).expect).toEqual([
       { property: 'Nonsense', outcome: 'holds', actual: 'unknown', met: false },

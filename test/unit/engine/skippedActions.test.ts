@@ -99,7 +99,7 @@ describe('skipped actions', () => {
   })
 
   test('the page shows a notice until another run is opened', async () => {
-    // Test files share their modules, so another file may have left notices.
+    // Test files share their modules, so another file may have left notices behind.
     useNotices.setState({ notices: [] })
     const open = async (actions) => {
       await useSession.getState().open(chordScenario(actions), { builtIn: undefined })

@@ -6,7 +6,9 @@ import { protocolOf } from '../../../src/protocols/registry.ts'
 import { overlayScenario } from '../../support/overlays.ts'
 import { chordScenario, publicScenario, read, recorded } from '../../support/scenarios.ts'
 
-/** The violations of a scenario. The simulation, the trace and the recording must agree on them. */
+/**
+ * Returns the violations of a scenario, after checking that the simulation, the trace and the recording agree on them.
+ */
 function violationsOf(scenario, options = {}, protocol = protocolOf(scenario.lab)) {
   const stream = new StepStream(protocol, scenario, options)
   while (stream.next() !== undefined);
@@ -86,7 +88,7 @@ describe('violations', () => {
     expect(violationsOf({ ...publicScenario(name), ...change }).map((one) => one.property)).toContain(property)
   })
 
-  /** The protocol with a fault: `corrupt` runs after every message handler. */
+  /** Returns the lab's protocol with an injected bug: `corrupt` runs after every message handler. */
   function withFault(lab, corrupt) {
     const protocol = protocolOf(lab)
     const behaviour = (scenario) => {
@@ -126,7 +128,7 @@ describe('violations', () => {
     [1001, {}, false],
     [1001, { violations: true }, true],
     [8, { violations: false }, false],
-  ])('with %i nodes and the options %o, they are computed: %s', (count, options, isComputed) => {
+  ])('with %i nodes and the options %o, violations are computed: %s', (count, options, isComputed) => {
     const scenario = chordScenario([], { config: { bits: 11, nodes: { count, placement: 'even' } } })
     expect(violationsOf(scenario, options)).toEqual(isComputed ? [] : null)
   })

@@ -18,7 +18,7 @@ async function run(name: string, given: Values, control = QUIET) {
   return experiment.run(checked.values, control)
 }
 
-/** How far a figure is from what was published, as a share of that. */
+/** Returns the relative difference between a measured value and a published value. */
 const off = (figure: number | undefined, published: number) => Math.abs((figure as number) - published) / published
 
 describe('D1 and D2 (CS162 slides 8 and 9): which keys move', () => {
@@ -29,18 +29,18 @@ describe('D1 and D2 (CS162 slides 8 and 9): which keys move', () => {
   })
 
   test('when M becomes M + 1 or M - 1, most of the 64 keys move', () => {
-    // Those stay whose remainder is the same: 0 to 7 of every 72, and 0 to 6 of every 56.
+    // A key stays only if its remainder is unchanged: keys 0 to 7 of every 72, and keys 0 to 6 of every 56.
     expect([movedByModulo(keys, 8, 9).length, movedByModulo(keys, 8, 7).length]).toEqual([56, 50])
   })
 
-  test('with consistent hashing only the keys of the new node’s interval move, and those of a node that goes', () => {
+  test('with consistent hashing, only the keys of the joining or leaving node move', () => {
     const with50 = [...LECTURE_NODES, 50].sort((a, b) => a - b)
     expect(movedByHashing(keys, LECTURE_NODES, with50)).toEqual([45, 46, 47, 48, 49, 50])
     const without15 = LECTURE_NODES.filter((id) => id !== 15)
     expect(movedByHashing(keys, LECTURE_NODES, without15)).toEqual([9, 10, 11, 12, 13, 14, 15])
   })
 
-  test('chord/keys-moved: nearly all keys move under modulo, a fair share of one node under hashing', async () => {
+  test("chord/keys-moved: nearly all keys move with modulo hashing, and about one node's share with consistent hashing", async () => {
     const { summary } = await run('chord/keys-moved', { nodes: 20, keys: 2000 })
     expect(summary.modulo).toBeCloseTo(20 / 21, 1)
     expect(off(summary.consistent, 1 / 21)).toBeLessThan(0.35)
@@ -48,13 +48,13 @@ describe('D1 and D2 (CS162 slides 8 and 9): which keys move', () => {
 })
 
 describe('chord/path-length (Stoica et al. 2003, section V-C)', () => {
-  // Averages over rings and keys; the last hop to the owner is not counted.
+  // The mean is taken over rings and keys. The last hop to the owner is not counted.
   test.each([
     [8, 1.43, 20_000],
     [64, 2.8, 8000],
     [256, 3.84, 6000],
     [1024, 4.91, 6000],
-  ])('%i nodes: %f forwardings on average', { tags: ['slow'] }, async (nodes, published, lookups) => {
+  ])('%i nodes: %f hops on average', { tags: ['slow'] }, async (nodes, published, lookups) => {
     const { summary, series } = await run('chord/path-length', { nodes, lookups, seed: 7 })
     expect(off(summary.mean, published)).toBeLessThan(0.03)
     expect(summary.theory).toBe(Math.log2(nodes) / 2)
@@ -64,7 +64,7 @@ describe('chord/path-length (Stoica et al. 2003, section V-C)', () => {
 })
 
 describe('small instances of the measurements of Stoica et al. 2003', () => {
-  test('chord/path-length: 2.8 forwardings among 64 nodes', async () => {
+  test('chord/path-length: 2.8 hops with 64 nodes', async () => {
     const { summary } = await run('chord/path-length', { nodes: 64, lookups: 1000, seed: 7 })
     expect(off(summary.mean, 2.8)).toBeLessThan(0.08)
   })
@@ -84,10 +84,14 @@ describe('small instances of the measurements of Stoica et al. 2003', () => {
 })
 
 describe('chord/path-length on large rings (Stoica et al. 2003, section V-C)', () => {
-  test.each([2 ** 12, 2 ** 14])('%i nodes: half of log2 N within 3 percent', { tags: ['slow'] }, async (nodes) => {
-    const { summary } = await run('chord/path-length', { nodes, lookups: 10_000, seed: 7 })
-    expect(off(summary.mean, Math.log2(nodes) / 2)).toBeLessThan(0.03)
-  })
+  test.each([2 ** 12, 2 ** 14])(
+    '%i nodes: the mean path is within 3% of half of log2 N',
+    { tags: ['slow'] },
+    async (nodes) => {
+      const { summary } = await run('chord/path-length', { nodes, lookups: 10_000, seed: 7 })
+      expect(off(summary.mean, Math.log2(nodes) / 2)).toBeLessThan(0.03)
+    },
+  )
 })
 
 describe('chord/failures (Stoica et al. 2003, table II): 1,000 nodes, r = 20, no stabilization', () => {
@@ -99,15 +103,15 @@ describe('chord/failures (Stoica et al. 2003, table II): 1,000 nodes, r = 20, no
     [0.4, 4.69, 3.23],
     [0.5, 5.09, 5.1],
   ])(
-    'p = %f: mean path %f, mean timeouts %f, every lookup right',
+    'p = %f: mean path %f, mean timeouts %f, and every lookup is correct',
     { tags: ['slow'] },
     async (failed, path, timeouts) => {
       const { summary } = await run('chord/failures', { failed, lookups: 10_000 })
       expect(off(summary.meanPath, path)).toBeLessThan(0.08)
       if (timeouts === 0) expect(summary.meanTimeouts).toBe(0)
-      // One ring of the paper's size has timeouts a fifth off the mean, one time in three: see failures.ts.
+      // For one ring in three of the paper's size, the timeouts differ from the mean by a fifth. See failures.ts.
       else expect(off(summary.meanTimeouts, timeouts)).toBeLessThan(failed === 0.1 ? 0.25 : 0.08)
-      // By the paper's own account: every forwarding comes after p / (1 - p) timeouts.
+      // By the paper's own analysis, each hop is preceded by p / (1 - p) timeouts.
       const account = ((summary.meanPath as number) * failed) / (1 - failed)
       expect(summary.meanTimeouts).toBeGreaterThanOrEqual(account)
       expect(summary.meanTimeouts).toBeLessThanOrEqual(1.25 * account)
@@ -131,7 +135,7 @@ describe('chord/failures (Stoica et al. 2003, table II): 1,000 nodes, r = 20, no
 })
 
 describe('chord/load-balance (Stoica et al. 2003, figures 8 and 9)', () => {
-  test('the 99th percentile is near 4.6 times the mean; 20 virtual nodes bring it near 1.6', {
+  test('the 99th percentile is about 4.6 times the mean, and about 1.6 times with 20 virtual nodes', {
     tags: ['slow'],
   }, async () => {
     const one = await run('chord/load-balance', { nodes: 2000, keys: 100_000 })
@@ -157,7 +161,7 @@ describe('chord/churn (Stoica et al. 2003, table III): 1,000 nodes, r = 20', () 
     [0.1, 3.83, 0.11],
     [0.4, 4.06, 0.46],
   ])(
-    '%f joins and leaves a second: mean path %f, mean timeouts %f',
+    '%f joins and leaves per second: mean path %f, mean timeouts %f',
     { tags: ['slow'] },
     async (rate, path, timeouts) => {
       const { summary } = await run('chord/churn', { rate, lookups: 2500 })
@@ -168,19 +172,19 @@ describe('chord/churn (Stoica et al. 2003, table III): 1,000 nodes, r = 20', () 
   )
 })
 
-test('chord/failures: the one ring of table II, with .60 timeouts at p = .1, lies among single rings', {
+test('chord/failures: the 0.60 timeouts of table II at p = 0.1 are within the range of single rings', {
   tags: ['slow'],
 }, async () => {
   const { summary, series } = await run('chord/failures', { failed: 0.1 })
   expect(summary.lowestRing).toBeLessThan(0.45)
   expect(summary.highestRing).toBeGreaterThan(0.6)
-  // 60 rings with 10,000 lookups each had a deviation of .054.
+  // 60 rings with 10,000 lookups each had a standard deviation of 0.054.
   expect(Math.abs((summary.ringDeviation as number) - 0.054)).toBeLessThan(0.02)
   expect(series.find(({ name }) => name === SERIES.singleRings)?.points).toHaveLength(60)
 })
 
-describe('where there is nothing to measure', () => {
-  test('chord/churn: of a small ring two nodes always stay', async () => {
+describe('edge cases with nothing to measure', () => {
+  test('chord/churn: at least two nodes of a small ring always remain', async () => {
     for (const seed of [1, 2, 3]) {
       const { summary } = await run('chord/churn', { nodes: 10, rate: 0.4, lookups: 200, seed })
       expect(summary.nodes).toBeGreaterThanOrEqual(2)
@@ -188,7 +192,7 @@ describe('where there is nothing to measure', () => {
     }
   })
 
-  test('chord/failures: no lookup is answered; that is said, and no figure is missing', async () => {
+  test('chord/failures: if no lookup is answered, a note says so and all results are finite', async () => {
     const { summary, series, note } = await run('chord/failures', {
       nodes: 100,
       successors: 1,
@@ -208,9 +212,12 @@ describe('where there is nothing to measure', () => {
 })
 
 describe('every experiment', () => {
-  /** The quick tier tries the experiments of Chord; the full tier tries those of every lab. */
+  /** The quick tier tests the Chord experiments, and the full tier tests those of every lab. */
   const tagsOf = (name: string) => (name.startsWith('chord/') ? [] : ['slow'])
-  /** Neither names nor seeds depend on the size. What the large ones measure is tested with their labs. */
+  /**
+   * Use small sizes, because neither names nor seeding depend on the size. Each lab's own tests check the full-size
+   * results.
+   */
   const job = { maps: 60, reducers: 10, workers: 12 }
   const smaller: Readonly<Record<string, Values>> = {
     'mesos/allocator-scale': { agents: 200, frameworks: 20 },
@@ -250,8 +257,10 @@ describe('every experiment', () => {
   }
 
   for (const name of experimentNames)
-    test(`${name}: what its charts and sweeps name is there`, { tags: tagsOf(name) }, () =>
-      expectChartsToMatchResult(name),
+    test(
+      `${name}: the result contains every series and value that its charts and sweeps refer to`,
+      { tags: tagsOf(name) },
+      () => expectChartsToMatchResult(name),
     )
 
   test.each([
@@ -260,7 +269,7 @@ describe('every experiment', () => {
     ['chord/failures', { nodes: 100_000, lookups: 1 }],
     ['chord/churn', { nodes: 50_000, lookups: 1 }],
     ['chord/keys-moved', { nodes: 100_000 }],
-  ])('%s rests while it builds a ring: it ends there when it is cancelled', async (name, given) => {
+  ])('%s yields while it builds a ring, and stops there when canceled', async (name, given) => {
     makeEveryRestDue()
     let rests = 0
     const control = {
@@ -274,10 +283,10 @@ describe('every experiment', () => {
     expect(rests).toBe(2)
   })
 
-  // The first measures time, the others draw nothing at random.
+  // The first experiment measures real time, and the others use no randomness.
   const seedless = ['mesos/allocator-scale', 'mapreduce/combiner', 'threads/orders']
   for (const name of experimentNames.filter((one) => !seedless.includes(one)))
-    test(`${name}: the same seed gives the same result, another seed another`, {
+    test(`${name}: the same seed gives the same result, and a different seed gives a different result`, {
       tags: tagsOf(name),
     }, async () => {
       const small = { nodes: 30, lookups: 60, keys: 300, successors: 3, ...smaller[name] }
@@ -294,7 +303,7 @@ describe('every experiment', () => {
       for (const figure of Object.values(first.summary)) expect(Number.isFinite(figure)).toBe(true)
     })
 
-  test('one that is cancelled ends', async () => {
+  test('a canceled experiment stops', async () => {
     makeEveryRestDue()
     const control = { progress: () => {}, cancelled: () => true }
     await expect(run('chord/path-length', { nodes: 1024, lookups: 1_000_000 }, control)).rejects.toThrow(Cancelled)
@@ -304,13 +313,13 @@ describe('every experiment', () => {
     ['chord/load-balance', { nodes: 100_000, virtualNodes: 11 }, 'virtualNodes', { nodes: 100_000, virtualNodes: 10 }],
     ['chord/path-length', { nodes: 65, bits: 6 }, 'nodes', { nodes: 64, bits: 6 }],
     ['chord/churn', { stabilizeMin_s: 46 }, 'stabilizeMin_s', { stabilizeMin_s: 45 }],
-  ])('%s: values that do not go together are refused, not lowered', async (name, given, path, fitting) => {
+  ])('%s: incompatible values are rejected instead of being clamped', async (name, given, path, fitting) => {
     const [faults, none] = [await experimentFaults(name, given), await experimentFaults(name, fitting)]
     expect([faults.map((line) => line.split(':')[0]), none]).toEqual([[path], []])
     expect(faults).toMatchSnapshot()
   })
 
-  test('values that do not fit are refused, all at once', async () => {
+  test('all invalid values are reported at once', async () => {
     const experiment = await loadExperiment('chord/failures')
     if (experiment === undefined) throw new Error('missing')
     const checked = valuesOf(experiment, { nodes: 'many', failed: '0.5', lookups: 1.5, color: 'red' })

@@ -21,8 +21,8 @@ async function reportsOf(job: Job, experiment: Experiment | undefined = coin): P
   return reports
 }
 
-describe('a job', () => {
-  test('of one run reports its progress, its result and its end', async () => {
+describe('an experiment job', () => {
+  test('with one run reports its progress, its result and its end', async () => {
     expect(await reportsOf({ experiment: coin.name, points: [COIN_VALUES] })).toEqual([
       { kind: 'progress', share: 0.5 },
       { kind: 'result', result: coinResult(COIN_VALUES) },
@@ -31,7 +31,7 @@ describe('a job', () => {
     ])
   })
 
-  test('of several points reports each as it comes, and the share of the whole', async () => {
+  test('with several points reports each result as it is ready, and the overall progress', async () => {
     const reports = await reportsOf({ experiment: coin.name, points: pointsOf(sweep, COIN_VALUES) })
     const shares = reports.flatMap((one) => (one.kind === 'progress' ? [Number(one.share.toFixed(3))] : []))
     expect(shares).toEqual([0.167, 0.333, 0.5, 0.667, 0.833, 1])
@@ -39,7 +39,7 @@ describe('a job', () => {
     expect(means).toEqual([1, 2, 4])
   })
 
-  test('that breaks down says why and ends', async () => {
+  test('that fails reports the reason and ends', async () => {
     const broken: Experiment = { ...coin, run: () => Promise.reject(new Error('no coin')) }
     const job = { experiment: coin.name, points: [COIN_VALUES, COIN_VALUES] }
     expect(await reportsOf(job, broken)).toEqual([{ kind: 'failed', why: 'no coin' }])
@@ -53,7 +53,7 @@ describe('a job', () => {
   })
 })
 
-describe('the thread of a job', () => {
+describe('the worker of a job', () => {
   class TestWorker extends EventTarget {
     static last: TestWorker
     sent: unknown[] = []
@@ -81,7 +81,7 @@ describe('the thread of a job', () => {
   }
   afterEach(() => vi.unstubAllGlobals())
 
-  test('gets the job, passes reports on, and ends with the last one', () => {
+  test('receives the job, forwards its reports, and terminates after the last report', () => {
     const { reports, worker } = start()
     expect(worker.sent).toEqual([job])
     worker.say({ kind: 'progress', share: 0.25 })
@@ -90,13 +90,13 @@ describe('the thread of a job', () => {
     expect([worker.ended, reports.map(({ kind }) => kind)]).toEqual([true, ['progress', 'done']])
   })
 
-  test('ends at once when it is asked to', () => {
+  test('terminates immediately on request', () => {
     const { end, worker } = start()
     end()
     expect(worker.ended).toBe(true)
   })
 
-  test('that cannot be loaded is a job that failed', () => {
+  test('reports a failed job if it cannot be loaded', () => {
     const { reports, worker } = start()
     worker.dispatchEvent(new Event('error'))
     expect([worker.ended, reports[0]?.kind]).toEqual([true, 'failed'])
@@ -104,13 +104,13 @@ describe('the thread of a job', () => {
 })
 
 describe('a sweep', () => {
-  test('takes what was given, what it fixes, and its own values', () => {
+  test("combines the user's values, its fixed values and its swept values", () => {
     expect(pointsOf(sweep, { ...COIN_VALUES, fairCoin: false, seed: 9 })).toEqual(
       [2, 4, 8].map((tosses) => ({ tosses, side: 'heads', fairCoin: true, seed: 9 })),
     )
   })
 
-  test('is drawn as far as it has come', () => {
+  test('is plotted from the results so far', () => {
     const results = pointsOf(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
     expect(curvesOf(sweep, results)).toEqual([
       {
@@ -123,7 +123,7 @@ describe('a sweep', () => {
     ])
   })
 
-  test('says what is wrong with its points', () => {
+  test('reports validation errors for its points', () => {
     const wide = { ...sweep, values: [8, 2000] }
     const faults = faultsOfPoints(coin, wide, COIN_VALUES)
     expect(faults).toMatchObject([
@@ -133,7 +133,7 @@ describe('a sweep', () => {
     expect(faultsOfPoints(coin, sweep, COIN_VALUES)).toEqual([])
   })
 
-  test.each(experimentNames)('%s: every sweep goes with the standard values', async (name) => {
+  test.each(experimentNames)('%s: every sweep is valid with the default values', async (name) => {
     const experiment = (await loadExperiment(name)) as Experiment
     const checked = valuesOf(experiment, {})
     if (!('values' in checked)) throw new Error('The standard values do not fit')
@@ -142,7 +142,7 @@ describe('a sweep', () => {
 })
 
 describe('a result as CSV', () => {
-  test('of a run: figures, series and references, a row each, with the values', () => {
+  test('a run has one row per summary value, series point and reference point, each with the parameters', () => {
     expect(csvOfRun(coinResult(COIN_VALUES)).split('\r\n')).toEqual([
       '"experiment","tosses","side","fairCoin","seed","kind","name","source","x","y"',
       '"chord/coin",10,"heads",true,1,"figure","mean",,,5',
@@ -154,7 +154,7 @@ describe('a result as CSV', () => {
     ])
   })
 
-  test('of a sweep: the points that are done, with their values, and what was published, without', () => {
+  test('a sweep has its finished points with their parameters, and the published points without parameters', () => {
     const results = pointsOf(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
     const lines = csvOfSweep(sweep, results).split('\r\n')
     expect(lines.slice(1, 4)).toEqual([
@@ -166,19 +166,19 @@ describe('a result as CSV', () => {
     expect(csvOfSweep(sweep, [])).toBe('')
   })
 
-  test('a figure without a value is an empty cell', () => {
+  test('a NaN result is an empty cell', () => {
     expect(csvOfRun({ ...coinResult(COIN_VALUES), summary: { mean: Number.NaN } })).toContain('"mean",,,\r\n')
   })
 })
 
-describe('the command for a result', () => {
-  test('names every value, in quotes where a shell would read more into it', () => {
+describe('the command line that reproduces a result', () => {
+  test('lists every value, quoted where the shell requires it', () => {
     expect(commandFor(coin, { ...COIN_VALUES, side: "it's tails" }, undefined)).toBe(
       "npx clusterscope experiment chord/coin --tosses 10 --side 'it'\\''s tails' --fairCoin true --seed 1",
     )
   })
 
-  test('of a sweep leaves out what the sweep sets', () => {
+  test('omits the parameters that a sweep sets', () => {
     expect(commandFor(coin, COIN_VALUES, 0)).toBe(
       'npx clusterscope experiment chord/coin --sweep 1 --side heads --seed 1',
     )

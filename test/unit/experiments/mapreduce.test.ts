@@ -9,7 +9,7 @@ describe('Sort (OSDI 2004, section 5.3 to 5.5: 891 s, 1283 s without backups, 93
   const sorted = async (name: string, given = {}) =>
     (await runExperiment(`mapreduce/${name}`, given)).summary as Record<string, number>
 
-  test('one slow worker costs about as much as the paper says, and nearly nothing with backups', {
+  test('one slow worker costs about as much time as in the paper, and almost none with backup tasks', {
     tags: ['slow'],
   }, async () => {
     const [backedUp, alone] = [await sorted('stragglers'), await sorted('stragglers', { speculative: false })]
@@ -19,7 +19,7 @@ describe('Sort (OSDI 2004, section 5.3 to 5.5: 891 s, 1283 s without backups, 93
     expect(alone.backups).toBe(0)
   })
 
-  test('killed workers: their maps run again, and the job takes a little longer', {
+  test('the map tasks of killed workers run again, and the job takes slightly longer', {
     tags: ['slow'],
   }, async () => {
     const [usual, killed] = [await sorted('failures', { killed: 0 }), await sorted('failures')]
@@ -29,7 +29,7 @@ describe('Sort (OSDI 2004, section 5.3 to 5.5: 891 s, 1283 s without backups, 93
     expect(Math.abs(killed.makespan_s / 933 - 1)).toBeLessThan(0.05)
   })
 
-  test('too few map tasks are a validation error of `maps`, and the minimum runs', async () => {
+  test('too few map tasks give a validation error for `maps`, and the minimum number runs', async () => {
     const errors = await experimentFaults('mapreduce/stragglers', { maps: 12 })
     expect(errors).toEqual([expect.stringMatching(/^maps: /)])
     expect(numbersIn(errors[0])).toEqual([24, 230, 12])
@@ -48,7 +48,7 @@ describe('Sort (OSDI 2004, section 5.3 to 5.5: 891 s, 1283 s without backups, 93
     expect(killed.makespan_s).toBeGreaterThan(usual.makespan_s)
   })
 
-  test('ends when it is cancelled, and says how many can be killed', async () => {
+  test('stops when canceled, and the error for too many killed workers gives the maximum', async () => {
     const shares: number[] = []
     const control = { progress: (share: number) => shares.push(share), cancelled: () => shares.length > 1 }
     await expect(runExperiment('mapreduce/failures', {}, control)).rejects.toThrow(Cancelled)
@@ -77,10 +77,10 @@ test('hdfs/rereplication: 15,000 chunks take about the 23.2 minutes of SOSP 2003
 describe('mapreduce/combiner (R2; OSDI 2004, section 4.3)', () => {
   const fetched = async (given = {}) => (await runExperiment('mapreduce/combiner', given)).summary
 
-  test('its bytes are what the reducers of the same job fetch in a run', async () => {
+  test('its byte counts equal the bytes that the reducers fetch in a run of the same job', async () => {
     const text = readFileSync('public/texts/sonnets.txt', 'utf8')
     const bytes = async (combiner: boolean) => {
-      // One split and one reducer: nothing depends on where the text is cut.
+      // With one split and one reducer, the result does not depend on where the text is split.
       const scenario = { lab: 'mapreduce', config: { input: { text }, workers: 3, combiner } }
       const { counters } = await run({
         schema: 'clusterscope/1',
@@ -94,7 +94,7 @@ describe('mapreduce/combiner (R2; OSDI 2004, section 4.3)', () => {
     expect(summary).toEqual({ bytesWith: await bytes(true), bytesWithout: await bytes(false) })
   })
 
-  test('spares less, the more splits the text has', async () => {
+  test('the combiner saves fewer bytes as the number of splits grows', async () => {
     const spared = async (splits: number) => {
       const { bytesWith, bytesWithout } = await fetched({ splits })
       return (bytesWithout as number) - (bytesWith as number)
@@ -109,7 +109,7 @@ describe('mapreduce/locality (R4: "moves processes to data")', () => {
   const places = async (given = {}) =>
     (await runExperiment('mapreduce/locality', given)).summary as Record<string, number>
 
-  test('more copies of a block: more maps near one', { tags: ['slow'] }, async () => {
+  test('more replicas per block give more data-local map tasks', { tags: ['slow'] }, async () => {
     const [one, three] = [await places({ replicas: 1 }), await places({ replicas: 3 })]
     expect(three.dataLocal).toBeGreaterThan(one.dataLocal as number)
     for (const { dataLocal = 0, rackLocal = 0, remote = 0 } of [one, three]) {
@@ -117,7 +117,7 @@ describe('mapreduce/locality (R4: "moves processes to data")', () => {
     }
   })
 
-  test('as many places as maps, or a copy everywhere: every map is near its block', async () => {
+  test('every map task is data-local with one slot per task, or with a replica on every worker', async () => {
     expect(await places({ workers: 20, maps: 40, slots: 2 })).toMatchObject({ dataLocal: 1 })
     expect(await places({ workers: 5, racks: 1, replicas: 5 })).toMatchObject({ dataLocal: 1 })
   })

@@ -4,7 +4,7 @@ import { experimentFaults, pointsNamed, runExperiment } from '../../support/expe
 
 const SCHEDULERS = ['static', 'global', 'mesos', 'sharedState'] as const
 
-/** The summaries of the four architectures on one load. */
+/** Returns the summaries of the four architectures for one workload. */
 async function compared(load: string) {
   const of = async (scheduler: string) =>
     (await runExperiment('mesos/utilization', { load, scheduler })).summary as Record<string, number>
@@ -13,7 +13,7 @@ async function compared(load: string) {
 }
 
 describe('mesos/utilization (CS162 slides 48 to 57)', () => {
-  test('bursts: a static partition is used least, the global plan is done first, offers are between', async () => {
+  test('bursts: static partitioning has the lowest utilization, the global scheduler finishes first, and offers are in between', async () => {
     const { fixed, global, offers, shared } = await compared('bursts')
     expect(fixed.utilization).toBeLessThan(Math.min(offers.utilization, shared.utilization, global.utilization))
     expect(global.makespan_s).toBeLessThan(Math.min(offers.makespan_s, shared.makespan_s, fixed.makespan_s))
@@ -29,7 +29,7 @@ describe('mesos/utilization (CS162 slides 48 to 57)', () => {
     expect(offers.meanWait_s).toBeGreaterThan(fixed.meanWait_s)
   })
 
-  test('the area under a curve is the same work for all four', async () => {
+  test('the area under the utilization curve is the same for all four architectures', async () => {
     const result = await runExperiment('mesos/utilization', { nodes: 16 })
     const work = SCHEDULERS.map((name) => {
       const points = pointsNamed(result, name)
@@ -42,7 +42,7 @@ describe('mesos/utilization (CS162 slides 48 to 57)', () => {
 describe('mesos/allocator-scale', () => {
   afterEach(() => vi.restoreAllMocks())
 
-  test('a thousand frameworks are in order at the cost of ten comparisons an agent, and get equal shares', () => {
+  test('sorting 1,000 frameworks takes about ten comparisons per agent, and they get equal shares', () => {
     const { comparisons, shares } = allocateAll(equalAgents(4000), 1000)
     expect(shares).toEqual(Array(1000).fill(4))
     expect(comparisons / 4000).toBeLessThan(15)
@@ -68,7 +68,7 @@ describe('mesos/delay-scheduling (CS162 slide 61; Hindman et al. 2011, section 6
   const localTasks = async (scheduler: string, wait_s: number) =>
     (await runExperiment('mesos/delay-scheduling', { scheduler, wait_s, jobs: 100 })).summary.local as number
 
-  test('local tasks: under a quarter on parts of the cluster, above 90 % on all of it where jobs wait 1 s, 95 % at 5 s', {
+  test('local tasks: under 25% with static partitioning, over 90% with a delay of 1 s, and over 95% with 5 s', {
     tags: ['slow'],
   }, async () => {
     const [fixed, offers, waiting, patient] = [
@@ -90,7 +90,7 @@ describe('mesos/delay-scheduling (CS162 slide 61; Hindman et al. 2011, section 6
     expect(await local(5)).toBeGreaterThan(await local(0))
   })
 
-  test('as many tasks as a scenario can have', async () => {
+  test('the total number of tasks is limited', async () => {
     const faults = await experimentFaults('mesos/delay-scheduling', { jobs: 1000, tasks: 11 })
     expect(faults).toEqual([expect.stringMatching(/^tasks:/)])
     expect(faults[0]).toMatchInlineSnapshot(
@@ -104,7 +104,7 @@ describe('mesos/grain (CS162 slide 52)', () => {
   const cut = async (task_s: number) =>
     (await runExperiment('mesos/grain', { task_s, jobs: 2 })).summary as Record<string, number>
 
-  test('the same work in long tasks: small jobs wait longer, and crashes undo more', {
+  test('with the same work in long tasks, small jobs wait longer and crashes lose more work', {
     tags: ['slow'],
   }, async () => {
     const [fine, coarse] = [await cut(10), await cut(200)]
@@ -113,7 +113,7 @@ describe('mesos/grain (CS162 slide 52)', () => {
     expect(coarse.meanLarge_s).toBeGreaterThan(fine.meanLarge_s)
   })
 
-  test('without crashes nothing is lost, and a fine grain uses all agents until the end', async () => {
+  test('without crashes, no work is lost, and fine-grained tasks use all agents until the end', async () => {
     const { summary } = await runExperiment('mesos/grain', { jobs: 1, crashes: 0, agents: 5 })
     expect(summary.lost_s).toBe(0)
     expect(summary.meanLarge_s).toBeGreaterThan(200)

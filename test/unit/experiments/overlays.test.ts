@@ -29,7 +29,7 @@ describe('D5 (CS162 slide 12): mean hops', () => {
     ['Rowstron and Druschel 2001, log16 N', { overlay: 'pastry', nodes: 1000, digitBits: 4 }, 2.5, 0.15],
     ['a separate simulation', { overlay: 'kademlia', nodes: 1000, lookups: 200 }, 1.9, 0.15],
     ['a separate simulation', { overlay: 'kademlia', nodes: 1000, k: 2, alpha: 1 }, 3.7, 0.15],
-  ])('%s: %j takes %d', { tags: ['slow'] }, async (_, given, hops, within) => {
+  ])('%s: %j takes %d hops', { tags: ['slow'] }, async (_, given, hops, within) => {
     const measured = (await figures('path-length', given))[`${given.overlay}Hops`]
     expect(Math.abs(measured / hops - 1)).toBeLessThan(within)
   })
@@ -44,7 +44,7 @@ describe('D5 (CS162 slide 12): mean hops', () => {
   })
 })
 
-test('through tables that joins have left every answer is right, and walks are as long as the ways of messages', async () => {
+test('with routing tables built by joins, every lookup is correct and computed paths are as long as simulated ones', async () => {
   const given = { nodes: 40, lookups: 60, tables: 'joined', successors: 3, k: 3 }
   const [walked, sent] = [await figures('path-length', given), await figures('failures', { ...given, failed: 0 })]
   for (const name of FIVE)
@@ -58,7 +58,7 @@ test('through tables that joins have left every answer is right, and walks are a
   expect(computed).not.toEqual(walked)
 })
 
-test('64 nodes evenly apart have the entries that can be counted by hand', async () => {
+test('64 evenly spaced nodes have the analytically expected number of routing entries', async () => {
   expect(await figures('state', { nodes: 64, placement: 'even', k: 4 })).toMatchObject({
     chordEntries: 6 + 1,
     canEntries: 2 * 2,
@@ -67,7 +67,7 @@ test('64 nodes evenly apart have the entries that can be counted by hand', async
   })
 })
 
-test('when half fail, CAN loses their zones, and Chord is as good as its successor list', {
+test("when half of the nodes fail, CAN loses their zones, and Chord's success depends on its successor list", {
   tags: ['slow'],
 }, async () => {
   const given = { nodes: 128, failed: 0.5, lookups: 100 }
@@ -78,7 +78,7 @@ test('when half fail, CAN loses their zones, and Chord is as good as its success
   expect((await figures('failures', { ...given, overlay: 'chord', successors: 1 })).chordRight).toBeLessThan(0.9)
 })
 
-test('a join costs more among more nodes, but far less than in proportion', async () => {
+test('the cost of a join grows with the number of nodes, but far less than linearly', async () => {
   const [few, many] = await Promise.all([16, 256].map((nodes) => figures('join-cost', { nodes, k: 3 })))
   for (const name of FIVE) {
     const growth = many[`${name}Messages`] / few[`${name}Messages`]
@@ -87,18 +87,21 @@ test('a join costs more among more nodes, but far less than in proportion', asyn
   }
 })
 
-test.each(FIVE)('%s: neither a join nor a lookup among failed nodes leaves a trace', async (name) => {
-  const workload = workloadOf({ ...defaultsOf(pathLength), nodes: 16, k: 2 })
-  const contender = contenderOf(name, workload)
-  const tables = await tablesOf(contender, nodesOf(workload), workload, NO_REST)
-  const before = JSON.stringify([...tables])
-  const broken = new Testbed(contender, tables, 50)
-  for (const lookup of lookupsOf(workload, broken.live, 10)) broken.lookup(lookup)
-  new Testbed(contender, tables).join(12345, broken.live[0])
-  expect(JSON.stringify([...tables])).toBe(before)
-})
+test.each(FIVE)(
+  '%s: neither a join nor a lookup among failed nodes modifies the shared routing tables',
+  async (name) => {
+    const workload = workloadOf({ ...defaultsOf(pathLength), nodes: 16, k: 2 })
+    const contender = contenderOf(name, workload)
+    const tables = await tablesOf(contender, nodesOf(workload), workload, NO_REST)
+    const before = JSON.stringify([...tables])
+    const broken = new Testbed(contender, tables, 50)
+    for (const lookup of lookupsOf(workload, broken.live, 10)) broken.lookup(lookup)
+    new Testbed(contender, tables).join(12345, broken.live[0])
+    expect(JSON.stringify([...tables])).toBe(before)
+  },
+)
 
-test('an odd leaf set is refused, and joins can be cancelled', async () => {
+test('an odd leaf set size is rejected, and joins can be canceled', async () => {
   const faults = await experimentFaults('overlays/state', { leaves: 5 })
   expect(faults).toEqual([expect.stringMatching(/^leaves: /)])
   expect(faults[0]).toMatchInlineSnapshot(`"leaves: expected an even number, got 5"`)

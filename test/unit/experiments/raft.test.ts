@@ -12,13 +12,16 @@ describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
     [25, 20],
   ]
 
-  test.each(BROADCASTS)('150-150 ms, broadcast %i ms: no leader in 10 s, which is said', async (_, disk_ms) => {
-    const result = await runExperiment('raft/election', { spread_ms: 0, disk_ms, trials: 5 })
-    expect(result.summary.unelected).toBe(1)
-    expect(result.note).toContain('5')
-    expect(result.note).toMatchSnapshot()
-    expect(pointsNamed(result, 'elected').at(-1)).toEqual([10_000, 0])
-  })
+  test.each(BROADCASTS)(
+    '150-150 ms, broadcast %i ms: no leader is elected in 10 s, and a note says so',
+    async (_, disk_ms) => {
+      const result = await runExperiment('raft/election', { spread_ms: 0, disk_ms, trials: 5 })
+      expect(result.summary.unelected).toBe(1)
+      expect(result.note).toContain('5')
+      expect(result.note).toMatchSnapshot()
+      expect(pointsNamed(result, 'elected').at(-1)).toEqual([10_000, 0])
+    },
+  )
 
   test.each(BROADCASTS)('150-155 ms, broadcast %i ms: a median near 287 ms', async (broadcast_ms, disk_ms) => {
     const summary = await elect({ disk_ms })
@@ -26,23 +29,23 @@ describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
     expect(off(summary.median_ms, 287)).toBeLessThan(0.1)
   })
 
-  test('150-200 ms: the longest of 1000 trials is within a timeout of 513 ms', {
+  test('150-200 ms: the longest of 1,000 trials is within one timeout of 513 ms', {
     tags: ['slow'],
   }, async () => {
     expect(off((await elect({ spread_ms: 50, trials: 1000 })).longest_ms, 513)).toBeLessThan(200 / 513)
   })
 
-  test('12-24 ms: a mean within a third of 35 ms; timeouts under the broadcast time elect nobody', async () => {
+  test('12-24 ms: the mean is within a third of 35 ms, and timeouts below the broadcast time elect no leader', async () => {
     expect(off((await elect({ timeout_ms: 12, spread_ms: 12 })).mean_ms, 35)).toBeLessThan(1 / 3)
     expect((await elect({ timeout_ms: 12, spread_ms: 12, disk_ms: 20, trials: 1 })).unelected).toBe(1)
   })
 
-  test('of the same broadcast time, it is the part of the network that splits votes', async () => {
+  test('for the same broadcast time, network delay causes split votes and disk time does not', async () => {
     expect((await elect({ delay_ms: 0.25, disk_ms: 14, trials: 50 })).median_ms).toBeLessThan(160)
     expect((await elect({ delay_ms: 7.25, disk_ms: 0, trials: 50 })).median_ms).toBeGreaterThan(700)
   })
 
-  test('with equal logs the first to time out wins: after a fifth of the spread, among four', async () => {
+  test('with equal logs, the first of four servers to time out wins, after a fifth of the spread on average', async () => {
     const [heartbeat, timeout, votes, crash] = [2.5, 150 + 1000 / 5, 15, 75 / 2]
     expect(
       off((await elect({ logs: 'equal', spread_ms: 1000 })).mean_ms, heartbeat + timeout + votes - crash),
@@ -57,7 +60,7 @@ describe('raft/availability', () => {
     [5, 0.94208, ['slow']],
     [7, 0.966656, ['slow']],
   ])
-    test(`${String(servers)} servers, long outages: served as often as a majority is up, ${String(chance)}`, {
+    test(`${String(servers)} servers, long outages: availability equals the probability of a live majority, ${String(chance)}`, {
       tags,
     }, async () => {
       const { served, majority, formula } = await serve({ servers, repair_s: 3600 })
@@ -66,7 +69,7 @@ describe('raft/availability', () => {
       expect(Math.abs((served as number) - chance)).toBeLessThan(3 * Math.sqrt((chance * (1 - chance)) / 300))
     })
 
-  test('short outages leave a majority as often, but cost elections, which an impatient client notices', {
+  test('short outages keep a majority equally often, but cause elections that make a client with a short timeout fail', {
     tags: ['slow'],
   }, async () => {
     const { served, majority, led } = await serve({ repair_s: 0.1, patience_ms: 100 })
@@ -75,7 +78,7 @@ describe('raft/availability', () => {
     expect(served).toBeLessThan(0.9)
   })
 
-  test('without crashes all are served', async () => {
+  test('without crashes, all requests are served', async () => {
     expect(await serve({ down: 0, requests: 30 })).toMatchObject({ served: 1, formula: 1 })
   })
 })
@@ -83,7 +86,7 @@ describe('raft/availability', () => {
 test.each([
   ['raft/election', 'trials'],
   ['raft/availability', 'requests'],
-])('%s can be cancelled', async (name, size) => {
+])('%s can be canceled', async (name, size) => {
   await expect(runExperiment(name, { [size]: 100_000 }, { progress: () => {}, cancelled: () => true })).rejects.toThrow(
     Cancelled,
   )

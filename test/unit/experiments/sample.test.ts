@@ -6,12 +6,12 @@ import { interval95, percentile } from '../../../src/experiments/statistics.ts'
 
 const unwatched = async () => {}
 
-test('a sample has the percentiles and shares of the sorted values', async () => {
+test("a sample's percentiles and cumulative shares match those of the sorted values", async () => {
   const value = fc.oneof(fc.constant(0), fc.double({ min: 0, max: 1e300, noNaN: true }), fc.integer({ min: 0, max: 5 }))
   const share = fc.double({ min: 0.001, max: 1, noNaN: true })
   await fc.assert(
     fc.asyncProperty(fc.array(value, { minLength: 1 }), share, async (values, part) => {
-      // −0 is 0 here, and toBe tells them apart.
+      // Convert −0 to 0, because `toBe` distinguishes them.
       const sorted = values.map((one) => one + 0).sort((a, b) => a - b)
       const sample = await Sample.of(Float64Array.from(sorted.toReversed()), unwatched)
       expect(sample.percentile(part)).toBe(percentile(sorted, part))
@@ -21,7 +21,7 @@ test('a sample has the percentiles and shares of the sorted values', async () =>
   )
 })
 
-test('a sample of several slices is one sample, and rests between them', async () => {
+test('a large sample is processed in slices, yields between them, and gives correct results', async () => {
   const size = 200_000
   const shares: number[] = []
   const values = Float64Array.from({ length: size }, (_, i) => (i * 7919) % size)
@@ -34,13 +34,13 @@ test('a sample of several slices is one sample, and rests between them', async (
   expect(shares[3]).toBe(1)
 })
 
-test('integrals over 0..∞: of scales far apart, and of a factorial', () => {
+test('integrals over 0..∞ are accurate for widely different scales and for a factorial', () => {
   const scales = { shortest: 1e-3, longest: 1e3 }
   expect(integrate((x) => 500 * Math.exp(-1000 * x) + 0.0005 * Math.exp(-x / 1000), scales)).toBeCloseTo(1, 10)
   expect(integrate((x) => x ** 5 * Math.exp(-x), { shortest: 1, longest: 1 })).toBeCloseTo(120, 8)
 })
 
-test('the 95 % interval: known values, and none and all', () => {
+test('the 95% confidence interval matches known values, including no successes and all successes', () => {
   const [low, high] = interval95(5, 10)
   expect(low).toBeCloseTo(0.2366, 4)
   expect(high).toBeCloseTo(0.7634, 4)

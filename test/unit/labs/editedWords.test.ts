@@ -16,7 +16,10 @@ import { testScenarios } from '../../support/testScenarios.ts'
 const upTo = (most, first = 1) => Array.from({ length: most - first + 1 }, (_, i) => i + first)
 const configs = (values) => (old) => values.map((change) => ({ ...old, config: { ...old.config, ...change } }))
 
-/** What the controls of each lab make of a scenario: every value that they offer, of sizes the first few. */
+/**
+ * For each lab, the edited scenarios that its controls can produce: every option, and the first few values of each
+ * size.
+ */
 const CHANGES = {
   chord: (old) =>
     configs([
@@ -81,7 +84,7 @@ const CHANGES = {
   ],
 }
 
-/** The value that the text of a parameter must give, by the parameter's name. */
+/** Maps each parameter name to the value that the parameter's text must contain. */
 const VALUES = {
   N: ({ config }) => (config.parts?.quorum ?? config).n,
   W: ({ config }) => (config.parts?.quorum ?? config).w,
@@ -99,7 +102,7 @@ const VALUES = {
 
 const settings = ({ seed, network, config }) => JSON.stringify([seed, network, config])
 
-describe('what the page says of a built-in scenario with any other value', () => {
+describe('the title and summary of a built-in scenario after any edit', () => {
   testScenarios(publicNames, '%s', (name) => {
     const original = publicScenario(name)
     const protocol = protocolOf(original.lab)
@@ -134,7 +137,7 @@ describe('what the page says of a built-in scenario with any other value', () =>
   })
 })
 
-test('the summary names changed values first, then the lines that are left out', () => {
+test('the summary lists changed values first, then disabled lines', () => {
   const original = publicScenario('chord-join-50')
   const edited = { ...original, seed: 77, without: ['stabilize.notify'] }
   const { title, summary } = inWords(protocolOf('chord'), edited, original)

@@ -10,7 +10,7 @@ const MAX_QUESTION_LENGTH = 110
 const listed = await listLabs(labs)
 const loaded = await Promise.all(listed.map(async (lab) => ({ ...lab, views: await lab.load() })))
 
-/** Whether a path names the home page, a lab, or a built-in scenario or page of a lab. */
+/** Returns whether a path names the home page, a lab, or a built-in scenario or page of a lab. */
 function resolves(path: string): boolean {
   if (path === '/') return true
   const [root, labId, name] = path.split('/')

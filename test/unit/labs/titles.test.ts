@@ -4,7 +4,7 @@ import { CHOICES } from '../../../src/labs/chord/compare/choices.ts'
 import { labs } from '../../../src/labs/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 
-/** The title that stands in the file of a built-in scenario: the page of its run is named by it. */
+/** Returns the title in a built-in scenario's file, which is also the title of the run's page. */
 function titleInFile(name: string): string {
   const text = readFileSync(`public/scenarios/${name}.json`, 'utf8')
   return (JSON.parse(text) as { title: string }).title
@@ -13,20 +13,20 @@ function titleInFile(name: string): string {
 const contents = await Promise.all(labs.map((lab) => lab.loadContents()))
 const listed = contents.flatMap(({ scenarios }) => scenarios)
 
-describe('a scenario has one name everywhere', () => {
-  test.each(listed)('the picker and the file of $name', ({ name, title }) => {
+describe('a scenario has the same title everywhere', () => {
+  test.each(listed)('the picker uses the title in the file of $name', ({ name, title }) => {
     expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
   })
 
-  test.each([...CHOICES])('the page of the variants and the file of $name', ({ name, title }) => {
+  test.each([...CHOICES])('the variants page uses the title in the file of $name', ({ name, title }) => {
     expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
   })
 
-  test('the scenario that opens with a lab is in its list', () => {
+  test('each lab’s first scenario is in its list', () => {
     for (const { first } of labs) expect(listed.map(({ name }) => name)).toContain(first)
   })
 
-  test('two scenarios of a lab do not share a name', () => {
+  test('no two scenarios of a lab have the same title', () => {
     for (const { scenarios } of contents)
       expect(new Set(scenarios.map(({ title }) => title)).size).toBe(scenarios.length)
   })

@@ -8,7 +8,10 @@ import { mesos } from '../../../src/protocols/mesos/protocol.ts'
 import { quorum } from '../../../src/protocols/quorum/protocol.ts'
 import { chordScenario, publicScenario, read } from '../../support/scenarios.ts'
 
-/** What is found, and the events of the shortest way as the engine runs it. */
+/**
+ * Runs the model checker. Returns its verdict and the actions of the shortest counterexample, after replaying that
+ * counterexample in the engine.
+ */
 function found(protocol, scenario, question) {
   const checked = check({ protocol, scenario, run: new Run(protocol, scenario), ...question })
   const { outcome, states, depth, waitsForTimers, counterexample } = checked
@@ -18,7 +21,7 @@ function found(protocol, scenario, question) {
   return { outcome, states, depth, deeds, waitsForTimers }
 }
 
-describe('Chord, r = 2, whole operations one after the other; a node fails only while all others keep a live entry', () => {
+describe('Chord with r = 2 and atomic operations, where a node fails only if all other nodes keep a live successor', () => {
   const ring = (variant, nodes, joining) =>
     chordScenario([], {
       config: { nodes, successors: 2, variant },
@@ -29,7 +32,7 @@ describe('Chord, r = 2, whole operations one after the other; a node fails only 
     })
   const ask = { settles: true, bounds: { depth: 12, crashes: 2 } }
 
-  test('Zave 2012, figure "AtMostOneRing": the ideal ring 25, 60 becomes two rings in 6 operations, hers are 8', () => {
+  test('Zave 2012, figure "AtMostOneRing": the ideal ring 25, 60 splits into two rings in 6 operations (the paper needs 8)', () => {
     const two = found(chord, ring('paper', [25, 60], [31, 19]), { ...ask, property: 'AtMostOneRing' })
     expect(two).toMatchObject({ outcome: 'violated', depth: 6 })
     expect(two.deeds.slice(-2)).toEqual([
@@ -44,7 +47,7 @@ describe('Chord, r = 2, whole operations one after the other; a node fails only 
   })
 
   test.each(['AtMostOneRing', 'AtLeastOneRing'])(
-    'Zave 2017: corrected, %s holds in every order of 12 operations',
+    'Zave 2017: in the corrected protocol, %s holds for every interleaving of 12 operations',
     (property) => {
       const { outcome, states } = found(chord, ring('corrected', [14, 25, 60], [31]), { ...ask, property })
       expect([outcome, states > 300]).toEqual(['holds', true])
@@ -52,21 +55,24 @@ describe('Chord, r = 2, whole operations one after the other; a node fails only 
   )
 })
 
-test.each([2, 3, 4])('%i nodes that stabilize at once, each at one of five places of it: 5^n states', (count) => {
-  const nodes = [4, 20, 33, 44].slice(0, count)
-  const scenario = chordScenario(
-    nodes.map((node) => ({ do: 'stabilize', node })),
-    { config: { nodes } },
-  )
-  // To begin, to be asked, to answer, to notify, done: four events for each.
-  expect(found(chord, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
-    outcome: 'holds',
-    states: 5 ** count,
-    depth: 4 * count,
-  })
-})
+test.each([2, 3, 4])(
+  '%i nodes that stabilize concurrently give 5^n states, because each node is in one of five phases',
+  (count) => {
+    const nodes = [4, 20, 33, 44].slice(0, count)
+    const scenario = chordScenario(
+      nodes.map((node) => ({ do: 'stabilize', node })),
+      { config: { nodes } },
+    )
+    // Each node has four events (start, request, reply and notify), and therefore five phases.
+    expect(found(chord, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
+      outcome: 'holds',
+      states: 5 ** count,
+      depth: 4 * count,
+    })
+  },
+)
 
-describe('N = 3, W = R = 2, a put and two gets by three clients', () => {
+describe('a put and two gets by three clients, with N = 3 and W = R = 2', () => {
   const scenario = (mode) =>
     read({
       schema: 'clusterscope/1',
@@ -81,23 +87,23 @@ describe('N = 3, W = R = 2, a put and two gets by three clients', () => {
     })
   const ask = { property: 'Linearizable' }
 
-  test('without write-back the second get may return the older value (Attiya, Bar-Noy and Dolev 1995): 12 events', () => {
+  test('without write-back, the second get can return the older value after 12 events (Attiya, Bar-Noy and Dolev 1995)', () => {
     expect(found(quorum, scenario('none'), ask)).toMatchObject({ outcome: 'violated', depth: 12 })
   })
 
-  test('with write-back no order of events does that', { tags: ['slow'] }, () => {
+  test('with write-back, every interleaving is linearizable', { tags: ['slow'] }, () => {
     expect(found(quorum, scenario('writeBack'), ask).outcome).toBe('holds')
   })
 })
 
-/** A run that has gone on until something is so. */
+/** Returns a run that has been stepped until the condition holds. */
 function runUntil(protocol, scenario, isSo) {
   const run = new Run(protocol, scenario)
   while (!isSo(run)) run.step()
   return run
 }
 
-test('Mesos: no agent is over-allocated in any order of two tasks, three allocation rounds and an agent loss', {
+test('Mesos: no agent is over-allocated in any interleaving of two tasks, three allocation rounds and an agent failure', {
   tags: ['slow'],
 }, () => {
   const task = { name: 'task', cpus: 3, mem_gb: 3, duration_s: 1 }
@@ -112,15 +118,16 @@ test('Mesos: no agent is over-allocated in any order of two tasks, three allocat
     },
     actions: frameworks.map((framework) => ({ do: 'submit', framework, task })),
   })
-  // All have registered, and no task is submitted.
+  // All nodes have registered, and no task has been submitted yet.
   const run = runUntil(mesos, scenario, ({ isSettled }) => isSettled)
   const ask = { run, property: 'NoAgentOverCapacity', bounds: { rounds: 3, crashes: 1, depth: 1000 } }
   const { outcome, states, waitsForTimers } = found(mesos, scenario, ask)
-  // All of it is looked at: who waits for the resources of the lost agent is offered what is left for ever.
+  // The search is exhaustive. It ends waiting for timers, because a framework that needs the lost agent's resources is
+  // offered the remainder forever.
   expect([outcome, waitsForTimers, states > 50_000]).toEqual(['holds', true, true])
 })
 
-test('MapReduce: the output is the direct count in every order of two splits, two reducers, three workers and a crash', {
+test('MapReduce: the output equals the direct count in every interleaving of two splits, two reducers, three workers and a crash', {
   tags: ['slow'],
 }, () => {
   const files = ['to be', 'or be'].map((text, i) => ({ name: `f${i}`, text }))
@@ -132,14 +139,14 @@ test('MapReduce: the output is the direct count in every order of two splits, tw
     config: { ...config, speculative: false, heartbeat_s: 1, timeout_s: 1 },
     actions: [{ do: 'submit' }],
   })
-  // The input is in HDFS, and the first tasks are given out.
+  // The input is in HDFS, and the first tasks have been assigned.
   const run = runUntil(mapreduce, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
   const ask = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
   const { outcome, states } = found(mapreduce, scenario, ask)
   expect([outcome, states > 400_000]).toEqual(['holds', true])
 })
 
-test('what is lost with a node that crashes does not arrive once it is back: N1 has missed the put for good', () => {
+test('a message that is lost in a crash is not delivered after recovery, so N1 misses the put permanently', () => {
   const scenario = read({
     schema: 'clusterscope/1',
     lab: 'quorum',
@@ -154,7 +161,7 @@ test('what is lost with a node that crashes does not arrive once it is back: N1 
   expect(found(quorum, scenario, { property: 'ReplicasAgree' })).toMatchObject({ outcome: 'violated' })
 })
 
-test('an action of the script waits until it can be done: nobody joins through a node that is not there', () => {
+test('a scripted action waits for its precondition, so no node joins through a node that does not exist yet', () => {
   const scenario = publicScenario('chord-broken-no-ring-corrected')
   const ask = { property: 'AtLeastOneRing', settles: true }
   expect(found(chord, scenario, ask).outcome).toBe('holds')

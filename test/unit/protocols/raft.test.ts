@@ -20,7 +20,7 @@ const builtIn = (name, without = [], config = {}) => {
 }
 const ended = (...parts) => simulate(raft, raftScenario(...parts))
 
-test('Raft, figure 7: all six logs become the leader’s', () => {
+test('Raft, figure 7: all six follower logs end up equal to the leader’s log', () => {
   expect(logsOf(simulate(raft, builtIn('figure-7')))).toBe(Array(7).fill('11144556668').join(' '))
 })
 
@@ -37,7 +37,7 @@ test('Raft, figure 7 and §5.4.1: without the leader, a, c and d can be elected,
 })
 
 describe('Raft, figure 8', () => {
-  test('the runs pass through its five pictures', () => {
+  test('the runs pass through the five states in the figure', () => {
     const recording = recorded(raft, builtIn('figure-8'))
     const before = (mark) => recording.steps.find((step) => step.milestone?.id === mark).index - 1
     const pictures = [...['(b)', '(c)', '(d)'].map(before), recording.length].map((step) =>
@@ -47,7 +47,7 @@ describe('Raft, figure 8', () => {
     expect(logsOf(simulate(raft, builtIn('figure-8-kept')))).toBe('124 124 124 1 13')
   })
 
-  test('with the rule no order of four terms among three servers loses a committed entry; without, one does', {
+  test('three servers never lose a committed entry in four terms with the current-term commit rule, but can lose one without it', {
     tags: ['slow'],
   }, () => {
     const outcome = (without) =>
@@ -61,7 +61,7 @@ describe('Raft, figure 8', () => {
 })
 
 test.each([0, 7, 17])(
-  'the way that is found at step %i, among running timers, breaks as a branch of the page',
+  'a counterexample found at step %i, while timers are running, reproduces the violation as a branch',
   (step) => {
     const scenario = builtIn('request', ['vote.once'])
     const { way } = new Search(raft, { scenario, step, property: 'ElectionSafety', bounds: {} }).goOn(
@@ -74,12 +74,12 @@ test.each([0, 7, 17])(
   },
 )
 
-test('Raft, figure 10: a direct change elects two leaders, joint consensus and single changes do not', () => {
+test('Raft, figure 10: a direct membership change elects two leaders, but joint consensus and single-server changes do not', () => {
   const safety = (membership) => simulate(raft, builtIn('two-leaders', [], { membership })).properties.ElectionSafety
   expect(['direct', 'joint', 'single'].map(safety)).toEqual(['violated', 'holds', 'holds'])
 })
 
-test.each(['joint', 'single'])('Raft, §6: all members are replaced, the leader too (%s)', (membership) => {
+test.each(['joint', 'single'])('Raft, §6: all members can be replaced, including the leader (%s)', (membership) => {
   const actions = [
     { do: 'put', key: 'x', value: '1' },
     { do: 'change', members: ['S4', 'S5'] },
@@ -93,7 +93,7 @@ test.each(['joint', 'single'])('Raft, §6: all members are replaced, the leader 
   ])
 })
 
-test('K5: on the same script the quorum lab’s leader loses the put, and Raft does not', () => {
+test('K5: with the same script, the quorum lab’s leader loses the put and Raft keeps it', () => {
   const [loses, keeps] = [publicScenario('quorum-leader-lost'), builtIn('leader-kept')]
   expect(loses.actions).toMatchObject(keeps.actions)
   expect([simulate(quorum, loses), simulate(raft, keeps)].map(({ properties }) => properties.Linearizable)).toEqual([
@@ -102,18 +102,18 @@ test('K5: on the same script the quorum lab’s leader loses the put, and Raft d
   ])
 })
 
-test('Raft, §8: sequence numbers let a request count once, also where it is in the log twice', () => {
+test('Raft, §8: sequence numbers make a request take effect once, even if it is in the log twice', () => {
   const x = (without) => simulate(raft, builtIn('retry', without)).operations[3].value
   expect([x([]), x(['serve.known']), x(['serve.known', 'commit.once'])]).toEqual(['2', '2', '1'])
 })
 
-test('Ongaro’s dissertation, §9.6: only without pre-vote does a server that was cut off end the term', () => {
+test('Ongaro’s dissertation, §9.6: a partitioned server disrupts the current term only without pre-vote', () => {
   expect(
     [true, false].map((preVote) => simulate(raft, builtIn('pre-vote', [], { preVote })).servers[0].term > 1),
   ).toEqual([false, true])
 })
 
-test('a leader that stood still goes on leading, one that crashed does not', () => {
+test('a paused leader is still the leader when it resumes, but a crashed leader restarts as a follower', () => {
   const role = (verb) =>
     ended({ leader: 'S1', held: true }, [
       { do: verb, node: 'S1' },
@@ -122,14 +122,14 @@ test('a leader that stood still goes on leading, one that crashed does not', () 
   expect(['pause', 'crash'].map(role)).toEqual(['leader', 'follower'])
 })
 
-test('a leader that shortened its log would be found out', () => {
+test('LeaderAppendOnly detects a leader that truncates its log', () => {
   const { kernel } = new Run(raft, builtIn('figure-7'))
   const leader = kernel.state('L')
   witnessing(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
   expect(raft.suite.judge(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
 })
 
-test('one server serves alone; votes that split for ever end the run, and the client gives up', () => {
+test('a single server serves requests alone, and with endless split votes the run ends and the client gives up', () => {
   const put = [{ do: 'put', key: '__proto__', value: '1' }]
   expect(ended({ servers: ['S1'] }, put).operations[0].status).toBe('ok')
   expect(ended({ servers: THREE, spread_ms: 0 }, put)).toMatchObject({
@@ -145,6 +145,6 @@ test.each([
   [{ logs: { S1: [2, 1] } }, [], 'config.logs.S1'],
   [{}, [{ do: 'replicate', node: 'S1', to: 'S1' }], 'actions[0].to'],
   [{}, [{ do: 'timeout', node: 'A' }], 'actions[0].node'],
-])('%j %j is refused with its cause', (config, actions, path) => {
+])('the config %j with the actions %j is rejected at the right path', (config, actions, path) => {
   expectErrors(scenarioErrors(raftDocument(config, actions)), [path])
 })

@@ -16,7 +16,7 @@ const on = (node, verb, more = {}) => ({ do: verb, node, ...more })
 const ended = (...parts) => simulate(raft, raftScenario(...parts))
 
 test.each([[{ disk_ms: 400 }], [{ timeout_ms: 10, spread_ms: 5 }]])(
-  'a run in which no vote comes in time goes through its script and ends: %o',
+  'a run in which no vote arrives in time still executes its script and ends: %o',
   (config) => {
     const run = new Run(raft, raftScenario(config, [PUT, PUT]))
     expect(run.toEnd(50_000)).toBe(true)
@@ -28,13 +28,13 @@ test('a leader that crashes long after the last request is replaced', () => {
   expect(ended(LED, [on('S1', 'crash', { at_ms: 31_000 })]).leader).toMatch(/S[23]/)
 })
 
-test('a server that was down while timers were held, or released, does as the others', () => {
+test('a server that was down while timers were held or released behaves like the other servers', () => {
   const around = (verb) => [on('S2', 'crash'), { do: verb }, on('S2', 'recover')]
   expect(ended(LED, [...around('hold'), { do: 'advance', seconds: 2 }]).leader).toBe('S1')
   expect(ended({ ...LED, held: true }, [...around('release'), on('S1', 'crash')]).leader).toMatch(/S[23]/)
 })
 
-test('a leader that has missed a change of members votes for the new member', () => {
+test('a leader that has missed a membership change votes for the new member', () => {
   const { leader } = ended({ ...LED, servers: [...LED.servers, 'S4'], members: LED.servers }, [
     { do: 'partition', groups: [['S1'], ['S2', 'S3', 'S4', 'A', 'B']] },
     on('S2', 'timeout'),
@@ -50,11 +50,11 @@ test.each([
   [{ logs: { S2: [1], S3: [1] }, committed: 1 }, 'config.committed'],
   [{ logs: { S1: [1] }, committed: 1 }, 'config.committed'],
   [{ logs: { S2: [1] }, term: 1 }, 'config.logs.S2'],
-])('a start that Raft cannot come to is refused: %o', (config, path) => {
+])('an initial state that Raft cannot reach is rejected: %o', (config, path) => {
   expect(scenarioErrors(raftDocument({ ...LED, ...config })).map((error) => error.path)).toContain(path)
 })
 
-test('Raft, §8: without sequence numbers a request that is sent twice is not linearizable', () => {
+test('Raft, §8: without sequence numbers, a retried request violates linearizability', () => {
   const scenario = { ...publicScenario('raft-retry'), without: ['serve.known', 'commit.once'] }
   expect(simulate(raft, scenario).properties.Linearizable).toBe('violated')
 })
@@ -64,7 +64,7 @@ test.each([
   ['past the end of the scenario', 5, { until_ms: 15 }],
   ['while timers are being released', 2, { config: { ...LED, held: true }, actions: [{ do: 'release', at_step: 0 }] }],
   ['by a restart that forgets a vote', 0, { without: ['restart.vote'] }],
-])('a way that is found %s replays, as a file and as a branch', (_, step, more) => {
+])('a counterexample that is found %s can be replayed both as a file and as a branch', (_, step, more) => {
   const scenario = raftScenario(LED, [PUT], { without: ['vote.once'], ...more })
   const asked = { property: 'ElectionSafety', bounds: {} }
   const file = read(check(questionAt(raft, scenario, step, asked)).counterexample)
@@ -75,7 +75,7 @@ test.each([
   for (const one of [file, branch.scenario]) expect(simulate(raft, one).properties.ElectionSafety).toBe('violated')
 })
 
-test('with timers stopped the explorer does not say that no leader comes', () => {
+test('the model checker reports a bound, not a violation of HasLeader, while timers are stopped', () => {
   const scenario = raftScenario({ servers: ['S1', 'S2'] }, [on('S2', 'crash')])
   expect(check(questionAt(raft, scenario, 3, { property: 'HasLeader' }))).toMatchObject({
     outcome: 'bounded',

@@ -46,7 +46,7 @@ describe('a duplicated field', () => {
     [String.raw`{"a": "\\", "a": 2}`, ['a']],
     [String.raw`{"a": "\", \"a\": {", "b": "a", "c": ["a", "a"]}`, []],
     ['{"a": {"a": 1}, "b": {"a": 1}, "c": [{}, "c"]}', []],
-  ])('in %s', (json, paths) => {
+  ])('is located correctly in %s', (json, paths) => {
     expect(duplicateFieldWarnings(json).map(({ path }) => path)).toEqual(paths)
   })
 })
@@ -121,11 +121,11 @@ describe('a name that looks like an identifier', () => {
     },
   )
 
-  test.each(['ada', 'cafe', '10.0.0.2', 'server1', 'route 66', '0x10', '0b10'])('%j gets none', async (key) => {
+  test.each(['ada', 'cafe', '10.0.0.2', 'server1', 'route 66', '0x10', '0b10'])('%j gets no warning', async (key) => {
     expect(await found(lookup(key))).toEqual([])
   })
 
-  test('letters alone count where identifiers are displayed in hexadecimal', async () => {
+  test('a name of only letters gets a warning if identifiers are displayed in hexadecimal', async () => {
     expect(await found(lookup('CAFE', { overlay: 'tapestry', digitBits: 4 }, 'overlays'))).toHaveLength(1)
   })
 

@@ -33,7 +33,7 @@ function allOf(config) {
 /** The number of interleavings for each outcome code. The codes are released names, not wording. */
 const countsOf = (config) => Object.fromEntries(allOf(config).results.map(({ words, count }) => [words, Number(count)]))
 
-/** Every interleaving of read, add and write, one by one, without the engine. */
+/** Enumerates every interleaving of read, add and write directly, without the engine. */
 function directCounts(count, rounds) {
   const counts = {}
   const go = (places, registers, counter) => {
@@ -50,7 +50,7 @@ function directCounts(count, rounds) {
 }
 
 describe('K8: a shared counter', () => {
-  test('of 20 orders 2 give 2 and 18 give 1; with the lock one result remains', () => {
+  test('2 of the 20 interleavings give 2 and 18 give 1, but with the lock the result is always 2', () => {
     expect(countsOf({ program: 'counter' })).toEqual({ 'counter is 2': 2, 'counter is 1': 18 })
     expect(countsOf({ program: 'counter', variant: 'lock' })).toEqual({ 'counter is 2': 10 })
   })
@@ -58,11 +58,11 @@ describe('K8: a shared counter', () => {
   test.each([
     [3, 1],
     [2, 3],
-  ])('%i threads, %i rounds: the counts are those of a direct enumeration', (count, rounds) => {
+  ])('with %i threads and %i rounds, the counts match a direct enumeration', (count, rounds) => {
     expect(countsOf({ program: 'counter', threads: count, rounds })).toEqual(directCounts(count, rounds))
   })
 
-  test('each listed order, run, ends as it is listed', () => {
+  test('running each listed interleaving gives its listed outcome', () => {
     const listed = allOf({ program: 'counter' }).results.flatMap((result) =>
       result.orders.map((order) => [order.join(''), result.words]),
     )
@@ -71,7 +71,7 @@ describe('K8: a shared counter', () => {
       expect(simulate(threads, scenarioOf({ program: 'counter' }, running(order))).outcome).toBe(words)
   })
 
-  test('chance loses an update as often as is computed: 3 times in 4', async () => {
+  test('a random scheduler loses an update as often as predicted, 3 times in 4', async () => {
     const { summary } = await orders.run(
       { program: 'counter-plain', threads: 0, rounds: 1 },
       { progress() {}, cancelled: () => false },
@@ -86,7 +86,7 @@ describe('K8: a shared counter', () => {
 })
 
 describe('K8: dining philosophers', () => {
-  test('five who take the left fork first end in a ring of waiting, which is named', () => {
+  test('five philosophers who all take the left fork first reach a circular wait, and the narration reports it', () => {
     const found = explored(publicScenario('threads-philosophers'), 'NoDeadlock')
     expect(found).toMatchObject({ outcome: 'violated', depth: 10 })
     const way = read(found.counterexample)
@@ -104,11 +104,11 @@ describe('K8: dining philosophers', () => {
     )
   })
 
-  test('with one who takes the right fork first, no interleaving does', () => {
+  test('no interleaving deadlocks if one philosopher takes the right fork first', () => {
     expect(Object.keys(countsOf({ program: 'philosophers', variant: 'oneRight' }))).toEqual(['all have eaten'])
   })
 
-  test('those who give way have endlessly many orders', () => {
+  test('polite philosophers, who put their fork back, have infinitely many interleavings', () => {
     expect(allOf({ program: 'philosophers', variant: 'polite', threads: 2 })).toMatchObject({
       count: undefined,
       results: [{ words: 'all have eaten' }],
@@ -130,7 +130,7 @@ const PAIRS = [
 ]
 
 test.each(PAIRS)(
-  'K8, %s: %s breaks %s, and %s breaks nothing in any order',
+  'K8, %s: the variant %s violates %s, and the variant %s is correct in every interleaving',
   (...[program, wrong, property, right, count]) => {
     const { counterexample } = explored(scenarioOf({ program, variant: wrong, threads: count }), property)
     expect(simulate(threads, read(counterexample)).properties[property]).toBe('violated')
@@ -138,7 +138,7 @@ test.each(PAIRS)(
   },
 )
 
-test('the right variants finish with every property whole, at any size and by any chance', () => {
+test('the correct variants satisfy every property, for any size and any seed', () => {
   const law = fc.property(
     fc.constantFrom(...PAIRS),
     fc.nat(6),
@@ -156,7 +156,7 @@ test('the right variants finish with every property whole, at any size and by an
   fc.assert(law, { seed: 17, numRuns: 60 })
 })
 
-test('whichever line is left out, a run comes to its end', () => {
+test('a run terminates, whichever line is disabled', () => {
   for (const [program, { variants }] of Object.entries(PROGRAMS))
     for (const variant of Object.keys(variants)) {
       const scenario = scenarioOf({ program, variant, threads: PROGRAMS[program].threads.min })
@@ -166,7 +166,7 @@ test('whichever line is left out, a run comes to its end', () => {
     }
 })
 
-test('a choice by hand ends the order of the scenario; the run stands still until chance is asked', () => {
+test('a manual choice overrides the scripted schedule, and the run pauses until random scheduling resumes', () => {
   const scenario = publicScenario('threads-counter')
   const chosen = [...scenario.actions, { do: 'run', node: 'B', at_step: 2 }]
   expect(simulate(threads, { ...scenario, actions: chosen }).threads.map(({ line }) => line)).toEqual([
@@ -207,19 +207,19 @@ test.each([
   [{ threads: 7 }, {}, 'config.threads'],
   [{}, running('C'), 'actions[0].node'],
   [{}, { network: { loss: 0.1 } }, 'network.loss'],
-])('%j %j is refused with its cause', (config, more, path) => {
+])('%j %j is rejected at the right path', (config, more, path) => {
   const lines = refusal(documentOf({ program: 'counter', ...config }, more))
   expect(lines.map((line) => line.split(':')[0])).toEqual([path])
   expect(lines[0]).toMatchSnapshot()
 })
 
-test('who gave way to one that has eaten since is in no livelock', () => {
+test('a philosopher who yielded to a neighbor is not in a livelock if that neighbor has eaten since', () => {
   const order = 'P3 P3 P3 P3 P3 P2 P2 P1 P1 P2 P2 P2'.split(' ')
   const config = { program: 'philosophers', variant: 'polite', threads: 3, scheduler: 'hand' }
   expect(simulate(threads, scenarioOf(config, running(order))).properties.NoLivelock).toBe('holds')
 })
 
-test('K8: every order that loses an update passes through a race', () => {
+test('K8: every interleaving that loses an update contains a race', () => {
   const race = threads.suite.properties.findIndex(({ name }) => name === 'NoRace')
   for (const order of allOf({ program: 'counter' }).results[1].orders)
     expect(

@@ -35,7 +35,7 @@ describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
 
   test('63% of a few requests to 100 services are slow', () => expectSlowShare(100, 0.01, 0.63, 100))
 
-  test('a hedge leaves the requests where both copies are slow, for p more load', async () => {
+  test('with hedging, a request is slow only if both replicas are slow, and the load grows by p', async () => {
     const { slowShare, extraLoad } = await measured({ k: 8, slow: 0.1, hedge: 40 })
     expect(Math.abs(slowShare - (1 - 0.99 ** 8))).toBeLessThan(0.02)
     expect(Math.abs(extraLoad - 0.1)).toBeLessThan(0.01)
@@ -43,7 +43,7 @@ describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
 })
 
 describe('K2 and K3, Extreme Computing: caches', () => {
-  test('forget what was used least recently', () => {
+  test('evict the least recently used key', () => {
     expect(run({ shards: 1, replicas: 1, cacheSize: 2, warm: false }, [1, 2, 1, 3, 1, 2].map(request))).toMatchObject({
       hits: 2,
       misses: 4,
@@ -51,27 +51,27 @@ describe('K2 and K3, Extreme Computing: caches', () => {
     })
   })
 
-  test('that hold a fifth of equally popular keys hit one time in five', async () => {
+  test('hit one time in five if they hold a fifth of equally popular keys', async () => {
     expect((await measured({ k: 1, shards: 1, cache: 20, skew: 0 })).hitRate).toBeCloseTo(0.2, 1)
   })
 
-  test('give a hot key to one shard, however many there are', async () => {
+  test('send all requests for a hot key to one shard, regardless of the number of shards', async () => {
     expect((await measured({ k: 1, shards: 100, skew: 2 })).busiestShard).toBeCloseTo(6 / Math.PI ** 2, 1)
   })
 
-  test('shield the index: without them pages lack parts', async () => {
+  test('protect the index from overload, so pages are incomplete without them', async () => {
     expect((await measured({ k: 20, requests: 100 })).incomplete).toBe(0)
     expect((await measured({ k: 20, requests: 100, cache: 0 })).incomplete).toBeGreaterThan(0.5)
   })
 
-  test('a new index spares an updated row its second seek', () => {
+  test('rebuilding the index saves the second seek for an updated row', () => {
     const { operations } = run({ cacheSize: 0 }, [update(), request(), { do: 'rebuild' }, request()])
     expect(operations[1].latency_ms).toBeGreaterThan(130)
     expect(operations[2].latency_ms).toBeLessThan(130)
   })
 })
 
-test('an update that a copy never acknowledges is not confirmed', () => {
+test('an update that one replica never acknowledges is not confirmed', () => {
   const { operations, properties } = run({}, [
     { do: 'partition', groups: [['u1', 'lb', 'w2', 'db', '1a']] },
     update(),
@@ -82,7 +82,7 @@ test('an update that a copy never acknowledges is not confirmed', () => {
   expect(properties).toMatchObject({ AnswersComplete: 'violated', NoStaleAnswer: 'holds' })
 })
 
-test('a request to a dead web server is stuck, and its remedy helps', () => {
+test('a request to a dead web server is reported as stuck, and the suggested remedy resolves it', () => {
   const actions = [crash('w2'), request()]
   const [{ says, remedy }] = run({}, actions).stuck
   expect(remedy).toMatchObject([
@@ -99,6 +99,6 @@ test.each([
   [{}, [request(101)], 'actions[0].key'],
   [{}, [crash('1c')], 'actions[0].node'],
   [{}, [{ ...stall, node: 'db' }], 'actions[0].node'],
-])('%j with %j is refused at %s', (config, actions, path) => {
+])('the config %j with the actions %j is rejected at %s', (config, actions, path) => {
   expect(refusal(tiersDocument(config, actions))).toEqual([expect.stringContaining(path)])
 })

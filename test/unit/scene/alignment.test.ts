@@ -3,7 +3,10 @@ import { describe, expect, test } from 'vitest'
 import { align, type Parts, partsOf } from '../../../src/scene/alignment.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 
-/** Runs of one script: for each run and part, how many steps; numbered through, with gaps for routine. */
+/**
+ * Generates runs of one script. Each run has a random number of steps per part, numbered consecutively with gaps for
+ * background events.
+ */
 const runs = fc
   .integer({ min: 0, max: 6 })
   .chain((parts) =>
@@ -29,8 +32,8 @@ function numbered(gaps: readonly (readonly number[])[]): Parts {
 
 const positions = (length: number) => Array.from({ length: length + 1 }, (_, position) => position)
 
-describe('one timeline for runs of one script', () => {
-  test('each run comes by each of its stops once, in order, from the start to its end', () => {
+describe('a shared timeline for several runs of one script', () => {
+  test('each run visits each of its stops once, in order', () => {
     fc.assert(
       fc.property(runs, (found) => {
         const aligned = align(found)
@@ -43,7 +46,7 @@ describe('one timeline for runs of one script', () => {
     )
   })
 
-  test('no position is without a step of some run', () => {
+  test('at every position, at least one run takes a step', () => {
     fc.assert(
       fc.property(runs, (found) => {
         const aligned = align(found)
@@ -55,7 +58,7 @@ describe('one timeline for runs of one script', () => {
     )
   })
 
-  test('before an action begins, every run has done all that came before it, and nothing of it', () => {
+  test('at the start of an action, every run has finished the earlier actions and has not begun this action', () => {
     fc.assert(
       fc.property(runs, (found) => {
         const aligned = align(found)
@@ -68,7 +71,7 @@ describe('one timeline for runs of one script', () => {
     )
   })
 
-  test('a run waits exactly where it has nothing left of the action', () => {
+  test('a run waits exactly when it has no steps left in the current action', () => {
     fc.assert(
       fc.property(runs, (found) => {
         const aligned = align(found)
@@ -82,7 +85,7 @@ describe('one timeline for runs of one script', () => {
     )
   })
 
-  test('the position of a step is the first that shows it', () => {
+  test('the position of a step is the first position that shows the step', () => {
     fc.assert(
       fc.property(runs, (found) => {
         const aligned = align(found)
@@ -97,7 +100,7 @@ describe('one timeline for runs of one script', () => {
     )
   })
 
-  test('three runs: the longest of an action sets how long it takes', () => {
+  test('with three runs, each action lasts as long as in the longest run', () => {
     const aligned = align([
       [[], [1, 2, 3], [4]],
       [[], [1], [2, 3]],
@@ -129,7 +132,7 @@ describe('the parts of a run', () => {
     expect(parts.flat()).toEqual(stops.map(({ index }) => index))
   })
 
-  test('an action of all nodes is one part, and so are rounds of maintenance', () => {
+  test('an action on all nodes is one part, and so are several rounds of maintenance', () => {
     const scenario = chordScenario([
       { do: 'stabilize', node: 'all' },
       { do: 'maintain', rounds: 2 },
@@ -138,7 +141,7 @@ describe('the parts of a run', () => {
     expect(parts.map((part) => part.length)).toEqual([0, 8 * 4, 118])
   })
 
-  test('an action by hand belongs to the part in which it happens', () => {
+  test('a user action belongs to the part in which it happens', () => {
     const scenario = publicScenario('chord-lost-notify')
     const recording = recordedChord(scenario)
     const parts = partsOf(recording, scenario.actions)
@@ -147,7 +150,7 @@ describe('the parts of a run', () => {
     expect(parts[2]).toContain(dropped)
   })
 
-  test('routine is no stop', () => {
+  test('background events are not stops', () => {
     const scenario = chordScenario([{ do: 'lookup', from: 4, key: 37 }], {
       config: { maintenance: { stabilize_ms: 20 } },
       until_ms: 200,

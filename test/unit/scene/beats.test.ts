@@ -5,7 +5,7 @@ import { protocolOf } from '../../../src/protocols/registry.ts'
 import { claimSentence, placeBeats, shortClaim } from '../../../src/scene/beats.ts'
 import { publicNames, publicScenario, recorded, recordedChord } from '../../support/scenarios.ts'
 
-describe('the beats of a scenario', () => {
+describe('the key steps of a scenario', () => {
   const withBeats = publicNames.filter((name) => publicScenario(name).beats !== undefined)
 
   const expectTrueKeySteps = (name: string) => {
@@ -32,7 +32,7 @@ describe('the beats of a scenario', () => {
 
   test.each(withBeats.filter(isLong))(title, { tags: ['slow'] }, expectTrueKeySteps)
 
-  test('whose event is not in the run is left out', () => {
+  test('a key step whose event does not occur is omitted', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
     const beat = { claim: 'c', check: [{ path: 'steps', equals: 0 }] }
     const found = placeBeats(
@@ -54,7 +54,7 @@ describe('a claim', () => {
     output: [['rose', 3]],
   }
 
-  test('is checked against what a run prints; items of a list go by their id, name or number', () => {
+  test('is checked against the run’s result, where list items are selected by id, name or index', () => {
     expect(valueAt(facts, ['nodes', '50', 'successors', '1'])).toBe(4)
     expect(valueAt(facts, ['nodes', '50', 'successors', 'length'])).toBe(2)
     expect(valueAt(facts, ['output', '0', '0'])).toBe('rose')
@@ -68,11 +68,11 @@ describe('a claim', () => {
     ['nodes.50.successors', [58, 4], true],
     ['nodes.50.successors', [58], false],
     ['nodes.51', null, true],
-  ])('%s = %j: %s', (path, equals, holds) => {
+  ])('checking %s = %j gives %s', (path, equals, holds) => {
     expect(claimHolds({ at: 'end', claim: '', check: [{ path, equals }] }, facts)).toBe(holds)
   })
 
-  test('draws nodes and marks what matters; other brackets are text', () => {
+  test('renders node chips and emphasis, and keeps other brackets as text', () => {
     const sentence = claimSentence('[50] asks [x]: *why*?', [50])
     expect(sentence).toEqual([{ node: 50 }, ' asks ', '[x]', ': ', { change: 'why' }, '?'])
     expect(plain(sentence)).toBe('50 asks [x]: why?')

@@ -9,25 +9,25 @@ const point = fc.record({ x: coordinate, y: coordinate })
 const curve = fc.record({ from: point, control: point, to: point })
 const samples = Array.from({ length: 400 }, (_, i) => i / 399)
 
-describe('the part of a curve that is on screen', () => {
-  test('a curve inside stays as it is', () => {
+describe('clipping a curve to the screen', () => {
+  test('a curve that is entirely inside is unchanged', () => {
     const inside = { from: { x: 10, y: 10 }, control: { x: 200, y: 200 }, to: { x: 300, y: 20 } }
     expect(clipped(inside, box)).toBe(inside)
   })
 
-  test('a curve that never enters has none', () => {
+  test('a curve that is entirely outside is removed', () => {
     const above = { from: { x: 0, y: -10 }, control: { x: 200, y: -300 }, to: { x: 300, y: -20 } }
     expect(clipped(above, box)).toBeUndefined()
   })
 
-  test('a straight way across begins and ends at the edges', () => {
+  test('a straight line across the screen is clipped at both edges', () => {
     const across = { from: { x: -600, y: 150 }, control: { x: 200, y: 150 }, to: { x: 1000, y: 150 } }
     const part = clipped(across, box)
     expect(part?.from.x).toBeCloseTo(0)
     expect(part?.to.x).toBeCloseTo(400)
   })
 
-  test('it holds every point of the curve that is inside, and its ends are at the edge or are those of the curve', () => {
+  test('the clipped curve contains every visible point, and its ends are on screen', () => {
     fc.assert(
       fc.property(curve, (whole) => {
         const part = clipped(whole, box)
@@ -41,7 +41,7 @@ describe('the part of a curve that is on screen', () => {
         const near = boxOf({ width: 400, height: 300 }, 1e-6)
         expect(contains(near, part.from) && contains(near, part.to)).toBe(true)
         const onPart = samples.map((t) => pointAt(part, t))
-        // As far apart as two samples of the part lie.
+        // The tolerance is the largest distance between two consecutive samples of the clipped curve.
         const gap = Math.max(
           ...onPart.slice(1).map((at, i) => {
             const before = onPart[i] as { x: number; y: number }

@@ -9,28 +9,28 @@ import { publicNames, publicScenario, recordedChord } from '../../support/scenar
 describe('the sentence before the first step', () => {
   const title = 'A title'
 
-  test('is the summary, as far as whole sentences fit into two lines', () => {
+  test('is as many whole sentences of the summary as fit in two lines', () => {
     const long = 'b'.repeat(100)
     expect(openingOf({ title, summary: `Short. ${long}. ${long}.` })).toBe(`Short. ${long}.`)
   })
 
-  test('is the title where there is no summary, or none that fits', () => {
+  test('is the title if the summary is missing or too long', () => {
     expect(openingOf({ title, summary: '' })).toBe(title)
     expect(openingOf({ title, summary: 'a'.repeat(200) })).toBe(title)
   })
 
-  test.each(publicNames)('says all that the summary of %s says', (name) => {
+  test.each(publicNames)('contains the whole summary of %s', (name) => {
     const scenario = publicScenario(name)
     expect(openingOf(scenario)).toBe(scenario.summary || scenario.title)
   })
 })
 
-describe('while the user predicts what comes next', () => {
+describe('while the user is predicting the next step', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
   const captionAt = (cursor: number, foretells: boolean) =>
     plain(captionOf(recording.frame(cursor, foretells), chord as never, ''))
 
-  test('the narration asks instead of telling', () => {
+  test('the narration ends with a question about the next step', () => {
     const narration = (step: number) => plain(narrate(recording.step(step), chord))
     expect(captionAt(10, true)).toBe(narration(10))
     expect(captionAt(8, false)).toContain(narration(8))
@@ -41,7 +41,7 @@ describe('while the user predicts what comes next', () => {
     expect(captionAt(recording.length, false)).toBe(narration(recording.length))
   })
 
-  test('no part of the page knows the change before it is made', () => {
+  test('the frame does not reveal the next step', () => {
     expect(focusOf(recording.frame(10, true))).toMatchObject({ coming: { index: 11 }, changes: [] })
     expect(focusOf(recording.frame(10, false))).toMatchObject({
       coming: undefined,

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { fitText, textWidth } from '../../../src/scene/fitText.ts'
 
-describe('texts of a drawing', () => {
+describe('fitting text into a box', () => {
   it.each([
     'WWWWWWWWWWWWWWWWWWWWWWWW',
     'a-framework-of-24-letter',
     'מפתח־ארוך־מאוד',
     'مفتاح طويل جدا',
     '很长的名字很长的名字',
-  ])('%s is cut to its box and ends in an ellipsis', (text) => {
+  ])('%s is truncated to the box and ends in an ellipsis', (text) => {
     const cut = fitText(text, 90, 15)
     expect(cut).toMatch(/.…$/)
     expect(text.startsWith(cut.slice(0, -1))).toBe(true)
     expect(textWidth(cut, 15)).toBeLessThanOrEqual(90)
   })
 
-  it('keeps what fits, and splits no character', () => {
+  it('keeps text that fits, and never splits a character', () => {
     expect(fitText('Hadoop', 90, 15)).toBe('Hadoop')
     expect(fitText('🌹🌹🌹🌹', 45, 15)).toBe('🌹🌹…')
     expect(fitText('name', 1, 15)).toBe('n…')

@@ -3,17 +3,17 @@ import { changesOf } from '../../../src/engine/record/step.ts'
 import { focusOf } from '../../../src/scene/focus.ts'
 import { chordScenario, recordedChord } from '../../support/scenarios.ts'
 
-describe('the event that a frame is about', () => {
-  // With a successor list, a node waits for the answer to each question.
+describe('the focus of a frame', () => {
+  // With a successor list, a node keeps track of each request until the reply arrives.
   const recording = recordedChord(chordScenario([{ do: 'stabilize', node: 8 }], { config: { successors: 3 } }))
 
-  test('a node that only remembers what it waits for has changed nothing', () => {
+  test('recording a pending request does not count as a state change', () => {
     const asks = recording.frame(1)
     expect(changesOf(recording.steps[0] as never).map(({ field }) => field)).toContain('waiting')
     expect(focusOf(asks)).toMatchObject({ changes: [], nodes: [8, 15] })
   })
 
-  test('no frame is about bookkeeping, on a branch either', () => {
+  test('bookkeeping fields are never shown as changes, even in a branch', () => {
     for (const one of [recording, recording.prefix(recording.length)]) {
       for (let cursor = 0; cursor <= one.length; cursor++) {
         const fields = focusOf(one.frame(cursor)).changes.map(({ field }) => field)

@@ -13,7 +13,7 @@ const future = (milestones, broken = []) => ({
 const moment = { moved: 3, others: 0, total: 6 }
 const told = (futures, of = moment) => plain(sentenceOf(of, outcomesOf(futures, properties)))
 
-test('orders are told apart by the milestones that not all have, whatever came first or twice', () => {
+test('outcomes differ by the milestones that only some orders reach, regardless of order or repetition', () => {
   const outcomes = outcomesOf(
     [
       future(['put done', 'get returns old'], ['Fresh']),
@@ -28,11 +28,11 @@ test('orders are told apart by the milestones that not all have, whatever came f
   ])
 })
 
-test('what means nothing for a run tells no orders apart', () => {
+test('a hidden property does not distinguish outcomes', () => {
   expect(outcomesOf([future(['done'], ['Fresh']), future(['done'])], properties, ['Fresh'])).toHaveLength(1)
 })
 
-test('the sentence says what comes of how many orders, or that it is all the same', () => {
+test('the summary gives the number of orders per outcome, or says that all orders give the same result', () => {
   expect(told([future(['new']), future(['new']), future(['old'], ['Fresh'])])).toMatchInlineSnapshot(
     `"Three messages are in flight. The result is “new” in 2 of the 6 delivery orders, and “old” in the other 1."`,
   )

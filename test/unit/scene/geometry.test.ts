@@ -10,8 +10,8 @@ const curve: fc.Arbitrary<Curve> = fc.oneof(
 )
 const share = fc.double({ min: 0, max: 1, noNaN: true })
 
-describe('curves, quadratic and cubic', () => {
-  test('begin and end at their ends', () => {
+describe('quadratic and cubic curves', () => {
+  test('a curve starts and ends at its endpoints', () => {
     fc.assert(
       fc.property(curve, (one) => {
         expect(distance(pointAt(one, 0), one.from)).toBeLessThan(1e-6)
@@ -20,7 +20,7 @@ describe('curves, quadratic and cubic', () => {
     )
   })
 
-  test('a section runs along the whole', () => {
+  test('a section of a curve follows the original curve', () => {
     fc.assert(
       fc.property(curve, share, share, share, (one, a, b, t) => {
         const [start, end] = [Math.min(a, b), Math.max(a, b)]
@@ -30,7 +30,7 @@ describe('curves, quadratic and cubic', () => {
     )
   })
 
-  test('are written as the path that they are', () => {
+  test('a curve is formatted as the matching SVG path command', () => {
     const from = { x: 0, y: 0 }
     const to = { x: 10, y: 10 }
     const control = { x: 5, y: 0 }

@@ -11,7 +11,7 @@ const one = (id: number, lane: string, from: number, to: number, room = 20): Int
   room,
 })
 
-/** Intervals whose ends are all different steps, as those of operations are. */
+/** Intervals whose endpoints are all at different steps, as is true of operations. */
 const intervals = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 2, maxLength: 24 }).chain((steps) =>
   fc.tuple(
     ...Array.from({ length: steps.length >> 1 }, (_, i) =>
@@ -25,8 +25,8 @@ const intervals = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 
   ),
 )
 
-describe('intervals over each other', () => {
-  test('their ends stand in the order of their steps, and no words are cut or lie over others', () => {
+describe('the layout of intervals', () => {
+  test('endpoints are in step order, and labels are neither clipped nor overlapping', () => {
     fc.assert(
       fc.property(intervals, (all) => {
         const { marks, width } = layOutIntervals(all, ['a', 'b', 'c'], SIZE)
@@ -61,7 +61,7 @@ describe('intervals over each other', () => {
     )
   })
 
-  test('those of one lane that overlap lie in rows of their own', () => {
+  test('overlapping intervals in one lane get separate rows', () => {
     const { marks, lanes, height } = layOutIntervals(
       [one(1, 'a', 1, 5), one(2, 'a', 3, 8), one(3, 'a', 9, 10), one(4, 'b', 2, 4)],
       ['a', 'b'],
@@ -75,20 +75,20 @@ describe('intervals over each other', () => {
     expect(height).toBe(120)
   })
 
-  test('fill the width that there is, and are wider where words need it', () => {
+  test('the layout fills the available width, and grows if a label needs more', () => {
     expect(layOutIntervals([one(1, 'a', 1, 5)], ['a'], SIZE).marks.get(1)).toMatchObject({ x1: 10, x2: 290 })
     const words = layOutIntervals([one(1, 'a', 1, 5, 400)], ['a'], SIZE)
     expect(words.width).toBeGreaterThan(400)
   })
 
-  test('words that have no room beside each other stand in rows, all of them in sight', () => {
+  test('labels that do not fit side by side are placed in separate rows, within the available width', () => {
     const { width, marks } = layOutIntervals([one(1, 'a', 1, 5, 200), one(2, 'a', 6, 9, 200)], ['a'], SIZE)
     expect(width).toBe(SIZE.available)
     expect(marks.get(1)).toMatchObject({ x1: 10, words: 10, y: 0 })
     expect(marks.get(2)).toMatchObject({ x2: 290, words: 100, y: 40 })
   })
 
-  test('a step between two ends is between them, one before or after all is at the edge', () => {
+  test('a step between two endpoints is placed between them, and a step outside all intervals is at the edge', () => {
     const { x, marks, width } = layOutIntervals([one(1, 'a', 10, 20), one(2, 'a', 30, 40)], ['a'], SIZE)
     const end = marks.get(1)?.x2 ?? 0
     const next = marks.get(2)?.x1 ?? 0
@@ -97,7 +97,7 @@ describe('intervals over each other', () => {
     expect([x(0), x(41)]).toEqual([0, width])
   })
 
-  test('what is not over ends after everything else', () => {
+  test('an unfinished interval ends after all other intervals', () => {
     const { x, marks } = layOutIntervals([one(1, 'a', 1, Infinity), one(2, 'b', 2, 3)], ['a', 'b'], SIZE)
     expect(marks.get(1)?.x2).toBeGreaterThan(marks.get(2)?.x2 ?? 0)
     expect(x(3)).toBe(marks.get(2)?.x2)

@@ -12,7 +12,7 @@ test('only an invariant that must always hold can be violated', () => {
   expect(invariantStatus(safety, undecided('no reads yet'), {})).toBe('pending')
 })
 
-test('each status has its own words, and numbers have their noun', () => {
+test('each status has its own text, and node and key numbers come with a noun', () => {
   const cases = [
     [safety, HOLDS],
     [liveness, holdsUnless([44, 50])],

@@ -19,7 +19,7 @@ function recordingOf(name: string): Recorded {
   return { protocol, recording: recorded(protocol, scenario) }
 }
 
-/** The messages of a frame as `kind>receiver`, by their tone. */
+/** Returns the messages of a frame as `kind>receiver`, grouped by tone. */
 function tonesAt({ recording }: Recorded, cursor: number) {
   const found = { told: [], next: [], waiting: [], lost: [] } as Record<string, string[]>
   for (const { record, look } of shownMessages(recording.frame(cursor)))
@@ -30,7 +30,7 @@ function tonesAt({ recording }: Recorded, cursor: number) {
 const firstStepOfKind = ({ recording }: Recorded, kind: string) =>
   recording.steps.find((step) => step.kind === kind).index
 
-/** Compares the tone of each message with the sentence, at every stop of a scenario. */
+/** Compares the tone of each message with the narration, at every stop of a scenario. */
 function checkTones(name: string) {
   const { protocol, recording } = recordingOf(name)
   const mistakes: string[] = []
@@ -45,7 +45,7 @@ function checkTones(name: string) {
     const sent = shown.filter((one) => one.look.sentNow && isQuoted(one))
     quotedMessages += sent.length
     const pale = sent.filter(({ look }) => look.tone !== 'told' && look.tone !== 'lost')
-    // Where the sentence quotes what was sent, nothing that it leaves out is vivid.
+    // If the narration quotes a sent message, messages that it does not mention must not be highlighted.
     const unnamed = shown.filter(
       (one) => sent.length > 0 && one.look.tone === 'told' && !isQuoted(one) && !named.has(one.record.to),
     )
@@ -57,8 +57,8 @@ function checkTones(name: string) {
   return { mistakes, quotedMessages }
 }
 
-describe('the vivid message', () => {
-  // The ring of 4,096 nodes has the steps of a lookup, which the small ones have, too.
+describe('the highlighted message', () => {
+  // The ring of 4,096 nodes is skipped, because the small rings cover the same lookup steps.
   const names = shortNames.filter((name) => name !== 'chord-4096-nodes')
   testScenarios(names, 'is the one that the sentence names, at every step of %s', (name) => {
     expect(checkTones(name).mistakes).toEqual([])
@@ -72,37 +72,37 @@ describe('the vivid message', () => {
     },
   )
 
-  test('is the piece that a worker sends, not the question that arrives next', () => {
+  test('is the data that a worker sends, not the request that arrives next', () => {
     const run = recordingOf('mapreduce-worker-fails')
     const { told, next, waiting } = tonesAt(run, 261)
     expect({ told, next }).toEqual({ told: ['piece>w2'], next: ['fetch>w2'] })
     expect(waiting).toHaveLength(1)
   })
 
-  test('is none where the sentence speaks of what arrived: the next to arrive has an outline', () => {
+  test('is absent if the narration describes an arrival, and the next message to arrive is outlined', () => {
     const run = recordingOf('quorum-put-k14')
     expect(tonesAt(run, 6)).toEqual({ told: [], next: ['refused>writer'], waiting: ['ack>writer'], lost: [] })
   })
 
-  test('is all of them where the sentence speaks of several', () => {
+  test('includes every message if the narration mentions several', () => {
     expect(tonesAt(recordingOf('quorum-put-k14'), 9).told).toEqual(['read>N1', 'read>N3'])
   })
 
-  test('is the one that was delayed by hand', () => {
+  test('is the message that the user delayed', () => {
     const run = recordingOf('quorum-write-back')
     expect(tonesAt(run, 2).told).toHaveLength(1)
   })
 })
 
-describe('a lost message is shown by the step that loses it', () => {
-  test('dropped on its way', () => {
+describe('a lost message is shown only at the step that loses it', () => {
+  test('when it is dropped in flight', () => {
     const run = recordingOf('chord-lost-notify')
     const at = firstStepOfKind(run, 'drop')
     expect(tonesAt(run, at).lost).toEqual(['notify>58'])
     expect(tonesAt(run, at + 1).lost).toEqual([])
   })
 
-  test('at a receiver that is down', () => {
+  test('when its receiver is down', () => {
     const run = recordingOf('chord-replicas-15')
     const lost = shownMessages(run.recording.frame(firstStepOfKind(run, 'lost')))
     expect(lost.map(({ look }) => look)).toMatchObject([{ tone: 'lost', lostAtReceiver: true }])

@@ -11,7 +11,7 @@ const room = (width: number): LabelRoom => ({
   width: (text) => text.length * 7,
 })
 
-/** Milestones at growing steps, with labels of any length. */
+/** Milestones at increasing steps, with labels of random length. */
 const story = fc
   .uniqueArray(fc.record({ step: fc.integer({ min: 0, max: 100 }), length: fc.integer({ min: 1, max: 30 }) }), {
     selector: ({ step }) => step,
@@ -39,7 +39,7 @@ describe('the labels of milestones', () => {
     )
   })
 
-  test('never leave their room', () => {
+  test('stay within the available space', () => {
     fc.assert(
       fc.property(story, widths, (milestones, width) => {
         for (const { left, right } of labelsOf(milestones, width)) {
@@ -50,7 +50,7 @@ describe('the labels of milestones', () => {
     )
   })
 
-  test('stand under their dots', () => {
+  test('are placed under their dots', () => {
     fc.assert(
       fc.property(story, widths, (milestones, width) => {
         for (const { left, right, x } of labelsOf(milestones, width)) {
@@ -61,12 +61,12 @@ describe('the labels of milestones', () => {
     )
   })
 
-  test('stand in the middle where there is room', () => {
+  test('are centered if there is enough space', () => {
     const [label] = labelsOf([{ step: 50, label: 'halfway' }], 1000)
     expect(label).toEqual({ left: 500 - 49 / 2, right: 500 + 49 / 2, x: 500 })
   })
 
-  test('two that are too near for the middle stand on either side', () => {
+  test('move apart if two are too close to be centered', () => {
     const labels = labelsOf(
       [
         { step: 50, label: '44 adopts 50' },
@@ -79,7 +79,7 @@ describe('the labels of milestones', () => {
     expect(labels[1]?.right).toBeGreaterThan(540 + 45)
   })
 
-  test('the last one is kept where not all fit', () => {
+  test('keep the last label if not all of them fit', () => {
     const crowd = Array.from({ length: 20 }, (_, i) => ({ step: 80 + i, label: `milestone ${i}` }))
     const placed = placeMilestones(crowd, stepAxis({ first: 0, last: 100 }, 500), room(500))
     expect(placed.at(-1)).toMatchObject({ step: 99, text: 'milestone 19' })
@@ -88,7 +88,7 @@ describe('the labels of milestones', () => {
 })
 
 describe('the dots of milestones', () => {
-  test('without a label keep their distance', () => {
+  test('keep a minimum distance unless both have labels', () => {
     fc.assert(
       fc.property(story, widths, (milestones, width) => {
         const dots = placeMilestones(milestones, stepAxis({ first: 0, last: 100 }, width), room(width))
@@ -102,13 +102,13 @@ describe('the dots of milestones', () => {
   })
 })
 
-test('milestones in a window are those between its ends, both included', () => {
+test('a window includes the milestones at both of its ends', () => {
   const all = [0, 3, 7, 7, 9].map((step, i) => ({ step, label: `${step}-${i}` }))
   expect(milestonesIn(all, { first: 3, last: 7 }).map(({ label }) => label)).toEqual(['3-1', '7-2', '7-3'])
   expect(milestonesIn(all, { first: 4, last: 6 })).toEqual([])
 })
 
-test('what happens again says which time it is, in a recording that grows, too', () => {
+test('a repeated milestone is numbered, even while the recording grows', () => {
   const all = ['get sent', 'get returns 1', 'get sent'].map((label, step) => ({ step, label }))
   const labels = () => milestonesIn(all, { first: 0, last: 9 }).map(({ label }) => label)
   expect(labels()).toEqual(['get sent', 'get returns 1', 'get sent (2)'])

@@ -3,7 +3,7 @@ import { mapreduce } from '../../../src/protocols/mapreduce/protocol.ts'
 import { turnsOf } from '../../../src/scene/propertyHistory.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
-test('what a job works towards has not broken when there is a job to judge: it turns once, when it holds', () => {
+test('a job’s eventual property is not reported as violated when the job starts, and changes once, when it holds', () => {
   const recording = recorded(mapreduce, publicScenario('mapreduce-hello-world'))
   const turns = mapreduce.suite.properties.map((property, i) => turnsOf(recording, property, i))
   const named = Object.fromEntries(mapreduce.suite.properties.map(({ name }, i) => [name, turns[i]]))

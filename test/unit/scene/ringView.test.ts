@@ -23,7 +23,7 @@ const stage = { width: 800, height: 600 }
 const ids = fc
   .uniqueArray(fc.integer({ min: 0, max: size - 1 }), { minLength: 1, maxLength: 300 })
   .map((list) => list.sort((a, b) => a - b))
-/** A camera that shows the surroundings of an identifier. */
+/** A camera that is centered on a random identifier. */
 const camera = fc
   .record({ k: fc.double({ min: 1, max: 300, noNaN: true }), id: fc.integer({ min: 0, max: size - 1 }) })
   .map(({ k, id }) => {
@@ -31,12 +31,12 @@ const camera = fc
     return { k, x: 400 - at.x * k, y: 300 - at.y * k }
   })
 
-describe('a ring that is looked at closely', () => {
-  test('the whole of it is the layout itself', () => {
+describe('a zoomed ring', () => {
+  test('the default camera leaves the layout unchanged', () => {
     expect(zoomedLayout(layout, HOME)).toBe(layout)
   })
 
-  test('positions spread about the camera, and what is drawn keeps its size', () => {
+  test('zooming spreads the positions apart, but shapes keep their size', () => {
     fc.assert(
       fc.property(camera, fc.integer({ min: 0, max: size - 1 }), (seen, id) => {
         const zoomed = zoomedLayout(layout, seen)
@@ -49,7 +49,7 @@ describe('a ring that is looked at closely', () => {
     )
   })
 
-  test('in a stage of another size the point in the middle stays in the middle', () => {
+  test('resizing the stage keeps the same point in the center', () => {
     const before = { layout, middle: { x: 400, y: 300 } }
     const after = {
       layout: { ...layout, centre: { x: 260, y: 410 }, radius: 130 },
@@ -59,7 +59,7 @@ describe('a ring that is looked at closely', () => {
       fc.property(camera, (seen) => {
         const moved = carriedOver(seen, before, after)
         expect(moved.k).toBe(seen.k)
-        // As parts of the radius from the centre of the ring.
+        // Returns a point's offset from the center of the ring, in units of the radius.
         const middleOf = ({ centre, radius }: RingLayout, { x, y }: { x: number; y: number }) => [
           (x - centre.x) / radius,
           (y - centre.y) / radius,
@@ -72,13 +72,13 @@ describe('a ring that is looked at closely', () => {
     )
   })
 
-  test('4,096 nodes come so close that each has the room of its identifier', () => {
+  test('the maximum zoom leaves space for the label of each of 4,096 nodes', () => {
     const gap = (2 * Math.PI * layout.radius * closest(layout, 4096)) / 4096
     expect(gap).toBeGreaterThan(90)
     expect(closest(layout, 40)).toBe(8)
   })
 
-  test('the pieces on screen hold exactly the identifiers that are on screen', () => {
+  test('the visible arcs contain exactly the identifiers that are on screen', () => {
     const box = boxOf(stage, 40)
     fc.assert(
       fc.property(camera, fc.array(fc.integer({ min: 0, max: size - 1 }), { minLength: 50 }), (seen, some) => {
@@ -92,7 +92,7 @@ describe('a ring that is looked at closely', () => {
     )
   })
 
-  test('the nodes on pieces are all that lie on them, and one more at each end', () => {
+  test('the nodes to draw are those on the visible arcs, plus one more at each end', () => {
     const piece = fc
       .record({ from: fc.nat({ max: size - 1 }), length: fc.nat({ max: size }) })
       .map(({ from, length }) => ({ from, to: from + length }))
@@ -108,7 +108,7 @@ describe('a ring that is looked at closely', () => {
     )
   })
 
-  test('where nothing is on screen nothing is drawn', () => {
+  test('nothing is drawn if the ring is off screen', () => {
     const inside = zoomedLayout(layout, { k: 40, x: -400 * 39, y: -300 * 39 })
     expect(piecesIn(inside, boxOf(stage))).toEqual([])
     expect(indicesOn([], [1, 2, 3], size)).toEqual([])
@@ -116,7 +116,7 @@ describe('a ring that is looked at closely', () => {
 })
 
 describe('the node at a point', () => {
-  test('is the nearest on the ring', () => {
+  test('is the nearest node on the ring', () => {
     fc.assert(
       fc.property(ids, camera, fc.nat({ max: size - 1 }), (sorted, seen, id) => {
         const zoomed = zoomedLayout(layout, seen)
@@ -133,14 +133,14 @@ describe('the node at a point', () => {
     )
   })
 
-  test('is found across 0, and is none beside the ring', () => {
+  test('is found across identifier 0, and is undefined away from the ring', () => {
     const last = size - 200
     expect(nodeNear(layout, [5000, last], pointOf(layout, 10), 14)).toBe(last)
     expect(nodeNear(layout, [0], layout.centre, 14)).toBeUndefined()
     expect(nodeNear(layout, [], pointOf(layout, 10), 14)).toBeUndefined()
   })
 
-  test('an identifier is found again at its point', () => {
+  test('converting an identifier to a point and back gives the same identifier', () => {
     fc.assert(
       fc.property(fc.nat({ max: size - 1 }), (id) => {
         const found = idAt(layout, pointOf(layout, id))
@@ -151,8 +151,8 @@ describe('the node at a point', () => {
   })
 })
 
-describe('identifiers beside nodes', () => {
-  test('thin out so that no two cover each other; the first always stands', () => {
+describe('node labels', () => {
+  test('are thinned out so that none overlap, and the first is always shown', () => {
     let pairs = 0
     fc.assert(
       fc.property(ids, fc.double({ min: 1, max: 60, noNaN: true }), (sorted, k) => {
@@ -171,7 +171,7 @@ describe('identifiers beside nodes', () => {
     expect(pairs).toBeGreaterThan(100)
   })
 
-  test('stay the same while the ring is moved', () => {
+  test('do not change while the ring is panned', () => {
     const sorted = Array.from({ length: 500 }, (_, i) => (i * 7919 * 7919) % size).sort((a, b) => a - b)
     const shown = [0, -900].map((x) => {
       const hasRoom = roomForLabels(zoomedLayout(layout, { k: 12, x, y: x / 2 }), sorted)
@@ -186,13 +186,13 @@ describe('identifiers beside nodes', () => {
 describe('the dial', () => {
   const ticks = (path: string) => path.split('M').length - 1
 
-  test('one tick an identifier up to 64, else 64', () => {
+  test('has one tick per identifier, up to 64 ticks', () => {
     expect(ticks(dial({ ...layout, size: 32 }, []).path)).toBe(32)
     expect(ticks(dial({ ...layout, size: 64 }, []).path)).toBe(64)
     expect(ticks(dial(layout, []).path)).toBe(64)
   })
 
-  test('a ring that is spread has finer ticks, on screen only', () => {
+  test('has finer ticks when zoomed in, and draws only the visible ticks', () => {
     const zoomed = zoomedLayout(layout, { k: 64, x: 400 - 400 * 64, y: 300 - 60 * 64 })
     const pieces = piecesIn(zoomed, boxOf(stage))
     const { path, labels } = dial(zoomed, [], [], pieces)
@@ -202,13 +202,13 @@ describe('the dial', () => {
     for (const { id } of labels) expect(id % (size / 4096)).toBe(0)
   })
 
-  test('never finer than the identifiers', () => {
+  test('never has more ticks than identifiers', () => {
     const small = zoomedLayout({ ...layout, size: 128 }, { k: 8, x: 0, y: 0 })
     expect(ticks(dial(small, []).path)).toBe(128)
   })
 })
 
-test('no number of the dial stands under a long pointer that the edge of the stage makes lower', () => {
+test('no dial label overlaps a long pointer that the edge of the stage has flattened', () => {
   const low: RingLayout = { centre: { x: 400, y: 200 }, radius: 140, size: 64, zoom: 1, height: 384 }
   const [from, to] = [0, 50] as const
   const line = successorPath(low, from, to, 18, 18).match(/-?[\d.]+/g) ?? []
@@ -226,7 +226,7 @@ describe('the pointer of a node that is its own successor', () => {
     return numbers.flatMap((x, i) => (i % 2 === 0 ? [{ x, y: numbers[i + 1] as number }] : []))
   }
 
-  test('is a loop at the node, outside the ring, instead of a circle around it', () => {
+  test('is a small loop outside the ring, not a circle around the ring', () => {
     const at = pointOf(low, 16)
     for (const point of pointsOf(16)) {
       expect(distance(point, low.centre)).toBeGreaterThan(low.radius)
@@ -236,7 +236,7 @@ describe('the pointer of a node that is its own successor', () => {
     expect((from as Point).y).toBeLessThan((to as Point).y)
   })
 
-  test('stays in the drawing where there is little room', () => {
+  test('stays inside the figure when space is tight', () => {
     const [from, one, other, to] = pointsOf(32) as [Point, Point, Point, Point]
     const middle = pointAt({ from, control: one, control2: other, to }, 0.5)
     expect(middle.y).toBeLessThanOrEqual(384)
@@ -244,7 +244,7 @@ describe('the pointer of a node that is its own successor', () => {
   })
 })
 
-test('wherever one looks, and however closely, a part of the ring stays in sight', () => {
+test('part of the ring stays visible at every pan and zoom', () => {
   fc.assert(
     fc.property(
       fc.double({ min: 1, max: 200, noNaN: true }),
@@ -260,7 +260,7 @@ test('wherever one looks, and however closely, a part of the ring stays in sight
       },
     ),
   )
-  // The middle of the ring, closely: without this, nothing.
+  // Without the correction, zooming in on the center of the ring would show nothing.
   const middle = { k: 20, x: -19 * layout.centre.x, y: -19 * layout.centre.y }
   expect(piecesIn(zoomedLayout(layout, middle), boxOf(stage))).toEqual([])
   expect(withRingInSight(layout, HOME)).toBe(HOME)

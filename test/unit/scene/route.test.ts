@@ -18,7 +18,7 @@ function routes(name: string): string[] {
 }
 
 describe('the route of a request', () => {
-  test('grows hop by hop, and stays while the answer travels and when it has arrived (CS162 slide 13)', () => {
+  test('grows hop by hop, and stays visible while the answer travels and after it arrives (CS162 slide 13)', () => {
     const whole = '4→8 8→15 15→20 20→32 32→35 35→44'
     const hops = whole.split(' ')
     expect(routes('chord-lookup-37')).toEqual([
@@ -30,13 +30,13 @@ describe('the route of a request', () => {
     ])
   })
 
-  test('is that of join(50) until 50 knows its successor; stabilize and notify have none', () => {
+  test('is shown for join(50) until node 50 learns its successor, but not for stabilize or notify', () => {
     const all = routes('chord-join-50')
     expect(all[6]).toBe('50→15 15→20 20→32 32→35 35→44')
     expect(all.slice(8).every((route) => route === '')).toBe(true)
   })
 
-  test('goes on past a node that did not answer, which is not on it', () => {
+  test('drops a node that did not answer, and continues past it', () => {
     const all = routes('chord-4096-nodes')
     expect(all.at(-1)).toBe(
       '297→524710 524710→787168 787168→820376 820376→854054 854054→871266 871266→872575 872575→873494',

@@ -21,7 +21,7 @@ const ROOM = { lanes: 7, hideIdle: false }
 const BAND = { top: 18, bottom: 106 }
 const MEMBERS = { laneState: () => 'member' as const }
 
-/** A built-in scenario, recorded to its end, with more actions. */
+/** Records a built-in scenario to its end, with extra actions. */
 function record(name: string, ...actions: Document[]): Recording<unknown> {
   const document = JSON.parse(publicText(name)) as { actions: Document[] }
   return recorded(protocolOf('chord'), read({ ...document, actions: [...document.actions, ...actions] }))
@@ -36,7 +36,7 @@ function layOut(recording: Recording<unknown>, first = 0, last = recording.lengt
 const join = record('chord-join-50')
 
 describe('the lanes', () => {
-  test('lie in their band, evenly and on half pixels', () => {
+  test('are inside their band and aligned to half pixels', () => {
     for (let count = 1; count <= 7; count++) {
       const heights = laneHeights(count, BAND)
       expect(heights).toHaveLength(count)
@@ -48,11 +48,11 @@ describe('the lanes', () => {
     }
   })
 
-  test('five stand as they are drawn in the design', () => {
+  test('five lanes have the positions given in the design', () => {
     expect(laneHeights(5, { top: 18, bottom: 109 })).toEqual([25.5, 44.5, 63.5, 82.5, 101.5])
   })
 
-  test('a node that is down has a stretch from its crash to its recovery', () => {
+  test('a node is marked as down from its crash to its recovery', () => {
     const recording = record('chord-join-50', { do: 'crash', node: 8 }, { do: 'recover', node: 8 })
     const [crash, recovery] = recording.steps.filter(({ kind }) => kind === 'crash' || kind === 'recover')
     const axis = stepAxis({ first: 0, last: recording.length }, 1064)
@@ -70,10 +70,10 @@ describe('the lanes', () => {
   })
 })
 
-describe('folding the lanes', () => {
+describe('collapsing lanes', () => {
   const window = { first: 0, last: join.length }
 
-  test('keeps all where there is room', () => {
+  test('keeps all lanes if there is enough space', () => {
     const shown = foldLanes(undefined, LANES, join, window, 8, ROOM)
     expect(shown).toEqual({ addresses: LANES, folded: 0, foldedAreIdle: true })
   })
@@ -88,18 +88,18 @@ describe('folding the lanes', () => {
     expect(messages.filter(({ lost }) => lost)).toMatchObject([{ id }])
   })
 
-  test('folds idle nodes first', () => {
+  test('collapses idle nodes first', () => {
     const all = [4, 8, ...LANES]
     const shown = foldLanes(undefined, all, join, window, 8, ROOM)
     expect(shown).toEqual({ addresses: LANES, folded: 2, foldedAreIdle: true })
   })
 
-  test('keeps those nearest to the cursor, in their order', () => {
+  test('keeps the nodes that are active nearest to the cursor, in their original order', () => {
     const shown = foldLanes(undefined, LANES, join, window, 14, { ...ROOM, lanes: 3 })
     expect(shown).toEqual({ addresses: [44, 50, 58], folded: 4, foldedAreIdle: false })
   })
 
-  test('does not change while it shows the current steps', () => {
+  test('keeps the same lanes as long as they show the current steps', () => {
     const room = { ...ROOM, lanes: 4 }
     let shown = foldLanes(undefined, LANES, join, window, 0, room)
     let changes = 0
@@ -114,7 +114,7 @@ describe('folding the lanes', () => {
     expect(changes).toBeLessThan(join.length / 3)
   })
 
-  test('stays as it is where only some of the nodes have something to tell', () => {
+  test('keeps the same lanes throughout if only a few nodes have relevant events', () => {
     const room = { lanes: 3, hideIdle: false, telling: new Set([44, 58]) }
     const first = foldLanes(undefined, LANES, join, window, 0, room)
     expect(first.addresses).toEqual(expect.arrayContaining([44, 58]))
@@ -122,7 +122,7 @@ describe('folding the lanes', () => {
       expect(foldLanes(first, LANES, join, window, cursor, room)).toBe(first)
   })
 
-  test('hides idle nodes where there is little height', () => {
+  test('hides idle nodes if there is little height', () => {
     const shown = foldLanes(undefined, [4, 8, 44, 50, 58], join, { first: 8, last: 16 }, 8, {
       lanes: 5,
       hideIdle: true,
@@ -131,10 +131,10 @@ describe('folding the lanes', () => {
   })
 })
 
-describe('the marks', () => {
+describe('the markers', () => {
   const layout = layOut(join)
 
-  test('every event stands on the lane of its node', () => {
+  test('every event is on the lane of its node', () => {
     expect(layout.events).toHaveLength(16)
     for (const event of layout.events) {
       const lane = layout.lanes.find(({ address }) => address === join.step(event.step)?.node)
@@ -142,12 +142,12 @@ describe('the marks', () => {
     }
   })
 
-  test('an event says what it is', () => {
+  test('an event’s symbol shows its kind and whether it changed the state', () => {
     const glyphs = layout.events.map(({ glyph, changed }) => (changed ? `${glyph}!` : glyph))
     expect(glyphs.slice(0, 8)).toEqual(['ring', 'dot', 'dot', 'dot', 'dot', 'dot', 'dot!', 'ring'])
   })
 
-  test('that a request waits for its answer is no change', () => {
+  test('a pending request does not count as a state change', () => {
     const config = { variant: 'paper', successors: 3, routing: 'finger' }
     const lookup = recordedChord(chordScenario([{ do: 'lookup', from: 4, key: 37 }], { config }))
     const nodes = lookup.addressesAt(0)
@@ -156,7 +156,7 @@ describe('the marks', () => {
     expect(events.filter(({ changed }) => changed)).toEqual([])
   })
 
-  test('a message leads from its sending to its arrival', () => {
+  test('a message’s line goes from its send event to its arrival', () => {
     const mark = layout.messages.find(({ id }) => id === 1)
     if (mark === undefined) throw new Error('the first message is not drawn')
     expect(mark.from).toEqual({ x: 66.5, y: layout.lanes[5]?.y })
@@ -164,12 +164,12 @@ describe('the marks', () => {
     expect(pointOnLine(mark, 99.75).y).toBeCloseTo((mark.from.y + mark.to.y) / 2)
   })
 
-  test('a message is to come, on its way, or over', () => {
+  test('a message is in the future, in flight or in the past, depending on the cursor', () => {
     const mark = layout.messages.find(({ sentStep }) => sentStep === 10)
     expect([9, 10, 11].map((cursor) => mark && tenseOf(mark, cursor))).toEqual(['future', 'now', 'past'])
   })
 
-  test('all of them lie within the axis', () => {
+  test('all messages are within the axis', () => {
     for (const { from, to } of layout.messages) {
       for (const { x } of [from, to]) {
         expect(x).toBeGreaterThanOrEqual(0)
@@ -178,12 +178,12 @@ describe('the marks', () => {
     }
   })
 
-  test('messages between lanes that are not shown are left out', () => {
+  test('messages between hidden lanes are omitted', () => {
     const some = layOut(join, 0, 16, [50, 58])
     expect(some.messages.map(({ sentStep }) => sentStep)).toEqual([8, 9, 10, 11])
   })
 
-  test('steps that stand close together are drawn smaller', () => {
+  test('closely spaced steps are drawn smaller', () => {
     expect(layout.scale).toBe(1)
     const axis = stepAxis({ first: 0, last: 100 }, 600)
     const extent = { recorded: join.length, recordingOn: false }
@@ -201,7 +201,7 @@ describe('a message that does not arrive', () => {
     expect(mark?.to.x).toBeCloseTo(((drop?.index ?? 0) * 1064) / lost.length)
   })
 
-  test('is not known to be lost while the recording has not come so far', () => {
+  test('is not shown as lost until the recording reaches that step', () => {
     const lost = record('chord-lost-notify')
     const axis = stepAxis({ first: 0, last: 10 }, 1064)
     const layout = layOutSpaceTime(lost, { recorded: 10, recordingOn: true }, LANES, axis, BAND, MEMBERS)
@@ -210,7 +210,7 @@ describe('a message that does not arrive', () => {
 })
 
 describe('a window of a trace', () => {
-  test('has the messages that were on their way at its start', () => {
+  test('includes the messages that were in flight at its start', () => {
     expect(messagesIn(join, { first: 3, last: 5 }).map(({ sentStep }) => sentStep)).toEqual([3, 4, 5])
     const long = record('chord-join-50', { do: 'maintain', rounds: 1 })
     for (let first = 0; first < long.length; first++) {
@@ -222,27 +222,27 @@ describe('a window of a trace', () => {
   })
 })
 
-describe('the mark under the pointer', () => {
+describe('the marker under the pointer', () => {
   const layout = layOut(join)
 
-  test('is an event before a line', () => {
+  test('is an event in preference to a message line', () => {
     const event = layout.events[4] ?? { x: 0, y: 0, step: 0 }
     expect(nearestMark(layout, { x: event.x + 2, y: event.y + 2 }, 9)).toEqual({ event: event.step })
   })
 
-  test('is the nearest line otherwise', () => {
+  test('is the nearest message line if no event is near', () => {
     const mark = layout.messages[0]
     if (mark === undefined) throw new Error('there is no message')
     const middle = pointOnLine(mark, (mark.from.x + mark.to.x) / 2)
     expect(nearestMark(layout, { ...middle, y: middle.y + 3 }, 9)).toEqual({ message: mark.id })
   })
 
-  test('is none in the open', () => {
+  test('is undefined in an empty area', () => {
     expect(nearestMark(layout, { x: 1000, y: 25 }, 9)).toBeUndefined()
   })
 })
 
-test('a property that must always hold and does not is marked where it does not', () => {
+test('an invariant is marked at the steps where it is violated', () => {
   const recording = record('chord-join-50', { do: 'crash', node: 35 })
   const { properties } = protocolOf('chord').suite
   const crash = recording.steps.find(({ kind }) => kind === 'crash')?.index ?? 0
@@ -252,11 +252,11 @@ test('a property that must always hold and does not is marked where it does not'
   ])
 })
 
-/** Where the labels begin, as the scrubber places them. */
+/** The offset at which the scrubber places its labels. */
 const LABELS_BELOW_TRACK = 11
 
 describe('the rows of the timeline', () => {
-  test('lie one above the other whatever is shown', () => {
+  test('are stacked without overlap in every configuration', () => {
     for (const height of [128, 176, 240]) {
       for (const overview of [false, true]) {
         const { lanes, overviewY, trackY, gripTop } = plotRows({
@@ -268,7 +268,7 @@ describe('the rows of the timeline', () => {
         })
         expect(lanes.top).toBeLessThan(lanes.bottom)
         expect(lanes.bottom).toBeLessThan(gripTop)
-        // Both have names of 13 px beside them.
+        // Both rows have labels that are 13 px high.
         if (overview) expect(lanes.bottom + 12).toBeLessThan(overviewY)
         expect(overviewY).toBeLessThan(trackY)
         expect(trackY + 38).toBeLessThan(height)
@@ -276,7 +276,7 @@ describe('the rows of the timeline', () => {
     }
   })
 
-  test('leave labels for fingers under the track, however low the timeline is', () => {
+  test('leave space for touch-sized labels below the track, even in a short timeline', () => {
     for (const height of [136, 160, 176]) {
       const { trackY } = plotRows({ height, overview: false, hint: false, scrubberOnly: false, touch: true })
       expect(height - (trackY + LABELS_BELOW_TRACK)).toBeGreaterThanOrEqual(38)

@@ -23,7 +23,7 @@ describe('the window of steps', () => {
     )
   })
 
-  test('serves again when it is asked again', () => {
+  test('is reused if the cursor has not moved', () => {
     fc.assert(
       fc.property(walk, ([length, places]) => {
         let window = followWindow(undefined, 0, length)
@@ -36,7 +36,7 @@ describe('the window of steps', () => {
     )
   })
 
-  test('stepping through a long trace turns it over rarely', () => {
+  test('shifts only rarely while stepping through a long trace', () => {
     let window = followWindow(undefined, 0, 2000)
     let turns = 0
     for (let cursor = 1; cursor <= 2000; cursor++) {
@@ -47,7 +47,7 @@ describe('the window of steps', () => {
     expect(turns).toBeLessThan(2000 / (WINDOW_STEPS / 2))
   })
 
-  test('stepping to and fro at its end does not turn it over again', () => {
+  test('does not shift again when stepping back and forth at its edge', () => {
     const window = followWindow(followWindow(undefined, 0, 2000), WINDOW_STEPS - 1, 2000)
     for (const cursor of [-1, 1, 0]) {
       expect(followWindow(window, WINDOW_STEPS - 1 + cursor, 2000)).toBe(window)
@@ -56,7 +56,7 @@ describe('the window of steps', () => {
 })
 
 describe('the axis', () => {
-  test('gives back the step that it placed', () => {
+  test('converts a step to a position and back', () => {
     const axis = stepAxis({ first: 40, last: 140 }, 1064)
     for (let step = 40; step <= 140; step++) expect(axis.stepAt(axis.x(step))).toBe(step)
   })
@@ -67,16 +67,16 @@ describe('the axis', () => {
     expect(axis.stepAt(5000)).toBe(140)
   })
 
-  test('a recording without steps has an axis all the same', () => {
+  test('exists even for a recording without steps', () => {
     expect(stepAxis({ first: 0, last: 0 }, 100).x(0)).toBe(0)
   })
 
-  test('an open end leaves room for one step more', () => {
+  test('leaves space for one more step if the run has not ended', () => {
     expect(stepAxis({ first: 0, last: 9 }, 100, true).x(9)).toBe(90)
   })
 })
 
-test('between finds what a filter finds', () => {
+test('between() returns the same items as a filter', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 50 })), fc.nat(50), fc.nat(50), (keys, first, last) => {
       const items = keys.toSorted((a, b) => a - b)

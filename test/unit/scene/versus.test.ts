@@ -30,7 +30,7 @@ test.each([
   ['mapreduce-pairs', 'mapreduce-pairs-combined'],
   ['tiers-fan-out', 'tiers-hedged'],
   ['threads-counter', 'threads-counter-lock'],
-])('%s does not differ from itself; beside %s no stop of either is passed over', (first, second) => {
+])('%s has no differences from itself, and comparing it with %s skips no stop of either run', (first, second) => {
   const [a, again, b] = [run(first), run(first), run(second)]
   expect(pair([a, again]).apart).toEqual([])
   expect(atEnd(a, again)).toMatchObject({ nodes: [], checks: [] })
@@ -46,7 +46,7 @@ test.each([
   })
 })
 
-test('a crash that nobody notices is one step apart, and one value', () => {
+test('an unnoticed crash makes the runs differ in one step and one value', () => {
   const a = run('chord-join-50')
   const b = run('chord-join-50', (actions) => [...actions, { do: 'crash', node: 8, at_step: 2 }])
   expect(pair([a, b]).apart).toEqual([{ from: 3, to: 3 }])
@@ -75,7 +75,7 @@ test('states that differ before the events do are reported as such, with one row
   `)
 })
 
-test('runs of two labs meet at the marks that both have', () => {
+test('runs of two labs are aligned at the marks that they share', () => {
   const marks = ['put(1)', 'of one alone', 'get']
   const runs = [
     run('quorum-leader-lost'),
@@ -95,14 +95,14 @@ test('runs of two labs meet at the marks that both have', () => {
 })
 
 test.each(['', 'at/4', 'a/b/0/eNq/vs/c/~eNq/2', 'a/b/vs/c/d/at/0'])(
-  'the address "%s" is written as it is read',
+  'the URL state "%s" survives a round trip',
   (rest) => {
     const own = ['/x/y', '/x/z'] as const
     expect(formatVersus(readVersus(rest, own), own)).toBe(rest)
   },
 )
 
-test('in the tree, a branch that forks before its parent began leaves the trunk, and no lines cross', () => {
+test('in the branch tree, a branch that forks before its parent starts is attached to the trunk, and no lines cross', () => {
   const fork = (id: number, parent: number, at_step: number) => ({
     id,
     origin: { parent, action: { at_step } },
@@ -115,7 +115,7 @@ test('in the tree, a branch that forks before its parent began leaves the trunk,
   ])
 })
 
-test('a check that only one of two labs has is no difference', () => {
+test('an invariant that only one of two labs has is not reported as a difference', () => {
   const { label } = protocolOf('raft').suite.properties.find(({ name }) => name === 'Linearizable')
   expect(atEnd(run('quorum-leader-lost'), run('raft-leader-kept')).checks).toMatchObject([{ label }])
 })

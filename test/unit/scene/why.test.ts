@@ -18,7 +18,7 @@ function asking(name: string, horizon?: number) {
   return { recording, why }
 }
 
-test('44 adopts 50 because of its own question and the notify that 58 got, and of nothing else', () => {
+test('node 44 adopts node 50 only because of its own stabilize request and the notify that node 58 received', () => {
   expect(
     asking('chord-join-50')
       .why(15)
@@ -26,7 +26,7 @@ test('44 adopts 50 because of its own question and the notify that 58 got, and o
   ).toEqual([15, 14, 11, 13])
 })
 
-test('MPI is offered next because of what Hadoop was allocated', () => {
+test('MPI gets the next offer because of Hadoop’s allocation', () => {
   const { recording, why } = asking('mesos-two-frameworks')
   const [, cause] = why(26)
   expect(recording.step(cause.step)).toMatchObject({ index: 18, from: 'Hadoop', input: { kind: 'accept' } })
@@ -35,7 +35,7 @@ test('MPI is offered next because of what Hadoop was allocated', () => {
   )
 })
 
-test('a stale get names the write that was late, but not to who may have to predict its arrival', () => {
+test('a stale get names the late write, unless the user may still have to predict its arrival', () => {
   const missed = (horizon?: number) =>
     asking('quorum-stale-read', horizon)
       .why(34)
@@ -49,14 +49,14 @@ test('a stale get names the write that was late, but not to who may have to pred
   expect(missed(34)).toEqual([])
 })
 
-test('a lost update goes back to the read', () => {
+test('a lost update is traced back to the read', () => {
   const { recording, why } = asking('threads-counter')
   const read = why(16).at(-1)
   expect(recording.step(read.step)).toMatchObject({ index: 8, node: 'B', input: { before: 0, value: 0 } })
   expect(plain(read.sentence)).toMatchInlineSnapshot(`"Thread B reads 0 from the shared variable “counter”."`)
 })
 
-test('a read goes back to the write of another thread, though memory answers as routine', () => {
+test('a read is traced back to another thread’s write, although the memory’s reply is a background event', () => {
   const { recording, why } = asking('threads-counter-lock')
   const [, cause] = why(22)
   expect(recording.step(cause.step)).toMatchObject({ index: 15, node: 'A', input: { before: 0, value: 1 } })
@@ -73,7 +73,7 @@ test.each([
   'mapreduce-hdfs-write',
   'tiers-hedged',
   'threads-buffer',
-])('%s: causes come earlier and read well, and asking changes nothing', (name) => {
+])('%s: causes precede their effects, their text is well formed, and tracing them changes no state', (name) => {
   const { recording, why } = asking(name)
   const steps = recording.steps.filter((step) => !isRoutine(step)).slice(0, 25)
   const states = () => JSON.stringify(steps.map(({ before, after, input }) => [before, after, input]))
@@ -89,7 +89,7 @@ test.each([
   expect(states()).toBe(before)
 })
 
-test('the longest term wins, with its plural, and none is found within a word', () => {
+test('the glossary matches the longest term, including plurals, and never matches inside a word', () => {
   const pieces = withTerms('Successor lists go back', { successor: '', 'successor list': '', ack: '' })
   expect(pieces.filter(({ term }) => term)).toEqual([{ text: 'Successor lists', term: 'successor list' }])
 })

@@ -8,7 +8,7 @@ const byHand = (tree: BranchTree, id: number) =>
   tree.branch(id).scenario.actions.filter(({ at_step }) => at_step !== undefined)
 
 describe('branches', () => {
-  test('a branch keeps what was done by hand before its fork, not what was done after it', () => {
+  test('a branch keeps the user actions before its fork, but not those after it', () => {
     const first = { do: 'crash', node: 8, at_step: 3 }
     const later = { do: 'drop', message: 9, at_step: 10 }
     const between = { do: 'crash', node: 20, at_step: 5 }
@@ -20,7 +20,7 @@ describe('branches', () => {
     expect(byHand(tree, 3)).toEqual([first, between])
   })
 
-  test('a second intervention at the same step takes the place of the first', () => {
+  test('a second user action at the same step replaces the first', () => {
     const tree = trunk()
       .grow({ parent: 0, action: { do: 'crash', node: 8, at_step: 5 } })
       .grow({ parent: 1, action: { do: 'crash', node: 20, at_step: 5 } })

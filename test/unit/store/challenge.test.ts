@@ -20,7 +20,7 @@ beforeEach(async () => {
   await open(scenario, 10)
 })
 
-test('what a challenge does not allow is refused with what it allows', () => {
+test('a forbidden move is rejected with a description of the allowed moves', () => {
   const refusal = { path: '', text: expect.stringContaining(allowedWords(scenario.allowed)) }
   const notAllowed = session().act({ do: 'crash', node: 50 })
   expect(notAllowed).toEqual([refusal])
@@ -33,12 +33,12 @@ test('what a challenge does not allow is refused with what it allows', () => {
   expect(usedUp[0].text).toMatchInlineSnapshot(
     `"In this challenge, you may only drop one message. You have already used that move. Step back, or click “Try again”."`,
   )
-  // Before it was done, it is still to do.
+  // At a step before the move was made, the move is available again.
   session().goTo(6)
   expect(session().act({ do: 'drop', message: 6 })).toEqual([])
 })
 
-test('each branch is an attempt, judged at its end', () => {
+test('each branch is an attempt, which is evaluated at the end of its run', () => {
   session().act({ do: 'drop', message: 9 })
   session().switchTo(0)
   session().goTo(6)
@@ -58,12 +58,12 @@ test('a solution is shown as a branch that can be undone', () => {
   expect(opened().tree.branches).toHaveLength(1)
 })
 
-test('a branch in which more was done than is allowed does not reach the goal', () => {
+test('a branch with a forbidden move does not reach the goal', () => {
   session().grow({ parent: 0, action: { do: 'crash', node: 50, at_step: 1 } })
   expect(attemptOf(opened(), 1)).toMatchObject({ met: false, isOver: true, parts: [{ met: true }] })
 })
 
-test('one deed leads to the next: only the last branch is an attempt', async () => {
+test('for a sequence of moves, only the last branch counts as an attempt', async () => {
   await open(publicScenario('quorum-challenge-new-then-old'), 8)
   session().act({ do: 'drop', message: 9 })
   expect(attemptsOf(opened())).toMatchObject([{ isOver: false }])
@@ -71,7 +71,7 @@ test('one deed leads to the next: only the last branch is an attempt', async () 
   expect(attemptsOf(opened())).toMatchObject([{ met: true, isOver: true, deeds: [{}, {}] }])
 })
 
-test('what is allowed is said in words', () => {
+test('the allowed moves are described in a phrase', () => {
   expect(allowedWords([{ do: 'drop', times: 2 }])).toMatchInlineSnapshot(`"drop two messages"`)
   expect(
     allowedWords([

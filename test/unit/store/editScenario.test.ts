@@ -21,11 +21,11 @@ const notice = () => useNotices.getState().notices.at(-1)?.title
 const words = () => [opened()?.scenario.title, opened()?.scenario.summary]
 const marks = () => opened()?.recording.milestones.map(({ id }) => id)
 const actionsOnMessages = () => opened()?.scenario.actions.filter(({ message }) => message !== undefined)
-/** The text for a parameter of the open scenario, such as `W = 3`. */
+/** Returns the text for a parameter of the open scenario, such as `W = 3`. */
 const parameterText = (name) => opened().protocol.parameters(opened().scenario)[name]
 const setW = (w) => editScenario('W', (old) => withQuorums(old, { w }))
 
-/** A busy machine records a run in several slices. */
+/** Waits for the recording to finish, because a busy machine records a run in several time slices. */
 const recorded = () => vi.waitFor(() => expect(opened()?.recordingOn).toBe(false), { timeout: 300_000 })
 
 async function openBuiltIn(name) {
@@ -36,7 +36,7 @@ async function openBuiltIn(name) {
   return loaded.scenario
 }
 
-test('an edited run says what was changed; with its first values the scenario is the built-in one again', async () => {
+test('an edited run describes the change, and restoring the original values restores the built-in scenario', async () => {
   const original = await openBuiltIn('quorum-stale-read')
   const [before, beforeMarks] = [words(), marks()]
   setW(3)
@@ -50,7 +50,7 @@ test('an edited run says what was changed; with its first values the scenario is
       "This is “A stale read with W + R ≤ N”, but with W = 3 instead of 1.",
     ]
   `)
-  // What the built-in run is expected to show need not hold for this one.
+  // The expectations of the built-in scenario may not hold for the edited run.
   expect(opened()?.scenario.expect).toEqual([])
   setW(1)
   await recorded()
@@ -58,14 +58,14 @@ test('an edited run says what was changed; with its first values the scenario is
   expect(opened()).toMatchObject({ source: { builtIn: 'quorum-stale-read' }, scenario: original })
 })
 
-test('what a scenario does to messages returns with its values, though another run has no such messages', async () => {
+test('restoring the original values restores the actions on messages, although the edited run lacked those messages', async () => {
   const original = await openBuiltIn('quorum-new-then-old')
   setW(3)
   setW(2)
   expect(opened()?.scenario).toBe(original)
 })
 
-test('the same N is the same run, whichever way the slider went there', async () => {
+test('the same N gives the same run, regardless of the slider’s earlier values', async () => {
   const slide = replicaSlider()
   const setN = (n) => editScenario('N', (old) => slide(old, n))
   const messages = () => opened()?.recording.messages.map(({ message, to }) => [message.kind, to])
@@ -90,7 +90,7 @@ test('the same N is the same run, whichever way the slider went there', async ()
   expect([opened()?.scenario, opened()?.cursor]).toEqual([original, 29])
 })
 
-test('who goes on with an edited run is not told again what is left out of it', async () => {
+test('a user action in an edited run does not repeat the notice about removed actions', async () => {
   await openBuiltIn('quorum-put-at-3-get-at-3')
   const slide = replicaSlider()
   editScenario('N', (old) => slide(old, 4))
@@ -101,7 +101,7 @@ test('who goes on with an edited run is not told again what is left out of it', 
   expect(notice()).toBeUndefined()
 })
 
-test('an edited scenario that comes back by a link knows what it was made of', async () => {
+test('an edited scenario that is reopened from a link remembers its original', async () => {
   const original = await openBuiltIn('quorum-stale-read')
   setW(3)
   const edited = opened()?.scenario
@@ -114,7 +114,7 @@ test('an edited scenario that comes back by a link knows what it was made of', a
   expect(opened()?.source).toEqual({ builtIn: 'quorum-stale-read' })
 })
 
-test('what was done by hand is no part of the built-in scenario', async () => {
+test('a scenario with user actions does not revert to the built-in scenario', async () => {
   const original = await openBuiltIn('quorum-stale-read')
   useSession.getState().goTo(12)
   expect(useSession.getState().act({ do: 'crash', node: 'N1' })).toEqual([])
@@ -126,14 +126,14 @@ test('what was done by hand is no part of the built-in scenario', async () => {
   expect(words()[0]).toMatchInlineSnapshot(`"“A stale read with W + R ≤ N” with your actions"`)
 })
 
-test('the title of a scenario of the user’s own stays; its summary spoke of other values', async () => {
+test('editing the user’s own scenario keeps its title, but clears its outdated summary', async () => {
   const original = await openBuiltIn('quorum-stale-read')
   await useSession.getState().open({ ...original, title: 'Tuesday' }, { builtIn: undefined })
   setW(3)
   expect(words()).toEqual(['Tuesday', ''])
 })
 
-/** Each when the run has ended. */
+/** Performs each action after the run has ended. */
 async function doAtEnd(...actions) {
   for (const action of actions) {
     await recorded()
@@ -144,7 +144,7 @@ async function doAtEnd(...actions) {
 }
 
 test.each([{ dimensions: 3 }, { overlay: 'kademlia' }])(
-  'what was done one after the other stays so with %j, though a dropped message is gone',
+  'sequential actions stay sequential with %j, although a dropped message no longer exists',
   async (values) => {
     await openBuiltIn('overlays-can-lookup')
     usePlayer.getState().seek(1)

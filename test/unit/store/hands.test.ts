@@ -23,7 +23,7 @@ function branchOf(opened: Opened, actions: readonly Action[]) {
 
 const changeIn = (sentence) => sentence.find((part) => part.change !== undefined).change
 
-test('wherever a node is let go, the keys that were named move, and no others', async () => {
+test('wherever a node is dropped, exactly the previewed keys move', async () => {
   const opened = await openAt('chord-join-50', 16)
   const ground = groundOf(opened.frame, focusOf(opened.frame))
   const holders = ({ nodes }: ReturnType<typeof chordResult>) =>
@@ -44,7 +44,7 @@ test('wherever a node is let go, the keys that were named move, and no others', 
 })
 
 test.each(['quorum-cap-stock', 'quorum-stale-read'])(
-  'any two messages of %s change their order as is said',
+  'any two messages of %s swap their order as the preview says',
   async (name) => {
     const opened = await openAt(name, 1)
     const { inFlight } = opened.frame
@@ -63,14 +63,14 @@ test.each(['quorum-cap-stock', 'quorum-stale-read'])(
         expect(predicted.actions).toEqual([{ do: 'deliver', message: held.id }])
         told.atOnce.add(changeIn(predicted.says))
       }
-    // Each outcome has one phrase of its own.
+    // Each outcome has exactly one phrase, and the phrases differ.
     expect(Object.values(told).map(({ size }) => size)).toEqual([1, 1, 1])
     expect(new Set(Object.values(told).flatMap((phrases) => [...phrases])).size).toBe(3)
     expect(told).toMatchSnapshot()
   },
 )
 
-test('the arrows lead through every read set and back', () => {
+test('the arrow keys move through every read quorum in both directions', () => {
   const row = 'abcd'.split('')
   const sets = ['ab', 'ac', 'ad', 'bc', 'bd', 'cd']
   for (const side of [-1, 1] as const)
@@ -79,7 +79,7 @@ test('the arrows lead through every read set and back', () => {
     )
 })
 
-test('a pulled read set takes in what it passes, and keeps its size', () => {
+test('a dragged read quorum takes in the replicas that it passes, and keeps its size', () => {
   const row = 'abcde'.split('')
   const pulled = (to: number) => setPulled(row, 'ac'.split(''), (name) => row.indexOf(name), 2.5, to).join('')
   expect([2.7, 3, 4, 0].map(pulled)).toEqual(['ac', 'cd', 'de', 'ab'])

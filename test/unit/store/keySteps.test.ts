@@ -67,7 +67,7 @@ describe('opening a run', () => {
   })
 })
 
-test('a link names its mode only if the step does not imply it', async () => {
+test('a link includes its mode only if the step does not imply it', async () => {
   await openBuiltIn('mesos-drf')
   expect([impliedPace(opened()), paceForLink(opened())]).toEqual(['beats', undefined])
   player().seek(1)
@@ -82,7 +82,7 @@ test('a link names its mode only if the step does not imply it', async () => {
 })
 
 describe('the user’s own input', () => {
-  test('a file without key steps gets 6 to 10, starting with the input stored', async () => {
+  test('a file without key steps gets 6 to 10, starting when the input is stored', async () => {
     await open({ ...publicScenario('mapreduce-word-count'), beats: undefined })
     expect(opened().frame.last.milestone.kind).toBe('inputWritten')
     expect(keySteps().length).toBeGreaterThanOrEqual(6)
@@ -209,7 +209,7 @@ test('in All messages the counter rises by one up to the end, although backgroun
   expect(formatStepNumber(recording, recording.stopAt(gap) + 1)).toBe(`${gap}.1`)
 })
 
-test('the counter names key steps, the steps between them and the end', async () => {
+test('the counter labels key steps, the steps between them and the end', async () => {
   await openBuiltIn('chord-join-50')
   expect([7, 8, 16].map((step) => Object.values(counterAt(opened(), 'beats', step)).join(' '))).toMatchInlineSnapshot(`
     [

@@ -61,7 +61,7 @@ describe('a link to a built-in scenario', () => {
     ['/chord/', 'chord', { kind: 'first' }, 0],
     ['/chord/chord-join-50', 'chord', { kind: 'builtIn', name: 'chord-join-50' }, 0],
     ['/chord/chord-join-50/12', 'chord', { kind: 'builtIn', name: 'chord-join-50' }, 12],
-  ])('%j is read', (path, lab, scenario, cursor) => {
+  ])('%j is parsed', (path, lab, scenario, cursor) => {
     const link = { lab, scenario, cursor, event: undefined, branches: [], branch: 0, isOld: true }
     expect(parseLink(path === '' ? '/' : path)).toEqual({ ok: true, link })
   })
@@ -79,13 +79,13 @@ describe('a link to a built-in scenario', () => {
     '/CHORD/chord-join-50/1',
     '/chord/chord-join-50/1/abc!/d',
     '/chord/chord-join-50/1/####',
-  ])('%j is refused', (path) => {
+  ])('%j is rejected', (path) => {
     expect(problemOf(path).kind).toBe('invalid')
   })
 })
 
-describe('a link that carries its scenario', () => {
-  test('gives back the scenario, the branches and the place', () => {
+describe('a link that contains its scenario', () => {
+  test('restores the scenario, the branches and the step', () => {
     const origins = [crash(58, 5), { parent: 1, action: { do: 'recover', node: 58, at_step: 7 } }]
     const result = parseLink(linkOf(join50, origins, 2, 9))
     expect(result).toEqual({
@@ -102,11 +102,11 @@ describe('a link that carries its scenario', () => {
     })
   })
 
-  test('is read when a program wrote its tilde as %7E', () => {
+  test('is parsed even if another program encoded its tilde as %7E', () => {
     expect(parseLink(linkOf(join50).replace('~', '%7E')).ok).toBe(true)
   })
 
-  test('is refused whole when its scenario has faults, which it names', () => {
+  test('is rejected with the validation errors if its scenario is invalid', () => {
     const wrong = { ...join50, actions: [{ do: 'join', node: 99, via: 15 }] }
     const found = problemOf(linkOf(wrong))
     expect(found.kind).toBe('invalid')
@@ -119,12 +119,12 @@ describe('a link that carries its scenario', () => {
     `)
   })
 
-  test('is refused when it stands under another lab', () => {
+  test('is rejected if its path names a different lab', () => {
     expect(problemOf(linkOf(join50).replace('/chord/', '/quorum/')).kind).toBe('invalid')
   })
 
-  test('is not written when the scenario is too large for a link', () => {
-    // Digits without a pattern: about 3 bytes each when compressed.
+  test('is not created if the scenario is too large for a link', () => {
+    // Pseudo-random numbers compress poorly, to about 3 bytes each.
     const nodes = Array.from({ length: 60_000 }, (_, i) => (i * 2654435761) % 2 ** 32)
     const large = { ...join50, config: { bits: 32, nodes } }
     const tree = treeOf(large, [])
@@ -137,7 +137,7 @@ describe('a link from a newer version', () => {
     ['its scenario', `/chord/~${pack({ v: 3, scenario: {}, more: 1 })}/3`],
     ['its branches', `/chord/chord-join-50/3/${pack({ v: 3, tree: [] })}`],
     ['the format of its scenario', `/chord/~${pack({ v: 1, scenario: { schema: 'clusterscope/2' } })}`],
-  ])('is told by %s', (_, path) => {
+  ])('is recognized by %s', (_, path) => {
     expect(problemOf(path).kind).toBe('newer')
     expect(textOf(problemOf(path))).toMatchSnapshot()
   })
@@ -147,7 +147,7 @@ describe('a damaged link', () => {
   const whole = linkOf(join50)
   const packed = whole.split('/')[2] as string
 
-  test('that is cut off says so', () => {
+  test('that is truncated is reported as incomplete', () => {
     const problem = problemOf(whole.slice(0, -40))
     expect(problem.kind).toBe('truncated')
     expect(textOf(problem)).toMatchInlineSnapshot(`
@@ -159,7 +159,7 @@ describe('a damaged link', () => {
     `)
   })
 
-  test('with one character changed is refused, wherever it is, or says the same', { tags: ['slow'] }, () => {
+  test('with any one character changed is rejected, or parses to the same result', { tags: ['slow'] }, () => {
     let refused = 0
     for (let at = 1; at < packed.length - 1; at++) {
       const other = packed[at] === 'A' ? 'B' : 'A'
@@ -182,13 +182,13 @@ describe('a damaged link', () => {
     ['a version that is text', zlibSync(new TextEncoder().encode('{"v":"2","scenario":{}}'))],
     ['a prototype', zlibSync(new TextEncoder().encode('{"v":1,"scenario":{"__proto__":{}}}'))],
     ['nesting that exhausts a stack', zlibSync(new TextEncoder().encode(nested(100_000)))],
-  ])('that packs %s is refused', (_, bytes) => {
+  ])('that packs %s is rejected', (_, bytes) => {
     expect(['invalid', 'truncated']).toContain(problemOf(`/chord/~${base64Url(bytes)}/3`).kind)
   })
 })
 
-describe('what would fill the memory', () => {
-  test('a link of more than 200,000 characters is refused unread', () => {
+describe('size limits', () => {
+  test('a link of more than 200,000 characters is rejected without being parsed', () => {
     const problem = problemOf(`/chord/~${'A'.repeat(200_000)}/3`)
     expect(problem.kind).toBe('tooLarge')
     expect(problem.lines[0]).toMatch(/200,010.*200,000/)
@@ -210,11 +210,11 @@ describe('what would fill the memory', () => {
     expect(unpack(bomb, 1000)).toEqual({ ok: false, reason: 'tooLarge' })
   })
 
-  test('packed data that inflates beyond the limit is refused', () => {
+  test('packed data that inflates beyond the limit is rejected', () => {
     expect(unpack(pack('a'.repeat(100_000)), 1000)).toEqual({ ok: false, reason: 'tooLarge' })
   })
 
-  test('more than 200 branches are refused, and not written', () => {
+  test('a link with more than 200 branches is neither parsed nor created', () => {
     const origins = Array.from({ length: 201 }, () => crash(58, 5))
     const path = `/chord/chord-join-50/3/${pack({ v: 1, branches: origins, current: 0 })}`
     expect(problemOf(path).lines[0]).toMatch(/201.*200/)
@@ -237,16 +237,19 @@ describe('the branches of a link', () => {
     ['without a fork', [{ parent: 0, action: { do: 'heal' } }]],
     ['further on than any recording', [{ parent: 0, action: { do: 'heal', at_step: 600_001 } }]],
     ['of more fields', [{ parent: 0, action: { do: 'heal', at_step: 1 }, x: 1 }]],
-  ])('that are %s are refused', (_, branches) => {
+  ])('that are %s are rejected', (_, branches) => {
     expect(withBranches(branches).kind).toBe('invalid')
     expect(withBranches(branches).lines[0]).toMatchSnapshot()
   })
 
-  test.each([2, -1, 0.5, '1', null])('refuse to open branch %j of one', (current) => {
-    const problem = withBranches([crash(58, 5)], current)
-    expect(problem.kind).toBe('invalid')
-    expect(problem.lines[0]).toMatchSnapshot()
-  })
+  test.each([2, -1, 0.5, '1', null])(
+    'are rejected if the current branch is %j and there is only one branch',
+    (current) => {
+      const problem = withBranches([crash(58, 5)], current)
+      expect(problem.kind).toBe('invalid')
+      expect(problem.lines[0]).toMatchSnapshot()
+    },
+  )
 
   const placeWith = (branches: readonly unknown[]) => {
     const result = parseLink(`/chord/chord-join-50/3/${pack({ v: 2, branches, current: 0 })}`)
@@ -254,7 +257,7 @@ describe('the branches of a link', () => {
     return placeOf(result.link, join50, 'chord-join-50')
   }
 
-  test('are judged on their scenario', async () => {
+  test('are validated against their scenario', async () => {
     expect(await placeWith([crash(58, 5)])).toMatchObject({ hasStrays: false })
     expect(await placeWith([crash(99, 5)])).toMatchObject({
       kind: 'invalid',
@@ -264,21 +267,21 @@ describe('the branches of a link', () => {
     expect(await placeWith([unknown])).toMatchObject({ kind: 'invalid' })
   })
 
-  test('begin at the end of a run that is shorter now', async () => {
+  test('fork at the last step if the run has become shorter', async () => {
     const place = await placeWith([crash(58, 5000)])
     if ('kind' in place) throw new Error(place.title)
     expect(place.tree.origins[0]?.action.at_step).toBe(16)
     expect(place.hasStrays).toBe(true)
   })
 
-  test('stand on a scenario whose own deeds by hand are after their events, or are said to be strays', async () => {
+  test('build on a scenario whose user actions are moved to their events, or are reported as unmatched', async () => {
     const withDeed = (at_step: number, at_event: string) => {
       const actions = [...join50.actions, { do: 'crash', node: 4, at_step, at_event }]
       const result = parseLink('/chord/chord-join-50/3')
       if (!result.ok) throw new Error('the link was not read')
       return placeOf(result.link, { ...join50, actions }, undefined)
     }
-    // The event was step 5 when the link was made; it is step 1 of the run as it is now.
+    // The event was step 5 when the link was created, and is step 1 in the current run.
     const event = eventName(outlineOf(protocolOf('chord'), join50, 1), 1) as string
     const moved = await withDeed(5, event)
     if ('kind' in moved) throw new Error(moved.title)
@@ -288,7 +291,7 @@ describe('the branches of a link', () => {
     expect(await withDeed(5, 'notify 9>9')).toMatchObject({ hasStrays: true })
   })
 
-  test('of the first release keep their event and their message in a job of one’s own, whose maps take a step more now', async () => {
+  test('from the first release keep their event and message in a user’s job, although each map task now takes one more step', async () => {
     const own = load('mapreduce-word-count')
     const run = outlineOf(protocolOf('mapreduce'), own, 1000)
     const later = run.steps.flatMap(({ input }, i) => (input?.kind === 'mapped' ? [i + 1] : []))
@@ -306,7 +309,7 @@ describe('the branches of a link', () => {
     expect(place.tree.origins[0]?.action).toMatchObject({ message: rose.id, at_step: rose.sentStep })
   })
 
-  test('are run with the defaults of their actions, as a file is', async () => {
+  test('get the default values for their actions, as a file does', async () => {
     const scenario = load('quorum-put-k14')
     const path = `/quorum/quorum-put-k14/0/${pack({
       v: 1,

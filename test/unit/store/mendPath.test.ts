@@ -25,7 +25,7 @@ const harms: readonly (readonly [string, (path: string) => string])[] = [
   ['a line break in a reply', (path) => `${path.slice(0, 12)}%0A%3E%20${path.slice(12)}`],
 ]
 
-test('a step survives the signs that a chat puts around a link', () => {
+test('a link to a step survives the formatting characters that chat apps put around it', () => {
   expect(mendPath('/chord/chord-join-50/8_')).toBe('/chord/chord-join-50/8')
   expect(mendPath('/chord/chord-join-50/8*')).toBe('/chord/chord-join-50/8')
 })

@@ -2,7 +2,7 @@ import { beforeEach, expect, test, vi } from 'vitest'
 
 // @vitest-environment happy-dom
 
-/** The preferences as a page finds them that is loaded now. */
+/** Returns the preferences as a freshly loaded page would see them. */
 async function load() {
   vi.resetModules()
   return (await import('../../../src/store/preferences.ts')).usePreferences.getState()
@@ -10,15 +10,15 @@ async function load() {
 
 beforeEach(() => localStorage.clear())
 
-test('only who has nothing stored is a newcomer', async () => {
+test('only a user without stored preferences is a newcomer', async () => {
   expect(await load()).toMatchObject({ isNewcomer: true, theme: 'system', letterKeys: true })
-  // As the first release stored them.
+  // These are the preferences as the first release stored them.
   const state = { theme: 'dark', letterKeys: false }
   localStorage.setItem('clusterscope.preferences', JSON.stringify({ state, version: 0 }))
   expect(await load()).toMatchObject({ isNewcomer: false, ...state })
 })
 
-test('a newcomer who chooses a theme first is still one', async () => {
+test('a newcomer who only chooses a theme is still a newcomer', async () => {
   ;(await load()).setTheme('light')
   expect(await load()).toMatchObject({ isNewcomer: true, theme: 'light' })
 })

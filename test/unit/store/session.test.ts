@@ -28,7 +28,7 @@ beforeEach(() => {
 })
 
 describe("an action at the end of the user's own scenario", () => {
-  test('makes the scenario longer and takes its first step', async () => {
+  test('is appended to the scenario, and its first step is shown', async () => {
     await session().open(scenario, own)
     toTheEnd()
     const end = opened().length
@@ -39,7 +39,7 @@ describe("an action at the end of the user's own scenario", () => {
     expect(opened().frame.status(8)).toBe('crashed')
   })
 
-  test('while the last action goes on stands in the scenario at its step', async () => {
+  test('is added with its step number if the last action is still running', async () => {
     await session().open(scenario, own, { cursor: 2 })
     expect(session().act({ do: 'crash', node: 8 })).toEqual([])
     expect(opened().tree.branches).toHaveLength(1)
@@ -53,7 +53,7 @@ describe("an action at the end of the user's own scenario", () => {
     expect(opened().frame.last?.kind).toBe('crash')
   })
 
-  test('is refused with what is wrong, and changes nothing', async () => {
+  test('is rejected with errors if it is invalid, and changes nothing', async () => {
     await session().open(scenario, own)
     toTheEnd()
     expect(session().act({ do: 'join', node: 99, via: 4 })).not.toEqual([])
@@ -61,7 +61,7 @@ describe("an action at the end of the user's own scenario", () => {
   })
 })
 
-test('a recording that was stopped goes on from there', async () => {
+test('a stopped recording resumes where it stopped', async () => {
   const long = Array.from({ length: 400 }, () => ({ do: 'stabilize', node: 'all' }))
   await session().open(chordScenario(long), own)
   session().cancelRecording()
@@ -73,14 +73,14 @@ test('a recording that was stopped goes on from there', async () => {
   expect([recording.complete, opened().length > length]).toEqual([true, true])
 })
 
-describe('an action by hand opens a branch', () => {
+describe('a user action opens a branch', () => {
   const twice = () =>
     chordScenario([
       { do: 'lookup', from: 4, key: 37 },
       { do: 'lookup', from: 8, key: 14 },
     ])
 
-  test('of several actions, each after the step with which a run of those before has settled', async () => {
+  test('with several actions, each starting after the earlier ones have settled', async () => {
     await session().open(twice(), { builtIn: 'x' }, { cursor: 2 })
     const join = { do: 'join', node: 50, via: 15 }
     expect(session().act([join, { do: 'stabilize', node: 50 }, { do: 'stabilize', node: 44 }])).toEqual([])
@@ -94,7 +94,7 @@ describe('an action by hand opens a branch', () => {
     }
   })
 
-  test('before the last action', async () => {
+  test('before the scenario’s last action', async () => {
     const both = twice()
     await session().open(both, own, { cursor: 2 })
     session().act({ do: 'crash', node: 8 })
@@ -109,7 +109,7 @@ describe('an action by hand opens a branch', () => {
     expect(opened().tree.branches).toHaveLength(2)
   })
 
-  test('where there are branches already', async () => {
+  test('if the run already has branches', async () => {
     await session().open(twice(), own, { cursor: 2 })
     session().act({ do: 'crash', node: 8 })
     session().switchTo(0)
@@ -119,8 +119,8 @@ describe('an action by hand opens a branch', () => {
   })
 })
 
-describe('a parameter that is changed in a branch', () => {
-  test('keeps what was done to nodes by hand', async () => {
+describe('changing a parameter in a branch', () => {
+  test('keeps the user’s actions on nodes', async () => {
     await session().open(scenario, { builtIn: 'chord-lookup-37' }, { cursor: 2 })
     session().act({ do: 'crash', node: 8 })
     session().edit((old) => ({ ...old, seed: 9 }))
@@ -128,7 +128,7 @@ describe('a parameter that is changed in a branch', () => {
     expect(opened().frame.status(8)).toBe('crashed')
   })
 
-  test('keeps what was done to a message that is still the same one', async () => {
+  test('keeps a user action on a message that still exists', async () => {
     await session().open(scenario, { builtIn: 'chord-lookup-37' }, { cursor: 2 })
     const [flying] = opened().frame.inFlight
     session().act({ do: 'drop', message: flying?.id })
@@ -136,7 +136,7 @@ describe('a parameter that is changed in a branch', () => {
     expect(opened().scenario.actions.at(-1)).toMatchObject({ do: 'drop', message: flying?.id })
   })
 
-  test('leaves out what was done to a message that is another one now, and says so', async () => {
+  test('removes a user action on a message that no longer exists, with a notice', async () => {
     const twoLookups = chordScenario([
       { do: 'lookup', from: 4, key: 37 },
       { do: 'lookup', from: 8, key: 14 },
@@ -154,7 +154,7 @@ describe('a parameter that is changed in a branch', () => {
     expect(notices()[0].title).toMatchInlineSnapshot(`"Your actions on messages (such as drops) were removed"`)
   })
 
-  test('keeps what a scenario does to messages, and leaves out what concerned those that are gone', async () => {
+  test('keeps the scenario’s actions on messages, except for messages that no longer exist', async () => {
     const delayed = publicScenario('quorum-new-then-old')
     const delays = () => opened().scenario.actions.filter((action) => action.do === 'delay')
     await session().open(delayed, { builtIn: 'quorum-new-then-old' })
@@ -186,7 +186,7 @@ describe('while a long run is still being recorded', () => {
       })
     })
 
-  test('the end that was asked for is that of the run', async () => {
+  test('going to the end follows the recording to the end of the run', async () => {
     await session().open(long(), own)
     expect(opened().recordingOn).toBe(true)
     session().goTo(Number.POSITIVE_INFINITY)
@@ -197,7 +197,7 @@ describe('while a long run is still being recorded', () => {
     expect(opened().frame.cursor).toBe(opened().length)
   })
 
-  test('whoever goes elsewhere before stays there', async () => {
+  test('moving to another step cancels an earlier request to go to the end', async () => {
     await session().open(long(), own)
     session().goTo(Number.POSITIVE_INFINITY)
     session().goTo(3)
@@ -206,13 +206,13 @@ describe('while a long run is still being recorded', () => {
   })
 })
 
-test('the texts of files that a scenario names stay with it when it is edited', async () => {
+test('editing a scenario keeps the contents of its files', async () => {
   await session().open({ ...scenario, files: { 'texts/a.txt': 'a' } }, own)
   expect(session().edit((old) => ({ ...old, seed: 9 }))).toEqual([])
   expect(opened().scenario).toMatchObject({ seed: 9, files: { 'texts/a.txt': 'a' } })
 })
 
-test('a ring that is too large for the page is refused before it is built, and what is open stays', async () => {
+test('a ring that is too large for the page is rejected before it is built, and the open run stays', async () => {
   await session().open(scenario, own)
   const huge = chordScenario([], { config: { bits: 32, nodes: { count: 400_000, placement: 'hash' } } })
   const population = vi.spyOn(chord, 'population')
@@ -226,7 +226,7 @@ test('a ring that is too large for the page is refused before it is built, and w
   expect(opened().scenario).toBe(scenario)
 })
 
-test('an order of arrivals is a branch of one step for each, and comes to what was foretold', async () => {
+test('a delivery order becomes a branch with one step per message, and has the predicted outcome', async () => {
   const quorumRun = publicScenario('quorum-new-then-old')
   await session().open(quorumRun, { builtIn: 'quorum-new-then-old' }, { cursor: 12 })
   const futures = new Futures(opened().protocol, quorumRun, 12)
@@ -237,7 +237,7 @@ test('an order of arrivals is a branch of one step for each, and comes to what w
     expect([cursor, branch]).toEqual([12, tree.branches.length - 1])
     expect(order.map((_, i) => recording.step(13 + i)?.messageId)).toEqual(order)
     expect(recording.milestones.filter(({ step }) => step > 12)).toMatchObject(milestones)
-    // Its steps are named as they would be in a recording: a link finds them where numbers have changed.
+    // The actions have the same event names as in a recording, so a link still works if the step numbers change.
     const { actions } = tree.branch(branch).scenario
     expect(actions.slice(-4).map((action) => named(action, recording))).toEqual(actions.slice(-4))
     session().switchTo(0)

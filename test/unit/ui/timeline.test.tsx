@@ -25,7 +25,7 @@ const markAt = (step: number) => region().querySelector(`[data-milestone="${step
 const numbersIn = (text: string) => text.match(/\d+/g).map(Number)
 
 beforeEach(async () => {
-  // Steps are taken at once, as for a user who asked for less motion; the window is that of the design.
+  // Reduced motion makes steps complete immediately. No other media query matches, so the default layout is used.
   vi.stubGlobal('matchMedia', (query: string) => ({
     matches: query.includes('reduced-motion'),
     addEventListener() {},
@@ -38,8 +38,8 @@ beforeEach(async () => {
   useView.setState({ hoveredMessage: undefined })
 })
 
-describe('the count', () => {
-  test('says the step, of how many, and what is in flight', () => {
+describe('the step counter', () => {
+  test('shows the current step, the number of steps and the messages in flight', () => {
     render(<Timeline lab={lab} />)
     const count = region().querySelector('[data-counter]').textContent
     expect(numbersIn(count)).toEqual([8, 16])
@@ -57,8 +57,8 @@ describe('the count', () => {
   })
 })
 
-describe('the transport', () => {
-  test('steps on, back, to the end and to the start', async () => {
+describe('the playback controls', () => {
+  test('step forward and back, and go to the end and to the start', async () => {
     const user = userEvent.setup()
     render(<Timeline lab={lab} />)
     await user.click(timeline.stepForward())
@@ -75,7 +75,7 @@ describe('the transport', () => {
     expect(timeline.stepBack()).toBeDisabled()
   })
 
-  test('plays and pauses', async () => {
+  test('play and pause', async () => {
     const user = userEvent.setup()
     render(<Timeline lab={lab} />)
     await user.click(timeline.play())
@@ -84,7 +84,7 @@ describe('the transport', () => {
     expect(usePlayer.getState().playing).toBe(false)
   })
 
-  test('chooses the speed', async () => {
+  test('set the speed', async () => {
     const user = userEvent.setup()
     render(<Timeline lab={lab} />)
     await user.click(timeline.speedMenu(1))
@@ -95,7 +95,7 @@ describe('the transport', () => {
 })
 
 describe('the scrubber', () => {
-  test('is a range of the steps that says what happened', () => {
+  test('is a slider over the steps whose value text describes the current step', () => {
     render(<Timeline lab={lab} />)
     expect(scrubber()).toHaveAttribute('min', '0')
     expect(scrubber()).toHaveAttribute('max', '16')
@@ -118,7 +118,7 @@ describe('the scrubber', () => {
     ['ArrowLeft', 7],
     ['Home', 0],
     ['End', 16],
-  ])('takes %s once, and the page does not take it again', (key, step) => {
+  ])('handles %s once, without passing it on to the page', (key, step) => {
     const page = vi.fn()
     document.addEventListener('keydown', page)
     render(<Timeline lab={lab} />)
@@ -137,11 +137,11 @@ describe('the scrubber', () => {
     expect(page).toHaveBeenCalledOnce()
   })
 
-  test('follows the pointer, without a jump when the thumb is taken', () => {
+  test('follows the pointer, and does not jump when the thumb is grabbed', () => {
     const { container } = render(<Timeline lab={lab} />)
     const grip = container.querySelector('[data-scrubber]') as HTMLElement
     const x = (step: number) => (1064 / 16) * step
-    // At rest with a message in flight the thumb is halfway to the next step.
+    // When paused with a message in flight, the thumb is halfway to the next step.
     fireEvent.pointerDown(grip, { button: 0, clientX: x(8.5) })
     expect(cursor()).toBe(8)
     fireEvent.pointerMove(grip, { clientX: x(10.5) })
@@ -154,8 +154,8 @@ describe('the scrubber', () => {
   })
 })
 
-describe('the marks on the track', () => {
-  test('lead to their key steps', async () => {
+describe('the markers on the track', () => {
+  test('go to their key steps when clicked', async () => {
     const user = userEvent.setup()
     render(<Timeline lab={lab} />)
     await user.click(markAt(11))
@@ -172,13 +172,13 @@ describe('the marks on the track', () => {
 })
 
 describe('the diagram', () => {
-  test('an event leads to its step', () => {
+  test('clicking an event goes to its step', () => {
     const { container } = render(<Timeline lab={lab} />)
     fireEvent.click(container.querySelector('[data-event="3"] circle') as Element)
     expect(cursor()).toBe(3)
   })
 
-  test('a message under the pointer is marked on the stage and told about', () => {
+  test('hovering over a message highlights it on the stage and shows a tooltip', () => {
     const { container } = render(<Timeline lab={lab} />)
     fireEvent.pointerMove(container.querySelector('[data-message="1"] path') as Element)
     expect(useView.getState().hoveredMessage).toBe(1)
@@ -186,20 +186,20 @@ describe('the diagram', () => {
     expect(container.querySelector('[data-message="1"]')).toHaveAttribute('data-highlighted')
   })
 
-  test('a message under the pointer on the stage is marked here', () => {
+  test('a message that is hovered on the stage is highlighted in the diagram', () => {
     const { container } = render(<Timeline lab={lab} />)
     act(() => useView.getState().hoverMessage(3))
     expect(container.querySelector('[data-message="3"]')).toHaveAttribute('data-highlighted')
     expect(screen.queryByRole('tooltip')).not.toBeInTheDocument()
   })
 
-  test('messages are past, now or to come', () => {
+  test('messages are marked as past, current or future', () => {
     const { container } = render(<Timeline lab={lab} />)
     const tense = (id: number) => container.querySelector(`[data-message="${id}"]`)?.getAttribute('data-tense')
     expect([6, 7, 8].map(tense)).toEqual(['past', 'now', 'future'])
   })
 
-  test('tells about the step without a pointer', () => {
+  test('shows the details of a step from the keyboard', () => {
     render(<Timeline lab={lab} />)
     const probe = timeline.stepDetails()
     act(() => probe.focus())
@@ -209,7 +209,7 @@ describe('the diagram', () => {
     expect(screen.getByRole('tooltip')).toHaveTextContent('50 → 58')
   })
 
-  test('has a table beside it', () => {
+  test('has an equivalent table', () => {
     render(<Timeline lab={lab} />)
     const rows = within(screen.getByRole('table')).getAllByRole('row')
     expect(rows).toHaveLength(17)
@@ -218,13 +218,13 @@ describe('the diagram', () => {
 })
 
 describe('branches', () => {
-  test('leave nothing to choose while there is one', () => {
+  test('have no menu while there is only one branch', () => {
     render(<Timeline lab={lab} />)
     // The speed menu is the only one.
     expect([...region().querySelectorAll('[aria-haspopup]')]).toEqual([timeline.speedMenu(1)])
   })
 
-  test('are listed with what made them, and marked where they begin', async () => {
+  test('are listed with the action that created them, and are marked at their fork', async () => {
     const user = userEvent.setup()
     act(() => {
       useSession.getState().goTo(10)
@@ -248,8 +248,8 @@ describe('branches', () => {
   })
 })
 
-describe('the presenter’s bar', () => {
-  test('says what comes next', async () => {
+describe('the presenter bar', () => {
+  test('previews the next milestone', async () => {
     const user = userEvent.setup()
     act(() => useSession.getState().goTo(10))
     render(<PresenterBar />)

@@ -12,11 +12,11 @@ import {
 const names = { label: (message: unknown) => String(message) }
 const numbersIn = (text: string) => text.match(/\d+/g)?.map(Number) ?? []
 
-test('numbers are grouped', () => {
+test('large numbers have thousands separators', () => {
   expect(grouped(200_000)).toBe('200,000')
 })
 
-test('virtual time stands in the unit that reads best', () => {
+test('virtual time is shown in the most readable unit', () => {
   expect([0, 350, 90_000, 999_999, 1_250_000].map(virtualTime)).toEqual([
     '0 ms',
     '0.35 ms',
@@ -26,7 +26,7 @@ test('virtual time stands in the unit that reads best', () => {
   ])
 })
 
-test('the number of messages in flight is a sentence', () => {
+test('the number of messages in flight is described in a phrase', () => {
   expect(numbersIn(flightWords(2))).toEqual([2])
   expect([0, 1, 2].map(flightWords)).toMatchInlineSnapshot(`
     [
@@ -37,7 +37,7 @@ test('the number of messages in flight is a sentence', () => {
   `)
 })
 
-describe('what an intervention does', () => {
+describe('the description of a user action', () => {
   const recording = { message: () => ({ message: 'notify(50)' }) } as unknown as Parameters<typeof actionWords>[2]
 
   test.each([
@@ -55,13 +55,13 @@ describe('what an intervention does', () => {
     expect(text).toMatchSnapshot()
   })
 
-  test('names a message by its number where its recording is not known', () => {
+  test('names a message by its id if the recording is not available', () => {
     expect(numbersIn(actionWords({ do: 'drop', message: 9 }, names, undefined))).toEqual([9])
     expect(actionWords({ do: 'drop', message: 9 }, names, undefined)).toMatchInlineSnapshot(`"drop message 9"`)
   })
 })
 
-describe('what an event is', () => {
+describe('the description of an event', () => {
   const step = (fields: Partial<Step<unknown>>) => ({ node: 80, from: 45, ...fields }) as Step<unknown>
 
   test.each([
@@ -76,7 +76,7 @@ describe('what an event is', () => {
   })
 })
 
-describe('where a message is between', () => {
+describe('the description of a message', () => {
   const record: MessageRecord = {
     id: 9,
     from: 50,
@@ -91,19 +91,19 @@ describe('where a message is between', () => {
   }
   const never = () => undefined
 
-  test('it arrives', () => {
+  test('gives the send time and the arrival time', () => {
     expect(numbersIn(messageWords(record, never))).toEqual([10, 80, 11, 90])
     expect(messageWords(record, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms), arrives in step 11 (90 ms)"`)
   })
 
-  test('it is still on its way', () => {
+  test('gives the due time of a message that is still in flight', () => {
     expect(numbersIn(messageWords({ ...record, endStep: Infinity }, never))).toEqual([10, 80, 90])
     expect(messageWords({ ...record, endStep: Infinity }, never)).toMatchInlineSnapshot(
       `"sent in step 10 (80 ms), still in flight, due at 90 ms"`,
     )
   })
 
-  test('it is lost at once, or later', () => {
+  test('says whether the message was lost immediately or later', () => {
     const lost = { ...record, endStep: 10, lost: 'network' as const }
     expect(numbersIn(messageWords(lost, never))).toEqual([10, 80])
     expect(messageWords(lost, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms): lost in the network"`)

@@ -59,7 +59,7 @@ test('a search can pause between the transitions of one state, and reaches the s
   expect(pauses).toBeGreaterThanOrEqual(8)
 })
 
-test('a finished search of Raft holds within its bound on terms, which rounds raise', () => {
+test('a finished search of Raft holds within its bound on terms, and more rounds raise that bound', () => {
   const checked = (rounds) => check(questionOf(twoServers, { property: 'ElectionSafety', bounds: { rounds } }))
   expect(checked(0)).toMatchObject({ outcome: 'holds', bounds: { terms: 3, crashes: 0 } })
   expect(checked(0)).not.toHaveProperty('limit')

@@ -7,7 +7,10 @@ import { publicScenario, shortNames } from '../../../support/scenarios.ts'
 
 const BOUNDS = { states: 30, losses: 1, duplicates: 1, crashes: 1, rounds: 1 }
 
-/** The invariants that the model checker can violate within BOUNDS. In all other scenarios it must find none. */
+/**
+ * The invariants for which the model checker finds a violation within `BOUNDS`. In all other scenarios, it must find
+ * none.
+ */
 const VIOLATIONS = {
   'chord-broken-no-ring': ['AtLeastOneRing'],
   'chord-broken-no-ring-corrected': ['AtLeastOneRing'],

@@ -5,7 +5,7 @@ import { Run } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
 
-/** Asks from the moment on at which all actions have begun. */
+/** Returns a model-checking query that starts in the state in which all actions have begun. */
 function afterActions(actions, { nodes, protocol = relay, ...more } = {}) {
   const scenario = relayScenario(actions, { nodes })
   const run = new Run(protocol, scenario)
@@ -13,30 +13,30 @@ function afterActions(actions, { nodes, protocol = relay, ...more } = {}) {
   return { protocol, scenario, run, property: 'EvenlyHeard', ...more }
 }
 const word = (to, text = to, hops = 0) => ({ do: 'say', node: 'A', to, word: text, hops, at_ms: 0 })
-/** Whatever happens, nothing is broken: so all states are looked at. */
+/** A protocol whose property always holds, so the search visits every state. */
 const harmless = { ...relay, suite: { ...relay.suite, judge: () => ({ holds: true }) } }
 const explored = (question) => new Explorer(question).goOn()
 
-describe('known numbers of states', () => {
+describe('known state counts', () => {
   const nodes = ['A', 'B', 'C', 'D', 'E', 'F']
   const toAll = (count) => nodes.slice(1, count + 1).map((to) => word(to))
 
-  test('n messages to n nodes have arrived or have not: 2^n', () => {
+  test('n messages to n nodes give 2^n states', () => {
     const question = afterActions(toAll(5), { nodes, protocol: harmless })
     expect(explored(question)).toMatchObject({ outcome: 'holds', states: 2 ** 5, depth: 5 })
   })
 
-  test('n messages to one node, which remembers their order: the sum of n!/(n − i)!', () => {
+  test('n messages to one node that records their order give the sum of n!/(n − i)! states', () => {
     const words = ['a', 'b', 'c', 'd'].map((text) => word('B', text))
     expect(explored(afterActions(words, { protocol: harmless })).states).toBe(1 + 4 + 12 + 24 + 24)
   })
 
-  test('one of three messages may be lost: 2^3, and for each lost one 2^2', () => {
+  test('three messages of which one may be lost give 2^3 + 3 · 2^2 states', () => {
     const question = afterActions(toAll(3), { nodes, protocol: harmless, bounds: { losses: 1 } })
     expect(explored(question).states).toBe(2 ** 3 + 3 * 2 ** 2)
   })
 
-  test('a bound on states or events ends it, and says so', () => {
+  test('a limit on states or depth ends the search with the outcome bounded', () => {
     const question = afterActions(toAll(5), { nodes, protocol: harmless })
     expect(explored({ ...question, bounds: { depth: 2 } })).toMatchObject({
       outcome: 'bounded',
@@ -47,8 +47,8 @@ describe('known numbers of states', () => {
   })
 })
 
-describe('what is found runs on the engine', () => {
-  /** The scenario that breaks the property, and what the engine says of it. */
+describe('counterexamples replay on the engine', () => {
+  /** Runs the model checker, then simulates its counterexample on the engine. */
   function broken(question) {
     const found = check(question)
     const { counterexample } = found
@@ -56,8 +56,8 @@ describe('what is found runs on the engine', () => {
     return { ...found, result }
   }
 
-  test('the shortest way, with the outcomes of choices: a word that is passed on to a node by chance', () => {
-    // Heard by B and passed on to A, B or C: only where it comes back to B has everybody heard an even number.
+  test('the shortest counterexample includes the random choices of the node to which a word is forwarded', () => {
+    // Node B receives the word and forwards it to A, B or C. The property is violated only if the word returns to B.
     const properties = [{ ...relay.suite.properties[0], kind: 'always' }]
     const protocol = {
       ...relay,
@@ -72,7 +72,7 @@ describe('what is found runs on the engine', () => {
     expect(found.result.heard.B).toEqual(['hello', 'hello'])
   })
 
-  test('a timer that goes off by hand: an answer is lost, and the one who asked gives up', () => {
+  test('a counterexample can drop a message and fire a timer, so that the request times out', () => {
     const properties = [{ ...relay.suite.properties[0], kind: 'always' }]
     const hasGivenUp = ({ operations }) => operations.some(({ result }) => result === 'timeout')
     const protocol = {

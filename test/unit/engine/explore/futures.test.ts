@@ -5,20 +5,20 @@ import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-/** All futures of a moment. */
+/** Returns the outcome of every delivery order. */
 function all(futures) {
   const found = []
   for (let one = futures.next(); one !== undefined; one = futures.next()) found.push(one)
   return found
 }
 
-test('four messages, 24 orders: in half of them the get is answered by nobody who has the put', () => {
+test('four messages have 24 delivery orders, and in half of them no replica that answers the get has the put', () => {
   const futures = new Futures(quorum, publicScenario('quorum-new-then-old'), 12)
   const found = all(futures)
   expect([futures.travellers.length, futures.others, futures.total]).toEqual([4, 0, 24])
   const old = found.filter(({ milestones }) => milestones.some(({ id }) => id === 'getOk()'))
   expect([found.length, old.length]).toEqual([24, 12])
-  // Bob's read arrives before the put, or after it: so it finds the one or the other.
+  // Bob's read arrives before or after the put, so it finds either no value or the new value.
   const read = futures.travellers.find(({ kind }) => kind === 'read')
   const finds = (future) => future.finds[future.order.indexOf(read.id)]
   expect(new Set(old.map(finds))).toMatchInlineSnapshot(`
@@ -36,7 +36,7 @@ test('four messages, 24 orders: in half of them the get is answered by nobody wh
   expect(new Set(found.map(({ order }) => order.join())).size).toBe(24)
 })
 
-test('of more messages those that are due first change places, and the others are counted', () => {
+test('with too many messages, only the earliest are reordered, and the rest are counted', () => {
   const actions = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].map((word) => ({
     do: 'say',
     node: 'A',
@@ -51,7 +51,7 @@ test('of more messages those that are due first change places, and the others ar
   expect(futures.next().milestones).toHaveLength(7)
 })
 
-test('heartbeats stay in their places while enough else is in flight', () => {
+test('heartbeats are not reordered if enough other messages are in flight', () => {
   const futures = new Futures(mapreduce, publicScenario('mapreduce-hello-world'), 25)
   expect(futures.travellers.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
   const busy = new Futures(mapreduce, publicScenario('mapreduce-text-file'), 147)

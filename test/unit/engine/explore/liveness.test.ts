@@ -15,7 +15,7 @@ test('from step 10 of join(50), EveryKeyFound is temporarily false; without the 
   expect(checkFrom({ ...join, without: ['notify.transfer'] }, 10, 'EveryKeyFound').outcome).toBe('violated')
 })
 
-test('at every step of join(50), a property is temporarily false exactly if the run has it false then or later', {
+test('at every step of join(50), a property is temporarily false exactly if it is false at that step or a later one', {
   tags: ['slow'],
 }, () => {
   const recording = recorded(chord, join)
@@ -33,7 +33,7 @@ test('a property that is false only in the middle of an operation is temporarily
   expect(checkFrom(leave, 0, 'SuccessorsCorrect')).toMatchObject({ outcome: 'holds', temporarilyFalse: true })
 })
 
-test('a cycle that a run can leave is no violation, but a cycle without an exit is', () => {
+test('a cycle that a run can leave is not a violation, but a cycle without an exit is', () => {
   const livelock = publicScenario('threads-livelock')
   const checked = (without) => check(questionAt(threads, { ...livelock, without }, 0, { property: 'AllFinish' }))
   expect(checked([])).toMatchObject({ outcome: 'holds', temporarilyFalse: true })

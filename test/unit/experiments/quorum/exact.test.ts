@@ -10,7 +10,7 @@ const sizes = fc
   .integer({ min: 1, max: 50 })
   .chain((n) => fc.record({ n: fc.constant(n), w: fc.integer({ min: 1, max: n }), r: fc.integer({ min: 1, max: n }) }))
 
-test('late writes only help: a get is stale at most as often as sets miss one another, and less and less', () => {
+test('a get is stale at most as often as the quorums fail to overlap, and less often as time passes', () => {
   fc.assert(
     fc.property(sizes, rates, (quorum, legs) => {
       const { fresh, read, write } = exactWars(quorum, legs)
@@ -27,18 +27,18 @@ test('late writes only help: a get is stale at most as often as sets miss one an
   )
 })
 
-test('a write leg that hardly ever ends: a get is stale when its sets miss', () => {
+test('with a very slow write leg, a get is stale whenever the quorums do not overlap', () => {
   const slow = { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }
-  // The acks come with the writes, so those that have not acked have not been written either, for long.
+  // Acknowledgments follow writes immediately, so a replica that has not acknowledged stays unwritten for a long time.
   expect(1 - exactWars({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(missProbability(5, 2, 2), 4)
 })
 
-test('WARS of one read leg that is over at once, N = 2: the write leg alone counts', () => {
-  // W = R = 1 with A, R, S in no time: the get meets the first replica written, or not, half of the time each.
+test('WARS with N = 2 and instant reads depends only on the write leg', () => {
+  // With W = R = 1 and instant A, R and S legs, the get reaches the replica that was written first half of the time.
   expect(exactWars({ n: 2, w: 1, r: 1 }, { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }).fresh(0)).toBeCloseTo(0.5, 4)
 })
 
-test('a round trip is the same in both directions, also when its rates are nearly the same', () => {
+test('a round trip is symmetric in its two rates, and is numerically stable when they are nearly equal', () => {
   fc.assert(
     fc.property(rate, rate, fc.double({ min: 0, max: 100, noNaN: true }), (a, b, x) => {
       expect(roundTrip(a, b).longerThan(x)).toBeCloseTo(roundTrip(b, a).longerThan(x), 9)
@@ -48,7 +48,7 @@ test('a round trip is the same in both directions, also when its rates are nearl
   )
 })
 
-test('at least k of n: the binomial sum', () => {
+test('the probability of at least k of n equals the binomial sum', () => {
   fc.assert(
     fc.property(sizes, fc.double({ min: 0, max: 1, noNaN: true }), ({ n, w: k }, p) => {
       let sum = 0

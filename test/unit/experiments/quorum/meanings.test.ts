@@ -6,7 +6,7 @@ import { runExperiment } from '../../../support/experiments.ts'
 const quorum = experimentNames.filter((name) => name.startsWith('quorum/'))
 
 describe('the quorum experiments', () => {
-  test.each(quorum)('%s says what each of its figures means', async (name) => {
+  test.each(quorum)('%s describes every value in its summary', async (name) => {
     const experiment = await loadExperiment(name)
     const { summary } = await runExperiment(name, { trials: 100 })
     expect(Object.keys(summary).filter((figure) => experiment?.figures?.[figure] === undefined)).toEqual([])
@@ -16,7 +16,7 @@ describe('the quorum experiments', () => {
     ['SSD', 'freshAt0', 0.974],
     ['DISK', 'freshAt0', 0.439],
     ['YMMR', 't999_ms', 1364],
-  ])('PBS with %s: %s stands beside what Bailis et al. 2012 give, %f', async (fit, figure, value) => {
+  ])('PBS with %s: %s is shown with the value from Bailis et al. 2012, %f', async (fit, figure, value) => {
     const experiment = await loadExperiment('quorum/pbs')
     if (experiment === undefined) throw new Error('there is no such experiment')
     const { parameters } = await runExperiment('quorum/pbs', { fit, trials: 10 })

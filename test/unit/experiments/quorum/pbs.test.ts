@@ -9,11 +9,11 @@ import { loadExperiment } from '../../../../src/experiments/registry.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/rejections.ts'
 
-// No limit of time: a slow machine draws the same trials.
+// Disable the timeout, because a slow machine must run the same number of trials.
 vi.setConfig({ testTimeout: 0 })
 
 const TRIALS = 200_000
-/** Four standard deviations of a share of so many trials. */
+/** Returns four standard deviations of a proportion estimated from this many trials. */
 const margin = (trials: number) => 4 * Math.sqrt(0.25 / trials)
 const rates = (W: number, A: number, R: number, S: number) => ({ rateW: W, rateA: A, rateR: R, rateS: S })
 const expectNear = (figure: number | undefined, value: number, by: number) =>
@@ -34,12 +34,12 @@ describe('PBS: WARS with exponential legs (Bailis et al. 2012, section 4): P(fre
     expectNear(summary.freshAt0, fresh, margin(TRIALS))
   })
 
-  test('N = 2, W = R = 1: the exact chance is 61/72 in nine digits', async () => {
+  test('N = 2, W = R = 1: the exact probability is 61/72 to nine digits', async () => {
     const { summary } = await runExperiment('quorum/pbs', { n: 2, trials: 10 })
     expect(summary.exactFreshAt0).toBeCloseTo(61 / 72, 9)
   })
 
-  test('N = 3, W = R = 1, rate .1/ms: 99.9 % are fresh after 55.1 ms', { tags: ['slow'] }, async () => {
+  test('N = 3, W = R = 1, rate 0.1/ms: 99.9% of gets are fresh after 55.1 ms', { tags: ['slow'] }, async () => {
     const result = await runExperiment('quorum/pbs', { trials: 1_000_000 })
     expectNear(result.summary.t999_ms, 55.1, 1)
     const exact = pointsNamed(result, SERIES.exactFreshness)
@@ -49,7 +49,7 @@ describe('PBS: WARS with exponential legs (Bailis et al. 2012, section 4): P(fre
   })
 })
 
-describe('PBS: the simulation against the exact distributions', () => {
+describe('PBS: the simulation matches the exact distributions', () => {
   test.each([
     [{ n: 3, w: 1, r: 1, ...rates(0.1, 0.1, 0.1, 0.1) }],
     [{ n: 3, w: 1, r: 2, ...rates(0.05, 0.3, 2, 0.7) }],
@@ -57,7 +57,7 @@ describe('PBS: the simulation against the exact distributions', () => {
     [{ n: 7, w: 3, r: 3, ...rates(3, 1, 1, 0.01) }],
     [{ n: 20, w: 4, r: 6, ...rates(1, 2, 3, 4) }],
     [{ n: 3, w: 2, r: 2, ...rates(1, 1, 1, 1) }],
-  ])('%o: every point of the three curves', async (values) => {
+  ])('%o: every point of the three curves matches', async (values) => {
     const trials = 50_000
     const result = await runExperiment('quorum/pbs', { ...values, trials, seed: 5 })
     for (const [name, exactName] of [
@@ -84,7 +84,7 @@ describe('PBS: production fits (Bailis et al. 2012), N = 3', { tags: ['slow'] },
     ['DISK', 2, 0.7127],
     ['YMMR', 1, 0.8873],
     ['YMMR', 2, 0.9162],
-  ])('%s, R = 1, W = %i: fresh at t = 0 with chance %f', async (fit, w, fresh) => {
+  ])('%s, R = 1, W = %i: fresh at t = 0 with probability %f', async (fit, w, fresh) => {
     const { summary } = await runExperiment('quorum/pbs', { fit, w, trials })
     expectNear(summary.freshAt0, fresh, 0.003)
     expect(summary).not.toHaveProperty('exactFreshAt0')
@@ -99,12 +99,12 @@ describe('PBS: production fits (Bailis et al. 2012), N = 3', { tags: ['slow'] },
     expectNear(summary.t999_ms, t_ms, 0.04 * t_ms)
   })
 
-  test('WAN (section 5): a put and a get from sites of their own: a third is fresh at once, nearly all after 75 ms and the disk', async () => {
+  test('WAN (section 5): with the put and the get at independent sites, a third are fresh at once, and nearly all after 75 ms plus disk time', async () => {
     const one = await runExperiment('quorum/pbs', { fit: 'WAN', trials })
     expectNear(one.summary.freshAt0, 1 / 3, 0.005)
     expect(one.summary.t999_ms).toBeGreaterThan(75)
     expect(one.summary.t999_ms).toBeLessThan(75 + 52.4)
-    // A second answer comes from another site: there and back, 150 ms.
+    // A second reply must come from another site, which takes a round trip of 150 ms.
     expect(one.summary.read50_ms).toBeLessThan(5)
     const two = await runExperiment('quorum/pbs', { fit: 'WAN', r: 2, trials: 20_000 })
     expect(two.summary.read50_ms).toBeGreaterThan(150)
@@ -113,7 +113,7 @@ describe('PBS: production fits (Bailis et al. 2012), N = 3', { tags: ['slow'] },
 })
 
 describe('PBS: one sample for the whole curve', () => {
-  test('gives what a simulation of each t on its own gives, trial by trial', async () => {
+  test('equals a separate simulation for each t, trial by trial', async () => {
     const [n, w, r, trials, seed] = [5, 2, 2, 3000, 11]
     const delays = delaysOf('DISK', { W: 1, A: 1, R: 1, S: 1 })
     const { freshAfter_ms } = await wars({ n, w, r, ...delays }, trials, seed, unwatched)
@@ -144,7 +144,7 @@ describe('PBS: one sample for the whole curve', () => {
     }
   })
 
-  test('rises with t, from the share fresh at once to nearly all, in at most 300 points', async () => {
+  test('rises with t from the share that is fresh at t = 0 to nearly 1, in at most 300 points', async () => {
     const result = await runExperiment('quorum/pbs', { fit: 'DISK', trials: 20_000 })
     const points = pointsNamed(result, SERIES.freshness)
     expect(points.length).toBeLessThanOrEqual(300)
@@ -157,7 +157,7 @@ describe('PBS: one sample for the whole curve', () => {
     expect(points[points.length - 1]?.[1]).toBeGreaterThan(0.999)
   })
 
-  test('W + R > N: every get is fresh, at once', async () => {
+  test('with W + R > N, every get is fresh immediately', async () => {
     const result = await runExperiment('quorum/pbs', { fit: 'YMMR', w: 2, r: 2, trials: 5000 })
     expect(result.summary).toMatchObject({ freshAt0: 1, t99_ms: 0, t999_ms: 0 })
     expect(pointsNamed(result, SERIES.freshness).every(([, share]) => share === 1)).toBe(true)
@@ -165,7 +165,7 @@ describe('PBS: one sample for the whole curve', () => {
   })
 })
 
-test('k-staleness (Bailis et al. 2012, section 3.1): N = 3, W = R = 1 within 2, 3, 5, 10 versions, drawn', async () => {
+test('k-staleness (Bailis et al. 2012, section 3.1): simulation and formula for N = 3, W = R = 1 within 2, 3, 5 and 10 versions', async () => {
   const result = await runExperiment('quorum/pbs', { trials: 10 })
   const drawn = new Map(pointsNamed(result, SERIES.withinVersions))
   for (const [k, share] of [
@@ -179,7 +179,7 @@ test('k-staleness (Bailis et al. 2012, section 3.1): N = 3, W = R = 1 within 2, 
   }
 })
 
-test('the rates of the write leg that a sweep draws over its curve are those of the exact chance', async () => {
+test('the reference points of the write rate sweep equal the exact probabilities', async () => {
   const sweep = (await loadExperiment('quorum/pbs'))?.sweeps?.find(({ parameter }) => parameter === 'rateW')
   const points = sweep?.reference[0]?.points ?? []
   expect(points).toHaveLength(3)
@@ -190,7 +190,7 @@ test('the rates of the write leg that a sweep draws over its curve are those of 
 })
 
 describe('PBS: a long run', () => {
-  test('reports progress, never backwards, and ends as soon as it is cancelled', async () => {
+  test('reports progress that never decreases, and stops as soon as it is canceled', async () => {
     const shares: number[] = []
     const control = { progress: (share: number) => shares.push(share), cancelled: () => shares.length === 5 }
     await expect(runExperiment('quorum/pbs', { trials: 10_000_000 }, control)).rejects.toThrow(Cancelled)
@@ -198,7 +198,7 @@ describe('PBS: a long run', () => {
     expect(shares.every((share, i) => share > 0 && share < 1 && share >= (shares[i - 1] ?? 0))).toBe(true)
   })
 
-  test('sizes beyond N, and more trials than N allows, are refused', async () => {
+  test('quorum sizes above N, and too many trials for N, are rejected', async () => {
     expectErrors(await experimentErrors('quorum/pbs', { n: 2, w: 3, r: 4 }), [
       ['w', 2, 3],
       ['r', 2, 4],

@@ -4,7 +4,7 @@ import { experimentNames, loadExperiment } from '../../../../src/experiments/reg
 import { valuesOf } from '../../../../src/experiments/values.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
-// No limit of time: a slow machine draws the same trials.
+// Disable the timeout, because a slow machine must run the same number of trials.
 vi.setConfig({ testTimeout: 0 })
 
 const names = experimentNames.filter((name) => name.startsWith('quorum/'))
@@ -13,7 +13,7 @@ const FEW = { trials: 200 }
 describe.each(names)('%s', (name) => {
   const experiment = async () => (await loadExperiment(name)) as Experiment
 
-  test('every chart shows points of the result, and every set of points stands in a chart', async () => {
+  test('every chart shows series from the result, and every series appears in a chart', async () => {
     const { series, reference } = await runExperiment(name, FEW)
     const points = [...series, ...reference].map((one) => one.name)
     const shown = (await experiment()).charts.flatMap(({ shows }) => shows)
@@ -27,7 +27,7 @@ describe.each(names)('%s', (name) => {
     }
   })
 
-  test('every point of every sweep runs and has the figures', async () => {
+  test('every point of every sweep runs and produces the plotted values', async () => {
     const { sweeps = [] } = await experiment()
     expect(sweeps).not.toEqual([])
     for (const { parameter, values, figures, fixed } of sweeps) {

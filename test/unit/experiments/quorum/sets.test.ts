@@ -4,7 +4,7 @@ import { choose, meanMissAfterLosses } from '../../../../src/protocols/quorum/su
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/rejections.ts'
 
-// No limit of time: a slow machine draws the same trials.
+// Disable the timeout, because a slow machine must run the same number of trials.
 vi.setConfig({ testTimeout: 0 })
 
 const subsets = (values: Record<string, number>) => runExperiment('quorum/subsets', { trials: 20_000, ...values })
@@ -18,7 +18,7 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
     ['N = 5, W = 4, R = 3, one copy lost: never', { n: 5, w: 4, r: 3, lost: 1 }, 0, 50],
     ['N = 5, W = 4, R = 3, two copies lost: .1', { n: 5, w: 4, r: 3, lost: 2 }, 0.1, 50],
     ['N = 5, W = 2, R = 1, both copies lost: always', { n: 5, w: 2, r: 1, lost: 2 }, 1, 50],
-  ])('%s: counted, by formula, and drawn', async (_, values, chance, pairs) => {
+  ])('%s, by counting, by formula and by simulation', async (_, values, chance, pairs) => {
     const { summary } = await subsets(values)
     expect(summary.pairs).toBe(pairs)
     expect((summary.stale as number) / pairs).toBeCloseTo(chance, 12)
@@ -30,7 +30,7 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
     )
   })
 
-  test('every N ≤ 7: the count of all pairs is the formula C(N − W + k, R) / C(N, R)', async () => {
+  test('for N ≤ 7, counting all pairs matches the formula C(N − W + k, R) / C(N, R)', async () => {
     for (const n of [1, 4, 7]) {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r += 2) {
@@ -44,12 +44,12 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
     }
   })
 
-  test('N = 100, W = R = 30: 1.88e-6, formula and simulation side by side', { tags: ['slow'] }, async () => {
+  test('N = 100, W = R = 30: the formula and the simulation both give 1.88e-6', { tags: ['slow'] }, async () => {
     const { summary } = await subsets({ n: 100, w: 30, r: 30, trials: 1_000_000 })
     expect((summary.probability as number) * 1e6).toBeCloseTo(1.88, 2)
     expect(summary.simulatedLow).toBeLessThan(summary.probability as number)
     expect(summary.simulatedHigh).toBeGreaterThan(summary.probability as number)
-    // Drawn whole, a million sets say little of such a chance; drawn step by step, they give two digits.
+    // A million plain samples cannot resolve such a small probability, but stepwise sampling gives two digits.
     expect(summary.stepwiseError).toBeLessThan(0.02 * (summary.probability as number))
     expect(Math.abs((summary.stepwise as number) - (summary.probability as number))).toBeLessThan(
       4 * (summary.stepwiseError as number),
@@ -60,20 +60,20 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
     expect(meanMissAfterLosses(3, 2, 2, 1)).toBeCloseTo(2 / 9, 12)
   })
 
-  test('k versions: N = 3, W = R = 1 fresh within 2, 3, 5, 10: .5556, .7037, .8683, .9827', async () => {
+  test('N = 3, W = R = 1 is fresh within 2, 3, 5 and 10 versions with probability 0.5556, 0.7037, 0.8683 and 0.9827', async () => {
     const { summary } = await subsets({})
     const within = [summary.within2, summary.within3, summary.within5, summary.within10]
     expect(within.map((share) => (share as number).toFixed(4))).toEqual(['0.5556', '0.7037', '0.8683', '0.9827'])
   })
 
-  test('Q4 (slide 3): with W + R = N + 3 of N = 5, a get is right as long as no more than two copies are lost', async () => {
+  test('Q4 (slide 3): with N = 5 and W + R = N + 3, a get is fresh as long as at most two replicas are lost', async () => {
     const result = await subsets({ n: 5, w: 4, r: 4 })
     const stale = pointsNamed(result, SERIES.simulated).map(([, share]) => share > 0)
     expect(stale).toEqual([false, false, false, true, true])
     expect(pointsNamed(result, SERIES.staleFormula).map(([, share]) => share > 0)).toEqual(stale)
   })
 
-  test('progress never goes backwards', async () => {
+  test('progress never decreases', async () => {
     const shares: number[] = []
     const control = { progress: (share: number) => void shares.push(share), cancelled: () => false }
     await runExperiment('quorum/subsets', { n: 100, w: 30, r: 30, trials: 500_000 }, control)
@@ -81,13 +81,13 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
     expect(shares).toEqual([...shares].sort((a, b) => a - b))
   })
 
-  test('the largest system has numbers too', async () => {
+  test('the largest allowed system gives finite results', async () => {
     const { summary } = await subsets({ n: 500, w: 250, r: 250, trials: 10 })
     expect(Object.values(summary).every(Number.isFinite)).toBe(true)
     expect(summary.probability).toBeGreaterThan(0)
   })
 
-  test('sizes that do not fit one another are refused', async () => {
+  test('incompatible sizes are rejected', async () => {
     expectErrors(await experimentErrors('quorum/subsets', { n: 3, w: 2, r: 4, lost: 3 }), [
       ['r', 3, 4],
       ['lost', 2, 3],
@@ -95,7 +95,7 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
   })
 })
 
-describe('quorum/availability: q of n are up when each is down with p = .01', () => {
+describe('quorum/availability: the probability that q of n replicas are up when each is down with p = 0.01', () => {
   test.each([
     ['a majority of 3', { n: 3, q: 2 }, 0.999702, 6],
     ['a majority of 5', { n: 5, q: 3 }, 0.99999015, 8],
@@ -108,9 +108,9 @@ describe('quorum/availability: q of n are up when each is down with p = .01', ()
     expect(Math.abs((summary.simulated as number) - probability)).toBeLessThan(0.003)
   })
 
-  test('what is rarely down keeps its digits: 51 of 100, p = .001', async () => {
+  test('a tiny unavailability keeps its precision: 51 of 100, p = 0.001', async () => {
     const { summary } = await runExperiment('quorum/availability', { n: 100, q: 51, p: 0.001, trials: 1 })
-    // The first term, 50 of 100 down, makes nearly all of it.
+    // The first term, for 50 of 100 replicas down, dominates the sum.
     const first = choose(100, 50) * 0.001 ** 50 * 0.999 ** 50
     expect((summary.unavailability as number) / first).toBeGreaterThan(1)
     expect((summary.unavailability as number) / first).toBeLessThan(1.002)
@@ -121,7 +121,7 @@ describe('quorum/availability: q of n are up when each is down with p = .01', ()
     expect(summary).toMatchObject({ load: 0.6, tolerates: 2 })
   })
 
-  test('half of the replicas down: drawn as the formula says, for every q', async () => {
+  test('with half of the replicas down, the simulation matches the formula for every q', async () => {
     const result = await runExperiment('quorum/availability', { n: 6, q: 1, p: 0.5 })
     const exact = pointsNamed(result, SERIES.availability)
     pointsNamed(result, SERIES.simulated).forEach(([q, share], i) => {

@@ -5,7 +5,7 @@ import { SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/rejections.ts'
 
-// No limit of time: a slow machine draws the same trials.
+// Disable the timeout, because a slow machine must run the same number of trials.
 vi.setConfig({ testTimeout: 0 })
 
 describe('quorum/order-statistics: the k-th of 3 round trips of two exponential legs', () => {
@@ -13,7 +13,7 @@ describe('quorum/order-statistics: the k-th of 3 round trips of two exponential 
     [1, 0.963],
     [2, 1.824],
     [3, 3.213],
-  ])('k = %i: %f legs on average, exact and drawn', async (k, mean) => {
+  ])('k = %i: the mean is %f leg times, exactly and in simulation', async (k, mean) => {
     const { summary } = await runExperiment('quorum/order-statistics', { k })
     expect(summary.mean).toBeCloseTo(mean, 3)
     expect(Math.abs((summary.simulated as number) - mean)).toBeLessThan(0.025)
@@ -29,12 +29,12 @@ describe('quorum/order-statistics: the k-th of 3 round trips of two exponential 
     }
   })
 
-  test('the means of all ranks add up to n times the mean of one', () => {
+  test('the means of all ranks add up to n times the mean of a single reply', () => {
     const sum = [1, 2, 3, 4, 5].reduce((total, k) => total + meanOfRank(k, 5, 3), 0)
     expect(sum).toBeCloseTo(15, 9)
   })
 
-  test('no operation waits for more answers than there are', async () => {
+  test('k greater than n is rejected', async () => {
     expectErrors(await experimentErrors('quorum/order-statistics', { n: 2, k: 3 }), [['k', 2, 3]])
   })
 })
@@ -54,19 +54,22 @@ describe('K4: a request waits for the slowest of k shards (quorum/fan-out)', () 
     }
   })
 
-  test('of 100 shards, each slow one time in a hundred, 63 % of the requests meet a slow one (Dean and Barroso 2013)', async () => {
+  test('with 100 shards that are each slow 1% of the time, 63% of requests hit a slow shard (Dean and Barroso 2013)', async () => {
     const { summary } = await runExperiment('quorum/fan-out', { shards: 100 })
     expect(Math.abs((summary.plainSlow as number) - (1 - 0.99 ** 100))).toBeLessThan(0.025)
   })
 
-  test.each([0.5, 0.9, 0.95])('second requests after a share %f: what they cost, and the exact mean', async (hedge) => {
-    const { summary } = await runExperiment('quorum/fan-out', { shards: 20, hedge })
-    expect(Math.abs((summary.extraLoad as number) - (1 - hedge))).toBeLessThan(0.005)
-    expect(Math.abs((summary.mean_ms as number) - meanOfSlowest(20, 0.1, hedge))).toBeLessThan(0.4)
-    expect(summary.p99_ms).toBeLessThan(0.8 * (summary.plain99_ms as number))
-  })
+  test.each([0.5, 0.9, 0.95])(
+    'hedging at the %f quantile gives the expected extra load and mean latency',
+    async (hedge) => {
+      const { summary } = await runExperiment('quorum/fan-out', { shards: 20, hedge })
+      expect(Math.abs((summary.extraLoad as number) - (1 - hedge))).toBeLessThan(0.005)
+      expect(Math.abs((summary.mean_ms as number) - meanOfSlowest(20, 0.1, hedge))).toBeLessThan(0.4)
+      expect(summary.p99_ms).toBeLessThan(0.8 * (summary.plain99_ms as number))
+    },
+  )
 
-  test('the slowest of k exponential shards, at every point', async () => {
+  test('the latency of the slowest of k exponential shards matches the exact curve at every point', async () => {
     const result = await runExperiment('quorum/fan-out', { shards: 8, fit: 'exponential' })
     const exact = pointsNamed(result, SERIES.exactSlowestShard)
     pointsNamed(result, SERIES.slowestShard).forEach(([, share], i) => {
@@ -74,14 +77,14 @@ describe('K4: a request waits for the slowest of k shards (quorum/fan-out)', () 
     })
   })
 
-  test('a heavy tail: hedging cuts the slowest request in a hundred of Yammer’s reads by half, for 5 % more load', async () => {
+  test('with Yammer’s heavy-tailed reads, hedging halves the 99th percentile for 5% more load', async () => {
     const { summary } = await runExperiment('quorum/fan-out', { fit: 'YMMR', shards: 20 })
     expect(summary.p99_ms).toBeLessThan(0.5 * (summary.plain99_ms as number))
     expect(summary.extraLoad).toBeLessThan(0.06)
     expect(summary).not.toHaveProperty('theory_ms')
   })
 
-  test('more shards and trials than the page can bear are refused', async () => {
+  test('too many shards and trials together are rejected', async () => {
     expectErrors(await experimentErrors('quorum/fan-out', { shards: 1000, trials: 1_000_000 }), [
       ['trials', 100000, 1000, 1000000],
     ])

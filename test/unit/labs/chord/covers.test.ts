@@ -9,18 +9,17 @@ import { distance, pointAt } from '../../../../src/scene/geometry.ts'
 import { BAND, type RingLayout } from '../../../../src/scene/ring.ts'
 import { publicNames, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
-/** The stages of pages of 1366 by 768 and of 1280 by 720. */
+/** The stage sizes for windows of 1366 x 768 and 1280 x 720. */
 const STAGE = { width: 966, height: 456 }
 const SMALL_STAGE = { width: 880, height: 408 }
-/** Where the cards end. */
 const COLUMN = 32 + 204
-/** The stages of projections of 1920 by 1080 and of 1280 by 720 on which the figure stands alone, and their margins. */
+/** The stage size and zoom in presenter mode without the code, at 1920 x 1080 and 1280 x 720. */
 const PROJECTED = [
   { width: 1871, height: 781, zoom: 2.078 },
   { width: 1279, height: 512, zoom: 1.385 },
 ]
 const CARD = 204
-/** The same projection with the code beside the figure. */
+/** The stage in presenter mode at 1920 x 1080, with the code beside the figure. */
 const WITH_CODE = { width: 1229, height: 781, zoom: 1.45 }
 const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: false } as const
 
@@ -32,37 +31,40 @@ describe.each(names)('%s', (name) => {
   const size = 2 ** (scenario.config as ChordConfig).bits
   const layoutOf = (stage: typeof STAGE) => stageLayout(stage, size, 1, false, summaryWidth(stage, size))
 
-  test.each([STAGE, SMALL_STAGE])('no capsule covers a node, another capsule or the ring, on $width px', (stage) => {
-    const layout = layoutOf(stage)
-    const covered = []
-    for (let cursor = 0; cursor <= recording.length; cursor++) {
-      const frame = recording.frame(cursor)
-      const { messages, nodes } = ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
-      const boxes = messages
-        .filter(({ small }) => !small)
-        .map(({ curve, rest, width, label }) => ({
-          ...pointAt(curve, rest),
-          width,
-          label,
-        }))
-      for (const [i, box] of boxes.entries()) {
-        const [w, h] = [box.width / 2, CAPSULE.height / 2]
-        const isOver = (x: number, y: number, halfWidth: number, halfHeight: number) =>
-          Math.abs(x - box.x) < w + halfWidth && Math.abs(y - box.y) < h + halfHeight
-        for (const { id, at, radius } of nodes)
-          if (isOver(at.x, at.y, radius, radius)) covered.push(`${box.label} over ${id} at step ${cursor}`)
-        for (const other of boxes.slice(i + 1))
-          if (isOver(other.x, other.y, other.width / 2, h))
-            covered.push(`${box.label} over ${other.label} at step ${cursor}`)
-        const corners = [-w, w].flatMap((dx) => [-h, h].map((dy) => ({ x: box.x + dx, y: box.y + dy })))
-        if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - BAND / 2))
-          covered.push(`${box.label} over the ring at step ${cursor}`)
+  test.each([STAGE, SMALL_STAGE])(
+    'no message capsule covers a node, another capsule or the ring, at $width px',
+    (stage) => {
+      const layout = layoutOf(stage)
+      const covered = []
+      for (let cursor = 0; cursor <= recording.length; cursor++) {
+        const frame = recording.frame(cursor)
+        const { messages, nodes } = ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
+        const boxes = messages
+          .filter(({ small }) => !small)
+          .map(({ curve, rest, width, label }) => ({
+            ...pointAt(curve, rest),
+            width,
+            label,
+          }))
+        for (const [i, box] of boxes.entries()) {
+          const [w, h] = [box.width / 2, CAPSULE.height / 2]
+          const isOver = (x: number, y: number, halfWidth: number, halfHeight: number) =>
+            Math.abs(x - box.x) < w + halfWidth && Math.abs(y - box.y) < h + halfHeight
+          for (const { id, at, radius } of nodes)
+            if (isOver(at.x, at.y, radius, radius)) covered.push(`${box.label} over ${id} at step ${cursor}`)
+          for (const other of boxes.slice(i + 1))
+            if (isOver(other.x, other.y, other.width / 2, h))
+              covered.push(`${box.label} over ${other.label} at step ${cursor}`)
+          const corners = [-w, w].flatMap((dx) => [-h, h].map((dy) => ({ x: box.x + dx, y: box.y + dy })))
+          if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - BAND / 2))
+            covered.push(`${box.label} over the ring at step ${cursor}`)
+        }
       }
-    }
-    expect(covered).toEqual([])
-  })
+      expect(covered).toEqual([])
+    },
+  )
 
-  /** How far nodes and pointers reach to the left and to the right, at each step. */
+  /** Returns the leftmost and rightmost x of all nodes and pointers, for each step. */
   const reaches = (layout: RingLayout) =>
     Array.from({ length: recording.length + 1 }, (_, cursor) => {
       const frame = recording.frame(cursor)
@@ -77,12 +79,12 @@ describe.each(names)('%s', (name) => {
       return { left: Math.min(...xs, ...ends), right: Math.max(...xs, ...ends) }
     })
 
-  test('no pointer or node is under the cards', () => {
+  test('the cards cover no pointer or node', () => {
     for (const [cursor, { left }] of reaches(layoutOf(STAGE)).entries())
       expect(left, `step ${cursor}`).toBeGreaterThan(COLUMN)
   })
 
-  test.each(PROJECTED)('nor under the cards on both sides of a projected ring, on $width px', (stage) => {
+  test.each(PROJECTED)('in presenter mode, the cards on both sides cover no pointer or node, at $width px', (stage) => {
     const layout = stageLayout(stage, 2 ** (scenario.config as ChordConfig).bits, stage.zoom, true)
     for (const [cursor, { left, right }] of reaches(layout).entries()) {
       expect(left, `step ${cursor}`).toBeGreaterThan(32 + CARD * stage.zoom)
@@ -91,7 +93,7 @@ describe.each(names)('%s', (name) => {
   })
 })
 
-test('a message keeps its name on a projection: its arguments give way first', () => {
+test('in presenter mode, a shortened message label drops its arguments but keeps its name', () => {
   const recording = recordedChord(publicScenario('chord-fingers-80'))
   const frame = recording.frame(13)
   for (const stage of PROJECTED) {
@@ -104,7 +106,7 @@ test('a message keeps its name on a projection: its arguments give way first', (
   }
 })
 
-test('a ring that is projected alone stands between its cards and takes the height; with code, beside them', () => {
+test('in presenter mode, the ring fills the height between two columns of cards, unless the code is shown', () => {
   for (const stage of PROJECTED) {
     expect(hasTwoColumns(stage, stage.zoom, true)).toBe(true)
     expect(hasTwoColumns(stage, stage.zoom, false)).toBe(false)

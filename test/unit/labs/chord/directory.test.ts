@@ -20,11 +20,11 @@ import { moduloNode } from '../../../../src/protocols/chord/directory.ts'
 import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'
 
-describe('which keys move (CS162 slides 8 to 10)', () => {
+describe('the keys that move (CS162 slides 8 to 10)', () => {
   const nodesIn = (sentence) => sentence.flatMap((segment) => segment.node ?? [])
   const at = (cursor: number) => directoriesAt({ ...START.keys, keys: 64, cursor })
 
-  test('of all 64 keys 56 move when a ninth node comes, 6 on the ring; 58 gives them to 50', () => {
+  test('when node 50 joins as the ninth node, modulo hashing moves 56 of 64 keys, and the ring moves 6 from node 58', () => {
     const { modulo, hashing } = at(1)
     expect([modulo.moved.size, modulo.expected]).toEqual([56, [8, 9]])
     expect([[...hashing.moved], hashing.expected]).toEqual([
@@ -37,7 +37,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     )
   })
 
-  test('when it is 15 that goes, 56 move again, and on the ring those of 15', () => {
+  test('when node 15 leaves, modulo hashing again moves 56 keys, and the ring moves only the keys of node 15', () => {
     const { modulo, hashing } = at(2)
     expect([modulo.moved.size, [...hashing.moved]]).toEqual([56, [9, 10, 11, 12, 13, 14, 15]])
     expect(nodesIn(sentenceOf(at(2), 14))).toEqual([15, 20])
@@ -46,7 +46,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     )
   })
 
-  test('at the start nothing has moved', () => {
+  test('no key has moved at the start', () => {
     const { change, modulo, hashing } = at(0)
     expect([change, modulo.moved.size, hashing.moved.size]).toEqual([undefined, 0, 0])
     expect(nodesIn(sentenceOf(at(0), 14))).toEqual([7, 15])
@@ -55,16 +55,19 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
     )
   })
 
-  test.each([12, 32, 64])('%i keys are different, among them the key of the slide, and the seed decides', (count) => {
-    const keys = keysOf(count, 3)
-    expect(new Set(keys).size).toBe(count)
-    expect(keys).toContain(14)
-    expect(keys).toEqual([...keys].sort((a, b) => a - b))
-    expect(keysOf(count, 3)).toEqual(keys)
-    if (count < 64) expect(keysOf(count, 4)).not.toEqual(keys)
-  })
+  test.each([12, 32, 64])(
+    '%i generated keys are distinct, include the slide’s key, and depend on the seed',
+    (count) => {
+      const keys = keysOf(count, 3)
+      expect(new Set(keys).size).toBe(count)
+      expect(keys).toContain(14)
+      expect(keys).toEqual([...keys].sort((a, b) => a - b))
+      expect(keysOf(count, 3)).toEqual(keys)
+      if (count < 64) expect(keysOf(count, 4)).not.toEqual(keys)
+    },
+  )
 
-  test('a node by chance can come or go; none where there are too few or too many', () => {
+  test('a random node can join or leave, unless there are too many or too few nodes', () => {
     const added = byChance({ ...START.keys, cursor: 1 }, 'add')
     expect(added && isPossible(nodesAfter(START.keys.changes, 1), added)).toBe(true)
     expect(byChance({ ...START.keys, cursor: 1 }, 'add')).toEqual(added)
@@ -75,7 +78,7 @@ describe('which keys move (CS162 slides 8 to 10)', () => {
   })
 })
 
-describe('where the keys are drawn', () => {
+describe('the layout of the keys', () => {
   const sizes = [
     { width: 640, height: 560 },
     { width: 576, height: 416 },
@@ -83,33 +86,36 @@ describe('where the keys are drawn', () => {
     { width: 900, height: 720 },
   ]
 
-  test.each([2, 8, 9, 16])('%i nodes: each key is in the box of its node, and no two at one place', (nodes) => {
-    for (const size of sizes) {
-      for (const count of [12, 32, 64]) {
-        const keys = keysOf(count, 1)
-        const { boxes, at, cell } = boxesIn(size, keys, nodes, [8, nodes])
-        for (const key of keys) {
-          const { x, y } = at.get(key) as { x: number; y: number }
-          const box = boxes[moduloNode(key, nodes) - 1]
-          if (box === undefined) throw new Error('There is no box')
-          expect(x - cell.width / 2).toBeGreaterThanOrEqual(box.x)
-          expect(x + cell.width / 2).toBeLessThanOrEqual(box.x + box.width)
-          expect(y - cell.height / 2).toBeGreaterThanOrEqual(box.y + HEAD - 1)
-          expect(y + cell.height / 2).toBeLessThanOrEqual(box.y + box.height)
+  test.each([2, 8, 9, 16])(
+    'with %i nodes, each key is in its node’s box, and no two keys have the same position',
+    (nodes) => {
+      for (const size of sizes) {
+        for (const count of [12, 32, 64]) {
+          const keys = keysOf(count, 1)
+          const { boxes, at, cell } = boxesIn(size, keys, nodes, [8, nodes])
+          for (const key of keys) {
+            const { x, y } = at.get(key) as { x: number; y: number }
+            const box = boxes[moduloNode(key, nodes) - 1]
+            if (box === undefined) throw new Error('There is no box')
+            expect(x - cell.width / 2).toBeGreaterThanOrEqual(box.x)
+            expect(x + cell.width / 2).toBeLessThanOrEqual(box.x + box.width)
+            expect(y - cell.height / 2).toBeGreaterThanOrEqual(box.y + HEAD - 1)
+            expect(y + cell.height / 2).toBeLessThanOrEqual(box.y + box.height)
+          }
+          expect(new Set([...at.values()].map(({ x, y }) => `${x} ${y}`)).size).toBe(count)
         }
-        expect(new Set([...at.values()].map(({ x, y }) => `${x} ${y}`)).size).toBe(count)
       }
-    }
-  })
+    },
+  )
 
-  test('stepping moves no box', () => {
+  test('the boxes do not move between steps', () => {
     const keys = keysOf(32, 1)
     const [before, after] = [8, 9].map((nodes) => boxesIn({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]))
     expect(after?.boxes).toEqual(before?.boxes)
     expect(after?.cell).toEqual(before?.cell)
   })
 
-  test('a bead lies between its key and the node that has it, and never turns back when that goes', () => {
+  test('a key’s marker is between the key and its owner, and never moves backward when a node leaves', () => {
     const keys = keysOf(64, 1)
     const angleOf = (nodes: readonly number[]) => new Map(beadsOf(keys, nodes).map(({ key, angle }) => [key, angle]))
     const before = angleOf(LECTURE_NODES)
@@ -129,11 +135,11 @@ describe('where the keys are drawn', () => {
   })
 })
 
-describe('D4 (CS162 slides 11 and 12): from one directory to a distributed lookup, measured', () => {
+describe('D4 (CS162 slides 11 and 12): measurements from a central directory to a distributed lookup', () => {
   const now = (design: Design, nodes: number, trouble: Trouble = 'none'): Promise<Measured> =>
     measure({ design, nodes, trouble }, { progress: () => {}, cancelled: () => false })
 
-  test('one directory: an entry a node, two steps, every query; a point of failure', async () => {
+  test('a central directory has one entry per node, takes two steps, handles every query, and is a single point of failure', async () => {
     const well = await now('directory', 256)
     expect(well).toMatchObject({
       entries: { mean: 256 },
@@ -147,14 +153,14 @@ describe('D4 (CS162 slides 11 and 12): from one directory to a distributed looku
     expect(crashed).toMatchObject({ crashed: 'directory', answered: 0, right: 0 })
   })
 
-  test.each(SCENES)('the narration of $design with trouble $trouble', async ({ design, trouble }) => {
+  test.each(SCENES)('the narration for the design $design with the fault $trouble', async ({ design, trouble }) => {
     const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]
     const isDirectoryDown = design === 'directory' && trouble === 'crashed'
     expect(measured.right).toBe(isDirectoryDown ? 0 : 1)
     expect(plain(queriesSentence({ power: 4, design, trouble }, measured, base))).toMatchSnapshot()
   })
 
-  test('a ring of successors: no directory, half of the nodes on the way', async () => {
+  test('with successors only, there is no directory and a lookup visits half of the nodes', async () => {
     const { entries, steps, load, right } = await now('successors', 32)
     expect(entries).toEqual({ mean: 2, max: 2 })
     expect(Math.abs(steps.mean - 16) / 16).toBeLessThan(0.05)
@@ -162,18 +168,21 @@ describe('D4 (CS162 slides 11 and 12): from one directory to a distributed looku
     expect(right).toBe(1)
   })
 
-  test.each([64, 256, 1024, 4096])('fingers, M = %i: O(log M) entries and steps, no hot spot', async (nodes) => {
-    const { entries, steps, load, right } = await now('fingers', nodes)
-    const log = Math.log2(nodes)
-    expect(entries.mean).toBeLessThan(log + 2)
-    // Half of log2 M to the node before the key, and the step to its owner.
-    expect(Math.abs(steps.mean - (log / 2 + 1)) / (log / 2 + 1)).toBeLessThan(0.1)
-    expect(load.mean).toBeCloseTo(steps.mean / nodes, 9)
-    expect(load.max).toBeLessThan(0.2)
-    expect(right).toBe(1)
-  })
+  test.each([64, 256, 1024, 4096])(
+    'with fingers and M = %i, entries and steps are O(log M) and there is no hot spot',
+    async (nodes) => {
+      const { entries, steps, load, right } = await now('fingers', nodes)
+      const log = Math.log2(nodes)
+      expect(entries.mean).toBeLessThan(log + 2)
+      // A lookup takes (log2 M) / 2 hops to the key's predecessor, and one more hop to its owner.
+      expect(Math.abs(steps.mean - (log / 2 + 1)) / (log / 2 + 1)).toBeLessThan(0.1)
+      expect(load.mean).toBeCloseTo(steps.mean / nodes, 9)
+      expect(load.max).toBeLessThan(0.2)
+      expect(right).toBe(1)
+    },
+  )
 
-  test('no point of failure: a node crashes, every query is still answered right', async () => {
+  test('there is no single point of failure: every query is still answered correctly after a crash', async () => {
     for (const design of ['successors', 'fingers'] as const) {
       const { crashed, right, example } = await now(design, 16, 'crashed')
       expect(crashed).toEqual(expect.any(Number))
@@ -182,7 +191,7 @@ describe('D4 (CS162 slides 11 and 12): from one directory to a distributed looku
     }
   })
 
-  test('correctness is decoupled from efficiency: wrong fingers cost steps, answers stay right', async () => {
+  test('correctness is decoupled from efficiency: wrong fingers cost more steps, but the answers stay correct', async () => {
     const [well, wrecked] = await Promise.all([now('fingers', 1024), now('fingers', 1024, 'wrecked')])
     expect(wrecked.right).toBe(1)
     expect(wrecked.steps.mean).toBeGreaterThan(1.5 * well.steps.mean)
@@ -191,7 +200,7 @@ describe('D4 (CS162 slides 11 and 12): from one directory to a distributed looku
   test.each([
     ['successors', 'successor'],
     ['fingers', 'finger'],
-  ] as const)('%s: the steps counted are the hops of the same lookups as a scenario', (design, routing) => {
+  ] as const)('%s: the measured steps equal the hops of the same lookups in a scenario', (design, routing) => {
     const built = build({ design, nodes: 24, trouble: 'none' })
     const questions = built.ids.map((from, i) => ({ from, key: (i * 7919) % 2 ** BITS }))
     const scenario = read({
@@ -214,7 +223,7 @@ describe('D4 (CS162 slides 11 and 12): from one directory to a distributed looku
   })
 })
 
-describe('the address', () => {
+describe('the URL state', () => {
   test.each([
     ['elsewhere', 1, 'keys/32/1/14/0/+50-15'],
     ['keys/1000/1/14/0/', 1, 'keys/32/1/14/0/'],
@@ -224,20 +233,20 @@ describe('the address', () => {
     ['keys/32/1/14/0/-99', 1, 'keys/32/1/14/0/'],
     ['queries/13/fingers', 1, 'queries/8/fingers/none'],
     ['queries/6/pastry/none/more', 2, 'queries/6/directory/none'],
-  ])('%s is not believed', (rest, errorCount, repaired) => {
+  ])('the invalid state %s is reported and repaired', (rest, errorCount, repaired) => {
     const { place, faults } = readPlace(rest)
     expect([faults.length, formatPlace(place)]).toEqual([errorCount, repaired])
     expect(faults).toMatchSnapshot()
   })
 
-  test('the changes before a bad one stay', () => {
+  test('the changes before an invalid change are kept', () => {
     const { place } = readPlace('keys/32/1/14/1/+50+50-15')
     expect(place.keys.changes).toEqual([{ do: 'add', id: 50 }])
     expect(place.keys.cursor).toBe(1)
   })
 })
 
-test('31 beside 32 in the ring of slide 10: no number of a moved key covers another', () => {
+test('with nodes 31 and 32 adjacent in the ring of slide 10, the labels of the moved keys do not overlap', () => {
   const nodes = [4, 8, 15, 20, 31, 32, 35, 58]
   const moved = [21, 22, 23, 24, 26, 27, 30]
   const layout = ringIn({ width: 640, height: 600 })

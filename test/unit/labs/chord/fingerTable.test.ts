@@ -48,7 +48,7 @@ describe('the finger table on the stage', () => {
     expect([...tableAt(fingers80, 17, 7, 80).stale]).toEqual([])
   })
 
-  test('offers the step that completes it only while it is incomplete', () => {
+  test('links to the step that completes the table only while the table is incomplete', () => {
     const steps = [0, 15, 17].map((step) => tableCompletionStep(fingers80.frame(step), tableAt(fingers80, step, 7)))
     expect(steps).toEqual([17, 17, undefined])
   })
@@ -134,13 +134,13 @@ describe('the changes shown at the end of a run', () => {
     ])
   })
 
-  test('give way to a crash in the last step', () => {
+  test('are not shown if the last step is a crash', () => {
     const join = publicScenario('chord-join-50')
     const recording = recordedChord({ ...join, actions: [...join.actions, { do: 'crash', node: 8 }] })
     expect(runChangesAt(recording.frame(recording.length))).toBeUndefined()
   })
 
-  test('are those of the repair if a node crashed', () => {
+  test('are only the changes since the crash, if a node crashed', () => {
     const recording = recordedChord(publicScenario('chord-broken-two-rings'))
     const { since, changes } = runChangesAt(recording.frame(recording.length))
     expect([since, changes.map(({ node, before, after }) => [node, before, after])]).toEqual([

@@ -24,7 +24,7 @@ function opened(name: string) {
 }
 
 describe('finger tables on the page', () => {
-  test('C4 (CS162 slide 29): the table of node 80, entry by entry', () => {
+  test('C4 (CS162 slide 29): every entry in the table of node 80 matches the slide', () => {
     const { recording, bits, rowsOf } = opened('chord-fingers-80')
     const rows = rowsOf(recording.frame(recording.length), 80)
     expect(rows.map((row) => [row.i, `${startText(80, row.i, bits)} = ${row.start}`, row.end, row.after])).toEqual([
@@ -36,11 +36,11 @@ describe('finger tables on the page', () => {
       [5, '80 + 32 = 112', 16, 112],
       [6, '144 mod 128 = 16', 80, 20],
     ])
-    // The last step sets the last entry, and it alone.
+    // The last step sets only the last entry.
     expect(rows.filter(({ before, after }) => before !== after).map(({ i }) => i)).toEqual([6])
   })
 
-  test('no label of a finger is under the way of a message, not even of one that goes along the finger', () => {
+  test('no finger label is under a message’s path, even if the message travels along the finger', () => {
     for (const [name, at, of] of [
       ['chord-lookup-42', 1, 80],
       ['chord-4096-nodes', 2, 297],
@@ -62,7 +62,7 @@ describe('finger tables on the page', () => {
     }
   })
 
-  test('one chord for the entries with the same node; what the event changes stands out', () => {
+  test('entries that point to the same node share one line, and the changed entry is highlighted', () => {
     const { recording, marksOf, rowsOf } = opened('chord-fingers-80')
     const { fingers } = marksOf(recording.frame(recording.length), 80)
     expect(fingerGroups(rowsOf(recording.frame(recording.length), 80))).toMatchObject([
@@ -78,7 +78,7 @@ describe('finger tables on the page', () => {
     expect(fingers.map(({ label }) => label).join('; ')).toMatchInlineSnapshot(`"i = 0 to 4; i = 5; i = 6"`)
   })
 
-  test('a table grows as it is built: nothing is drawn of what is not there', () => {
+  test('fingers that have not been set yet are not drawn', () => {
     const { recording, rowsOf, marksOf } = opened('chord-fingers-80')
     const joined = recording.frame(4)
     expect(rowsOf(joined, 80).every(({ after }) => after === undefined)).toBe(true)
@@ -95,7 +95,7 @@ describe('finger tables on the page', () => {
       [4, 4],
       [5, 5],
     ])
-    // Without a selected node there are none, and no label covers another or a node.
+    // No fingers are drawn without a selected node. With a selected node, no label covers a node or another label.
     expect(marksOf(frame, undefined).fingers).toEqual([])
     const { fingers, nodes } = marksOf(frame, 8)
     for (const [i, { labelAt }] of fingers.entries()) {
@@ -106,7 +106,7 @@ describe('finger tables on the page', () => {
     }
   })
 
-  test('a node that is down has no fingers on the figure', () => {
+  test('a crashed node has no fingers in the figure', () => {
     const { recording, marksOf } = opened('chord-replicas-15')
     expect(marksOf(recording.frame(recording.length), 15).fingers).toEqual([])
     expect(marksOf(recording.frame(recording.length), 20).fingers).not.toEqual([])

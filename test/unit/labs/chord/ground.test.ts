@@ -37,7 +37,7 @@ describe('a ring of 4,096 nodes', () => {
     return ringMarks(frame, focusOf(frame), layout, selected, LAYERS, scene)
   }
 
-  test('a lookup leaves the ground as it was: only the crash changes it', () => {
+  test('a lookup does not change the background layer, but the crash does', () => {
     const changed = recording.steps
       .map(({ index }) => index)
       .filter((index) => !isSameGround(ground(index - 1), ground(index)))
@@ -45,7 +45,7 @@ describe('a ring of 4,096 nodes', () => {
     expect(ground(crash).standings[indexOf(ground(crash), 852989) as number]).toBe('down')
   })
 
-  test('above the canvas there are only the event, its way and the fingers of the selected node', () => {
+  test('only the event, its route and the selected node’s fingers are drawn above the canvas', () => {
     for (const { index } of recording.steps) {
       const marks = marksAt(index, undefined, 297)
       expect(marks.nodes.length).toBeLessThan(40)
@@ -56,7 +56,7 @@ describe('a ring of 4,096 nodes', () => {
     expect(keysOf(ground(0))).toHaveLength(24)
   })
 
-  test('the route of the lookup is drawn and named to its end', () => {
+  test('the lookup’s route is drawn and labeled up to its last hop', () => {
     const hops = recording.steps
       .map(({ index }) => marksAt(index).route.map(({ name }) => name))
       .reduce((longest, route) => (route.length > longest.length ? route : longest))
@@ -64,7 +64,7 @@ describe('a ring of 4,096 nodes', () => {
     expect(hops.length).toBeGreaterThanOrEqual(6)
   })
 
-  test('from close by, nodes have their identifiers; none covers one of the event', () => {
+  test('when zoomed in, nodes are labeled, and the event’s node is not labeled twice', () => {
     const selected = 524710
     const at = pointOf(layout, selected)
     const k = 200
@@ -77,7 +77,7 @@ describe('a ring of 4,096 nodes', () => {
     }
   })
 
-  test('the node under the pointer is that of the event where circles overlap, else the nearest', () => {
+  test('where nodes overlap, the pointer selects the event’s node, and otherwise the nearest node', () => {
     const marks = marksAt(2, undefined, 524710)
     const here = pointOf(layout, 524710)
     expect(nodeAt(marks, { x: here.x + 3, y: here.y })).toBe(524710)
@@ -87,16 +87,16 @@ describe('a ring of 4,096 nodes', () => {
   })
 })
 
-describe('the ground of a small ring', () => {
+describe('the background layer of a small ring', () => {
   const { recording, ground } = recordingOf('chord-join-50')
 
-  test('is ascending, though the new node came last', () => {
+  test('lists the nodes in ascending order, although the new node was added last', () => {
     const { ids } = ground(recording.length)
     expect(ids).toEqual([...ids].sort((a, b) => a - b))
     expect(ids).toContain(50)
   })
 
-  test('says what a node owns from', () => {
+  test('gives the start of each node’s key range', () => {
     const last = ground(recording.length)
     const index = indexOf(last, 50) as number
     expect(ownedFrom(last, index)).toBe(last.ids[index - 1])
@@ -104,7 +104,7 @@ describe('the ground of a small ring', () => {
   })
 })
 
-test('an identifier that a finger is sought for is no key: its mark says so', () => {
+test('the start of a finger is drawn differently from a key', () => {
   const { recording, layout, ground } = recordingOf('chord-fingers-80')
   const keysAt = (step: number) => {
     const frame = recording.frame(step)
@@ -119,14 +119,14 @@ test('an identifier that a finger is sought for is no key: its mark says so', ()
   expect(keys).toMatchObject([{ key: 42, sought: true, bare: false }])
 })
 
-describe('what a claim speaks of is in the picture', () => {
+describe('the figure shows the subject of a claim', () => {
   const marksOf = (name: string, step: number, foretells = true) => {
     const { recording, layout } = recordingOf(name)
     const frame = recording.frame(step, foretells)
     return ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
   }
 
-  test('a node that joins next, but not while the user is to predict it', () => {
+  test('the node that joins next is shown, except while the user is predicting', () => {
     for (const [name, id] of [
       ['chord-join-50', 50],
       ['chord-lost-notify', 50],
@@ -140,7 +140,7 @@ describe('what a claim speaks of is in the picture', () => {
     }
   })
 
-  test('a key under the circle of a node stands beside the node that stores it', () => {
+  test('a key that a node’s circle would hide is drawn beside the node that stores it', () => {
     const { recording, layout } = recordingOf('chord-key-mapping')
     const frame = recording.frame(0)
     const { keys, nodes } = marksOf('chord-key-mapping', 0)

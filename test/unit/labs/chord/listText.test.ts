@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { listText } from '../../../../src/labs/chord/listText.ts'
 
-test('a list is cut to its room, whatever the length of its identifiers, and keeps its first entry', () => {
+test('a list is truncated to the available width, but always keeps its first entry', () => {
   expect(listText([], 12)).toBe('nil')
   expect(listText([15, 20, 32], 12)).toBe('15, 20, 32')
   expect(listText([15, 20, 32, 35, 44], 12)).toBe('15, 20, 32 …')

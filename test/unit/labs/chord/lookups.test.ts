@@ -29,10 +29,10 @@ function opened(scenario: Scenario) {
 const lookups = (actions: readonly Document[], config: Document = {}) =>
   opened(chordScenario(actions, { config: { ...C4, ...config } }))
 
-describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', () => {
+describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by successors', () => {
   const { progress, texts, comparison, config, recording } = opened(publicScenario('chord-lookup-42'))
 
-  test('each is shown as far as it has come at the step', () => {
+  test('each lookup shows its progress at the current step', () => {
     expect(progress(0)).toBeUndefined()
     expect(progress(1)).toEqual([['finger', 'pending', 0, '80']])
     expect(progress(3)).toEqual([['finger', 'pending', 2, '80 20 32']])
@@ -53,7 +53,7 @@ describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', ()
     `)
   })
 
-  test('two by the same pointers say which is which, and what happened between them', () => {
+  test('two lookups with the same routing have distinct labels, which name the events between them', () => {
     const look = { do: 'lookup', from: 80, key: 42, routing: 'finger' }
     const twice = lookups([look, look])
     expect(
@@ -75,7 +75,7 @@ describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', ()
     )
   })
 
-  test('the way of the fingers lies inside the ring, that of the successors outside, each hop with its number', () => {
+  test('the finger route is inside the ring and the successor route is outside, with numbered hops', () => {
     const both = pathMarks(comparison(12) as never, layout, () => 18, config.mode, 'both')
     expect(both.map(({ side, number }) => `${side} ${number}`)).toEqual([
       'inside 1',
@@ -88,7 +88,7 @@ describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', ()
     expect(radii.slice(3).every((radius) => radius > 220)).toBe(true)
   })
 
-  test('the number of a hop under the ring stays in the drawing', () => {
+  test('the number of a hop below the ring stays inside the figure', () => {
     const low = { ...layout, height: layout.centre.y + layout.radius + 44 }
     const {
       comparison: at,
@@ -100,7 +100,7 @@ describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', ()
     for (const { numberAt } of marks) expect(numberAt.y + 10).toBeLessThan(low.height)
   })
 
-  test('each way keeps its look, whichever the step is about', () => {
+  test('each route keeps its style, whichever lookup the step belongs to', () => {
     for (const step of [3, 12]) {
       const marks = pathMarks(comparison(step) as never, layout, () => 18, config.mode, 'both')
       expect(marks.map(({ side, routing }) => `${side} ${routing}`)).toEqual(
@@ -112,12 +112,12 @@ describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', ()
   test.each([
     ['first', 'inside', 3],
     ['second', 'outside', 5],
-  ] as const)('the switch leaves the %s way alone', (shown, side, hops) => {
+  ] as const)('the switch can show only the %s route', (shown, side, hops) => {
     const marks = pathMarks(comparison(12) as never, layout, () => 18, config.mode, shown)
     expect(marks.map((mark) => mark.side)).toEqual(Array.from({ length: hops }, () => side))
   })
 
-  test('iterative: every question goes out from the node that was asked first', () => {
+  test('in an iterative lookup, every request starts at the first node', () => {
     const {
       comparison: at,
       config: iterative,
@@ -133,15 +133,15 @@ describe('C4 (CS162 slide 29): a lookup by fingers beside one by successors', ()
   })
 })
 
-describe('which lookups are compared', () => {
+describe('choosing the lookups to compare', () => {
   const lookup = { do: 'lookup', from: 80, key: 42 }
 
-  test('one alone, in the way of the ring, is not', () => {
+  test('a single lookup with the ring’s default routing is not compared', () => {
     const { progress, recording } = lookups([lookup])
     expect(progress(recording.length)).toBeUndefined()
   })
 
-  test('two of the same key from the same node, in whatever order and way', () => {
+  test('two lookups of the same key from the same node are compared, in any order and with any routing', () => {
     const twice = lookups([lookup, lookup])
     expect(twice.progress(twice.recording.length)).toHaveLength(2)
     const reversed = lookups([{ ...lookup, routing: 'successor' }, lookup])
@@ -151,12 +151,12 @@ describe('which lookups are compared', () => {
     ])
   })
 
-  test('not those of another key, or from another node', () => {
+  test('lookups of different keys or from different nodes are not compared', () => {
     const { progress, recording } = lookups([lookup, { ...lookup, key: 100 }, { ...lookup, from: 20 }])
     expect(progress(recording.length)).toBeUndefined()
   })
 
-  test('one that nobody answers says after how many hops', () => {
+  test('a failed lookup reports its number of hops', () => {
     const everyOther = [20, 32, 45, 112].map((node) => ({ do: 'fail', node }))
     const { progress, texts, recording } = lookups([...everyOther, { ...lookup, routing: 'successor' }], {
       successors: 2,
@@ -165,7 +165,7 @@ describe('which lookups are compared', () => {
     expect(texts(recording.length)?.[0]).toMatchInlineSnapshot(`"Successors only: failed after 1 hop"`)
   })
 
-  test('while a node waits for an answer that does not come, the lookup stays on the page', () => {
+  test('the lookup stays visible while a node waits for a reply that never arrives', () => {
     const { progress, recording } = lookups(
       [
         { do: 'fail', node: 20 },
@@ -179,7 +179,7 @@ describe('which lookups are compared', () => {
   })
 })
 
-describe('why a finger was taken', () => {
+describe('the explanation of the chosen finger', () => {
   const { recording } = opened(publicScenario('chord-lookup-42'))
   const tried = (step: number, id: number) => {
     const frame = recording.frame(step)
@@ -188,21 +188,21 @@ describe('why a finger was taken', () => {
     return decision && [decision.interval, ...[...triedOf(rows, decision)].map(String)]
   }
 
-  test('C4: 80 stops at finger 6, the others are not tried', () => {
+  test('C4: node 80 picks finger 6 and does not try the others', () => {
     const others = [5, 4, 3, 2, 1, 0].map((i) => `${i},untried`)
     expect(tried(1, 80)).toEqual(['(80, 42)', '6,yes', ...others])
   })
 
-  test('20 passes over fingers 6, 5 and 4, and stops at the highest that points to 32', () => {
+  test('node 20 rejects fingers 6, 5 and 4, and picks the highest finger that points to node 32', () => {
     expect(tried(2, 20)).toEqual(['(20, 42)', '6,no', '5,no', '4,no', '3,yes', '2,untried', '1,untried', '0,untried'])
   })
 
-  test('a node that has chosen nothing at the step has no such column', () => {
+  test('a node that chooses no finger in this step has no decision column', () => {
     expect(tried(1, 20)).toBeUndefined()
     expect(tried(3, 32)).toBeUndefined()
   })
 
-  test('the place where the finger begins is marked: 80 + 2^6 = 16', () => {
+  test('the start of the finger is marked: 80 + 2^6 = 16', () => {
     expect(startMarkAt(recording.frame(1), layout)).toMatchObject({ node: 80, i: 6, start: 16 })
     expect(startMarkAt(recording.frame(6), layout)).toBeUndefined()
     const capsule = {
@@ -213,12 +213,12 @@ describe('why a finger was taken', () => {
       const messages = [{ ...capsule, width }] as unknown as RingMarks['messages']
       return startMarkAt(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
     }
-    // Of a message, it keeps clear: further inside, then without the sum, then not at all.
+    // The label avoids messages: it first moves inward, then drops the sum, and finally disappears.
     const plain = beside(1)
     expect(plain).toMatchObject({ anchor: 'end', hasSum: true })
     expect(beside(200)).toMatchObject({ hasSum: true })
     expect(beside(200)?.at).not.toEqual(plain?.at)
-    // Neither does the way of a message cross it, wherever its capsule rests.
+    // The label also avoids a message's path, wherever the capsule is.
     const x = (plain?.at.x as number) - 20
     const curve = { from: { x, y: 0 }, control: { x, y: 200 }, to: { x, y: 400 } }
     const messages = [{ curve, rest: 0, width: 1 }] as unknown as RingMarks['messages']

@@ -22,7 +22,7 @@ async function openAtEnd(name: string) {
 
 beforeEach(() => {
   useNotices.setState({ notices: [] })
-  // Node has no animation frames.
+  // Node.js has no animation frames.
   usePlayer.setState({ play: () => {}, seek: useSession.getState().goTo })
 })
 
@@ -54,7 +54,7 @@ describe('the node list', () => {
     expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
   })
 
-  test('stored keys do not keep m from shrinking to fit the nodes', () => {
+  test('stored keys do not prevent m from shrinking to fit the nodes', () => {
     const ring = stableRing(publicScenario('chord-join-50'), [0, 1, 3])
     expect(minRingBits(ring)).toBe(3)
     expect(Object.keys(read(documentOf(resizeRing(ring, 3))).config.keys)).toEqual(['2', '6'])

@@ -4,7 +4,7 @@ import { standingsOf } from '../../../../src/labs/chord/picture/ground.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { publicNames, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
-// The ring of 4,096 nodes and the one that half fails have too many steps for each to be looked at.
+// The ring of 4,096 nodes and the ring in which half of the nodes fail have too many steps to check each one.
 const names = publicNames.filter((name) => /^chord-(?!4096|half)/.test(name))
 
 describe.each(names)('%s', (name) => {
@@ -12,7 +12,7 @@ describe.each(names)('%s', (name) => {
   const recording = recordedChord(scenario)
   const frames = Array.from({ length: recording.length + 1 }, (_, cursor) => recording.frame(cursor))
 
-  test('only nodes that join are called joining, and each until it is in the ring', () => {
+  test('exactly the nodes that join are shown as joining', () => {
     const joiners = scenario.actions.filter(({ do: verb }) => verb === 'join').map(({ node }) => node)
     const shownAsJoining = frames.flatMap((frame) =>
       [...standingsOf(frame, frame.addresses as number[])].flatMap(([id, standing]) =>
@@ -25,7 +25,7 @@ describe.each(names)('%s', (name) => {
   test.each([
     ['in a column', IN_COLUMN],
     ['around the ring', aroundRing(2 ** (scenario.config as ChordConfig).bits)],
-  ])('a node that stays in the event keeps its card where it is, %s', (_, placesFor) => {
+  ])('a node’s card does not move while the node is involved in consecutive events, %s', (_, placesFor) => {
     const moved = []
     let stays = 0
     for (let cursor = recording.stopAfter(0); recording.stopAfter(cursor) > cursor; ) {
@@ -45,13 +45,13 @@ describe.each(names)('%s', (name) => {
   })
 })
 
-test('a card keeps its place while other nodes are shown briefly', () => {
+test('a card keeps its position while other nodes are shown briefly', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
   const places = [17, 25].map((step) => cardPlaces(recording.frame(step), undefined, aroundRing(64)).indexOf(8))
   expect(places).toEqual([3, 3])
 })
 
-test('around the ring each card stands where its node is', () => {
+test('around the ring, each card is placed near its node', () => {
   expect([60, 40, 8, 24].map((id) => aroundRing(64)(id)[0])).toEqual([0, 1, 2, 3])
 })
 
@@ -59,7 +59,7 @@ test.each([
   ['chord-join-50', { 44: [1], 50: [0], 58: [2] }],
   ['chord-broken-two-rings', {}],
   ['chord-broken-no-ring-corrected', {}],
-])('through %s a node that comes back to the event finds its place again', (name, expected) => {
+])('throughout %s, a node’s card returns to the same position', (name, expected) => {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
   const placesFor = aroundRing(2 ** (scenario.config as ChordConfig).bits)
@@ -72,13 +72,13 @@ test.each([
   expect(Object.values(found).filter((some) => some.length > 1)).toEqual([])
 })
 
-test('a member that finds its predecessor dead does not join anew', () => {
+test('a member that finds its predecessor dead is not shown as joining', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
   expect(recording.frame(12).state(20)).toMatchObject({ predecessor: null })
   expect(standingsOf(recording.frame(12), [20]).get(20)).toBe('member')
 })
 
-test('50 joins until its successor’s predecessor has notified it', () => {
+test('node 50 is shown as joining until its new predecessor has notified it', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
   const standings = recording.steps.map(({ index }) => standingsOf(recording.frame(index), [50]).get(50))
   expect(standings[0]).toBe('joining')

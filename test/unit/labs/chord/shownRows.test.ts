@@ -8,11 +8,11 @@ test('a small ring has a row for every node', () => {
   expect(shownRows(ids, [30], undefined)).toBe(ids)
 })
 
-test('of a large ring: the nodes of the event and the selected one, each with its neighbours, once', () => {
+test('a large ring has one row each for the event’s nodes, the selected node and their neighbors', () => {
   expect(shownRows(ring(4096), [500, 510], 2000)).toEqual([490, 500, 510, 520, 1990, 2000, 2010])
 })
 
-test('neighbours are found around zero, and those of a node that has left', () => {
+test('neighbors are found across identifier 0, and for a node that has left', () => {
   expect(shownRows(ring(1000), [0], undefined)).toEqual([0, 10, 9990])
   expect(shownRows(ring(1000), [55], undefined)).toEqual([50, 60])
 })

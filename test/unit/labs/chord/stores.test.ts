@@ -26,21 +26,21 @@ const stores = (recording: Recording<ChordState>, step: number, replicas: number
 }
 
 describe('keys beside the nodes that store them', () => {
-  test('C6 and C7 (CS162 slides 31 and 32): key 14 on 15, 20 and 32; after 15 has failed a copy comes to 35', () => {
+  test('C6 and C7 (CS162 slides 31 and 32): key 14 is on nodes 15, 20 and 32, and is replicated to node 35 after node 15 fails', () => {
     const recording = recordedChord(publicScenario('chord-replicas-15'))
     expect(stores(recording, 0, 3)).toEqual(['14 on 15: own plain', '14 on 20: copy plain', '14 on 32: copy plain'])
     expect(stores(recording, 1, 3)).toEqual(['14 on 20: copy plain', '14 on 32: copy plain'])
     expect(stores(recording, 20, 3)).toEqual(['14 on 20: own plain', '14 on 32: copy plain', '14 on 35: copy come'])
   })
 
-  test('D2, C3: at a join the keys that change hands are marked where they go from and where they come to', () => {
+  test('D2, C3: during a join, the transferred keys are marked at their old and their new owner', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
     const moving = recording.steps.map((_, i) => stores(recording, i + 1, 1)).filter((marks) => marks.length > 0)
     expect(moving).toContainEqual(['46 on 58: own gone', '48 on 58: own gone'])
     expect(moving).toContainEqual(['46 on 50: own come', '48 on 50: own come'])
   })
 
-  test('where the way out of the ring is flat, the identifiers stand one above the other', () => {
+  test('at the side of the ring, the keys are stacked vertically', () => {
     const frame = recordedChord(publicScenario('chord-join-50')).frame(12)
     const marks = copyMarks(frame, focusOf(frame), layout, [...LECTURE_NODES, 50], 1)
     const [one, other] = marks.map(({ at }) => at)
@@ -49,7 +49,7 @@ describe('keys beside the nodes that store them', () => {
     expect((other?.y ?? 0) - (one?.y ?? 0)).toBeGreaterThanOrEqual(16)
   })
 
-  test('and at a leave', () => {
+  test('during a leave, the transferred keys are marked at their new owner', () => {
     const recording = recordedChord(
       chordScenario([{ do: 'leave', node: 15 }], { config: { keys: { 10: 'A', 14: 'B' } } }),
     )
@@ -58,10 +58,10 @@ describe('keys beside the nodes that store them', () => {
   })
 })
 
-describe('C5 (CS162 slide 30): the answer to stabilize and what becomes of the list', () => {
+describe('C5 (CS162 slide 30): building the successor list from the reply to stabilize', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
 
-  test('the pieces are the successor and its list, when the answer has arrived', () => {
+  test('when the reply arrives, the list is shown as the successor followed by the successor’s list', () => {
     const frame = recording.frame(17)
     expect(concatenationAt(focusOf(frame), 8, [20, 32, 35])).toEqual({
       own: [20],
@@ -74,7 +74,7 @@ describe('C5 (CS162 slide 30): the answer to stabilize and what becomes of the l
   })
 })
 
-test('a finger that is replaced leaves its old chord for the event', () => {
+test('a replaced finger’s old line is still drawn during the step that replaces it', () => {
   const recording = recordedChord(
     chordScenario(
       [
@@ -90,7 +90,7 @@ test('a finger that is replaced leaves its old chord for the event', () => {
     const { fingers } = ringMarks(frame, focusOf(frame), layout, node as number, layers)
     return fingers.filter(({ tone }) => tone === 'old').map(({ from, to, label }) => [from, to, label])
   })
-  // 44 + 1 … 8 pointed to 58 until 53 had joined; 44 + 16 points to 4.
+  // The fingers 44 + 1 to 44 + 8 pointed to node 58 until node 53 joined. The finger 44 + 16 points to node 4.
   expect(replaced).toContainEqual([44, 58, ''])
 })
 
@@ -99,7 +99,7 @@ describe('machines of a ring with virtual nodes', () => {
   const recording = recordedChord(scenario)
   const of = machinesOf(scenario)
 
-  test('every key counts for the machine of its owner, once', () => {
+  test('every key is counted once, for the machine of its owner', () => {
     const all = machines(recording.frame(0) as World<ChordState>, of)
     expect(all.map(({ letter, ids }) => `${letter} ${ids.length}`)).toEqual(['A 4', 'B 4', 'C 4', 'D 4', 'E 4'])
     expect(all.reduce((sum, { keys }) => sum + keys, 0)).toBe(200)
@@ -111,7 +111,7 @@ describe('machines of a ring with virtual nodes', () => {
     expect(a && loadText(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
   })
 
-  test('replicas count once, and a machine that is down owns nothing', () => {
+  test('a replicated key is counted once, even after a node fails', () => {
     const copied = chordScenario([{ do: 'fail', node: 411 }], {
       config: { ...(scenario.config as object), successors: 2, replicas: 2 },
       seed: 3,
@@ -122,14 +122,14 @@ describe('machines of a ring with virtual nodes', () => {
     expect([total(0), total(run.length)]).toEqual([200, 200])
   })
 
-  test('letters go on after Z, and stand apart from each other', () => {
+  test('machine letters continue after Z and do not overlap', () => {
     expect([0, 25, 26, 51, 52].map(letterOf)).toEqual(['A', 'Z', 'AA', 'AZ', 'BA'])
     const ids = [...of.keys()].sort((x, y) => x - y)
     const ring = withLetters({ ...layout, size: 1024 })
     const places = letterMarks(ids, of, ring).map(({ at }) => at)
     const gaps = places.flatMap((at, i) => places.slice(i + 1).map((other) => distance(at, other)))
     expect(Math.min(...gaps)).toBeGreaterThan(12)
-    // Identifiers stand outside of all letters, and circles inside.
+    // Identifiers are outside all the letters, and the node circles are inside.
     const apart = ids.map((id) => Math.min(...places.map((at) => distance(at, labelPoint(ring, id, 6)))))
     expect(Math.min(...apart)).toBeGreaterThan(16)
     expect(Math.max(...ids.map((_, i) => nodeRadius(ring, ids, i)))).toBeLessThan(12)
@@ -139,27 +139,27 @@ describe('machines of a ring with virtual nodes', () => {
 describe('half of a ring fails', () => {
   const world = recordedChord(chordScenario([], { config: { bits: 10, nodes: { count: 64 } } })).frame(0)
 
-  test('the same seed draws the same nodes, another seed others; the part is that which was asked for', () => {
+  test('the seed determines which nodes fail, and the requested fraction fails', () => {
     expect(drawnToFail(world, 50, 1)).toHaveLength(32)
     expect(drawnToFail(world, 50, 1)).toEqual(drawnToFail(world, 50, 1))
     expect(drawnToFail(world, 50, 1)).not.toEqual(drawnToFail(world, 50, 2))
     expect(drawnToFail(world, 25, 1)).toHaveLength(16)
   })
 
-  test('only live nodes are drawn', () => {
+  test('only live nodes are chosen to fail', () => {
     const failed = chordScenario([{ do: 'fail', node: 15 }])
     const recording = recordedChord(failed)
     expect(drawnToFail(recording.frame(recording.length), 99, 1)).not.toContain(15)
   })
 
-  test('only what is whole is called 100 or 0 percent', () => {
+  test('only exact values are shown as 100 or 0 percent', () => {
     const texts = [1, 0.9999, 0.973, 0.0001, 0].map(shareText)
     expect(texts.map(Number.parseFloat)).toEqual([100, 99.9, 97.3, 0.1, 0])
     expect(texts.join('; ')).toMatchInlineSnapshot(`"100%; 99.9%; 97.3%; 0.1%; 0.0%"`)
   })
 })
 
-test('a share of lookups says what it depends on: pointers, lists and timeouts', () => {
+test('the success rate of lookups names its conditions: routing, successor list length and timeouts', () => {
   expect(howWords({ routing: 'successor', successors: 1, waits: false })).toMatchInlineSnapshot(
     `"successors only, successor list of 1, no timeouts"`,
   )

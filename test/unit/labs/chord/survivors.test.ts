@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { percent } from '../../../../src/labs/chord/directory/scenes.ts'
 import { wayText } from '../../../../src/labs/chord/figure/Survivors.tsx'
 
-test('the note on survivors says whether all lookups were walked, or a part of them', () => {
+test('the note on surviving lookups says whether all lookups or only a sample were simulated', () => {
   expect(wayText({ complete: true })).not.toBe(wayText({ complete: false }))
   expect(wayText({ complete: true })).toMatchInlineSnapshot(
     `"Measured by simulating a lookup of every key from every live node"`,
@@ -12,7 +12,7 @@ test('the note on survivors says whether all lookups were walked, or a part of t
   )
 })
 
-test('a share that is not whole is not called 100 %', () => {
+test('a fraction below 1 is never shown as 100 percent', () => {
   const texts = [1, 0.995, 0.9999, 0.99, 0.5, 0.04, 0].map(percent)
   expect(texts.map((text) => text.match(/[\d.]+/)?.[0])).toEqual(['100', '99', '99', '99', '50', '4.0', '0'])
   expect(texts[1]).not.toBe(texts[3])

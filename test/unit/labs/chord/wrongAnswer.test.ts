@@ -4,7 +4,7 @@ import { wrongText } from '../../../../src/labs/chord/picture/wrongAnswer.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
-/** The ring of the Chord paper, whose nodes know one successor each. */
+/** The ring from the Chord paper, with successor lists of length 1. */
 const config = {
   nodes: [1, 8, 14, 21, 32, 38, 42, 48, 51, 56],
   routing: 'finger',
@@ -19,7 +19,7 @@ function wrongAtEnd(actions: readonly Document[]) {
   return wrongAnswerAt(recording.frame(recording.length))
 }
 
-test('an answer from a node that does not own the key is called wrong, with the owner', () => {
+test('an answer from a node that does not own the key is reported as wrong, with the correct owner', () => {
   const wrong = { key: 30, answered: 42, owner: 38 }
   expect(wrongAtEnd([...crashes, lookup])).toEqual(wrong)
   expect(wrongText(wrong)).toMatchInlineSnapshot(
@@ -28,13 +28,13 @@ test('an answer from a node that does not own the key is called wrong, with the 
   expect(wrongAtEnd([...crashes, { do: 'get', from: 8, key: 30 }])).toEqual(wrong)
 })
 
-test('nothing is said of a right answer, nor after the next event', () => {
+test('nothing is reported for a correct answer, or after the next event', () => {
   expect(wrongAtEnd([lookup])).toBeUndefined()
   expect(wrongAtEnd([...crashes, { ...lookup, key: 40 }])).toBeUndefined()
   expect(wrongAtEnd([...crashes, lookup, { do: 'fail', node: 56 }])).toBeUndefined()
 })
 
-test('compared lookups say which one was wrong: by the ring as it was when the answer came', () => {
+test('a compared lookup is marked as wrong based on the ring at the time of its answer', () => {
   const scenario = chordScenario([lookup, ...crashes, lookup], { config })
   const recording = recordedChord(scenario)
   const { lookups = [] } = comparisonAt(recording.frame(recording.length), scenario.config as ChordConfig) ?? {}

@@ -30,12 +30,12 @@ const entry = (number: number, more: Partial<Entry> = {}): Entry => ({
   ...more,
 })
 
-describe('the address of an experiment', () => {
-  test('names it and every value', () => {
+describe('the URL state of an experiment', () => {
+  test('contains the experiment’s name and every value', () => {
     expect(addressOf(coin, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
   })
 
-  test('law: read back, it gives the same values', () => {
+  test('survives a round trip for any values', () => {
     const values = fc.record({
       tosses: fc.integer({ min: 1, max: 1000 }),
       side: fc.constantFrom('heads', "it's tails"),
@@ -61,15 +61,15 @@ describe('the address of an experiment', () => {
     )
   }
 
-  test('law: whatever it says, there are values that can be run', { tags: ['slow'] }, () => expectRunnableValues(100))
+  test('any text parses to values that can be run', { tags: ['slow'] }, () => expectRunnableValues(100))
 
-  test('a few arbitrary addresses give values that can be run', () => expectRunnableValues(5))
+  test('a few arbitrary texts parse to values that can be run', () => expectRunnableValues(5))
 
-  test('empty: the first one with its standard values, and nothing is wrong', () => {
+  test('an empty state gives the first experiment with its default values, without an error', () => {
     expect(askedBy('', all)).toEqual({ experiment: coin, values: defaultsOf(coin) })
   })
 
-  test('a value that does not fit is named and gives way to its standard; the others stay', () => {
+  test('an invalid value is reported and replaced by its default, and the other values are kept', () => {
     const asked = askedBy('coin/tosses=5000&seed=7&color=red', all)
     expect(asked.values).toEqual({ ...COIN_VALUES, seed: 7 })
     expect(asked.wrong?.lines).toHaveLength(2)
@@ -81,7 +81,7 @@ describe('the address of an experiment', () => {
     `)
   })
 
-  test('an experiment that does not exist is named, and those that do', () => {
+  test('an unknown experiment is reported with the list of available experiments', () => {
     const { experiment, wrong } = askedBy('dice/sides=6', all)
     expect(experiment).toBe(coin)
     expect(wrong).toEqual({
@@ -99,7 +99,7 @@ describe('the address of an experiment', () => {
   })
 })
 
-describe('the pictures of an entry', () => {
+describe('the charts of a result', () => {
   test('show the series and references that the chart names', () => {
     const [picture] = picturesOf(coin, entry(1), [])
     expect(picture?.curves.map(({ name, shape, tone }) => [name, shape, tone])).toEqual([
@@ -108,7 +108,7 @@ describe('the pictures of an entry', () => {
     ])
   })
 
-  test('earlier runs stand behind it as pale lines, by their numbers', () => {
+  test('show earlier runs as pale lines, labeled with their numbers', () => {
     const [picture] = picturesOf(coin, entry(3), [entry(1), entry(2)])
     const pale = picture?.curves.filter((curve) => curve.pale)
     expect(pale?.map(({ name, shape }) => [name, shape])).toEqual([
@@ -117,7 +117,7 @@ describe('the pictures of an entry', () => {
     ])
   })
 
-  test('of a sweep have the whole axis from the start, and published curves under names of their own', () => {
+  test('of a sweep have the full axis from the start, and label published curves separately', () => {
     const [picture] = picturesOf(coin, entry(1, { sweep: 0, results: [] }), [])
     expect(picture?.x).toMatchObject({ from: 2, to: 8 })
     expect(picture?.curves.map(({ name, points }) => [name, points.length])).toEqual([
@@ -127,19 +127,19 @@ describe('the pictures of an entry', () => {
   })
 })
 
-describe('what was published', () => {
+describe('a published value', () => {
   const at = (values: object) => publishedFor(coin, { ...COIN_VALUES, ...values }, 'mean')
 
-  test('stands beside a figure where a reference has a point at the value', () => {
+  test('is shown beside a metric if a reference curve has a point at that parameter value', () => {
     expect(at({ tosses: 4 })).toEqual([{ value: 2.5, name: 'heads', source: 'Bernoulli 1713, part IV', differs: [] }])
     expect([at({ tosses: 5 }), publishedFor(coin, COIN_VALUES, 'variance')]).toEqual([[], []])
   })
 
-  test('says where the run is another one; the seed makes none', () => {
+  test('lists the parameters in which the run differs, ignoring the seed', () => {
     expect(at({ tosses: 4, fairCoin: false, seed: 8 })[0]?.differs).toEqual(['fairCoin'])
   })
 
-  test('belongs to the figure that it names, where a sweep has several', () => {
+  test('belongs only to its own metric if a sweep has several', () => {
     const [sweep] = coin.sweeps as readonly [Sweep]
     const figures = [
       { ...sweep.figures[0], referenceIndex: 0 },
@@ -150,13 +150,13 @@ describe('what was published', () => {
     expect(publishedFor(two, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
   })
 
-  test('stands there once, though a sweep draws it, too', () => {
+  test('is shown once, even if a sweep also draws it', () => {
     const source = 'Bernoulli 1713, part IV'
     const published = [{ figure: 'mean', value: 2.5, source, when: {} }]
     expect(publishedFor({ ...coin, published }, { ...COIN_VALUES, tosses: 4 }, 'mean')).toHaveLength(1)
   })
 
-  test('is as far away as this', () => {
+  test('is compared with the measurement as a signed percentage', () => {
     const texts = [deviation(5.035, 5.09), deviation(2, 1.6)]
     expect(texts.map((text) => Number.parseFloat(text.replace('−', '-')))).toEqual([-1.1, 25])
     expect(texts).toMatchInlineSnapshot(`
@@ -169,8 +169,8 @@ describe('what was published', () => {
   })
 })
 
-describe('words', () => {
-  test('of parameters', () => {
+describe('formatting', () => {
+  test('of parameter names', () => {
     const names = ['nodes', 'virtualNodes', 'stabilizeMin_s', 'clone_mb_s', 'rateW', 'p99Path', 'exactFreshAt0']
     expect(names.map(parameterTitle)).toMatchInlineSnapshot(`
       [
@@ -185,7 +185,7 @@ describe('words', () => {
     `)
   })
 
-  test('of an entry: what sets it apart', () => {
+  test('of a result names the values that distinguish it', () => {
     const more = entry(2, { values: { ...COIN_VALUES, tosses: 500 } })
     const standard = entryWords(coin, entry(1), [entry(1)])
     expect(standard).toMatchInlineSnapshot(`"default values"`)
@@ -220,7 +220,7 @@ describe('words', () => {
     `)
   })
 
-  test('of times', () => {
+  test('of durations', () => {
     expect([400, 12_345, 125_000].map(durationText)).toMatchInlineSnapshot(`
       [
         "0.4 s",
@@ -230,7 +230,7 @@ describe('words', () => {
     `)
   })
 
-  test('of the work: each step is written, quarters are announced', () => {
+  test('of progress shows every update, but announces only each quarter', () => {
     const work = (share: number, state: Work['state'] = 'running', why?: string): Work => ({
       entry: entry(1),
       title: 'Tosses',

@@ -15,7 +15,7 @@ import { describe as describePicture } from '../../../../src/ui/chart/picture.ts
 import { COIN_VALUES, coin, coinResult } from '../../../support/coin.ts'
 import { experimentPage as ui } from '../../locators/experiments.ts'
 
-/** The jobs that were started, as a thread would get them. */
+/** The jobs that were started, as a worker would receive them. */
 const jobs = vi.hoisted(() => [] as { job: Job; report: (report: Report) => void; ended: boolean }[])
 vi.mock('../../../../src/experiments/inWorker.ts', () => ({
   startInWorker: (job: Job, report: (report: Report) => void) => {
@@ -30,7 +30,7 @@ vi.mock('../../../../src/experiments/inWorker.ts', () => ({
 const other = { ...coin, name: 'chord/other', title: 'Another one', sweeps: [], charts: [] }
 const keep = vi.fn()
 
-/** The page with its address, which it reads and writes. */
+/** Renders the page with a URL state that it can read and write. */
 function Page({ address }: { address: string }) {
   const [rest, setRest] = useState(address)
   keep.mockImplementation(setRest)
@@ -44,7 +44,7 @@ const descriptionOf = (field: HTMLElement) =>
   document.getElementById(field.getAttribute('aria-describedby')).textContent
 const progress = () => screen.getByRole('progressbar').value
 const say = (...reports: readonly Report[]) => act(() => reports.forEach(lastJob().report))
-/** The job of the last press is done. */
+/** Completes the most recently started job. */
 const finish = () =>
   say(...lastJob().job.points.map((values): Report => ({ kind: 'result', result: coinResult(values) })), {
     kind: 'done',
@@ -62,7 +62,7 @@ beforeEach(() => {
 })
 
 describe('the form', () => {
-  test('is made of the parameters, with what they mean and their bounds', () => {
+  test('has a field for each parameter, with its description and bounds', () => {
     open()
     expect(ui.field('tosses')).toHaveAccessibleDescription(`Tosses. ${boundsText(coin.parameters[0])}`)
     expect(descriptionOf(ui.field('tosses'))).toMatchInlineSnapshot(`"Tosses. 1 to 1,000"`)
@@ -71,7 +71,7 @@ describe('the form', () => {
     expect(ui.increaseSeed()).toBeEnabled()
   })
 
-  test('says beside the field what is wrong, and starts nothing', async () => {
+  test('shows an error beside an invalid field, and starts no run', async () => {
     open('coin/tosses=20')
     await user.clear(ui.field('tosses'))
     await user.type(ui.field('tosses'), '5000')
@@ -85,14 +85,14 @@ describe('the form', () => {
     expect(ui.run()).toBeEnabled()
   })
 
-  test('a link fills it in, and starts nothing', () => {
+  test('is filled in from a link without starting a run', () => {
     open('other/tosses=20&seed=3')
     expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent('Another one')
     expect(ui.field('tosses')).toHaveValue('20')
     expect(jobs).toEqual([])
   })
 
-  test('a link with values that do not fit is told in a notice', () => {
+  test('shows a notice for a link with invalid values', () => {
     open('coin/tosses=0')
     expect(ui.field('tosses')).toHaveValue('10')
     const [{ title, lines }] = useNotices.getState().notices
@@ -105,7 +105,7 @@ describe('the form', () => {
     `)
   })
 
-  test('what is changed goes into the address', async () => {
+  test('writes changed values to the URL', async () => {
     open()
     await user.click(ui.increaseSeed())
     await waitFor(() => expect(keep).toHaveBeenLastCalledWith('coin/tosses=10&side=heads&fairCoin=true&seed=2'))
@@ -115,7 +115,7 @@ describe('the form', () => {
 describe('an experiment without results', () => {
   const started = () => jobs.map(({ job, ended }) => [job.experiment, ended])
 
-  test('begins with its standard values by itself, once', async () => {
+  test('starts once automatically, with its default values', async () => {
     open()
     expect(lastJob().job.points).toEqual([COIN_VALUES])
     finish()
@@ -128,7 +128,7 @@ describe('an experiment without results', () => {
     ])
   })
 
-  test('gives way to what the user asks for', async () => {
+  test('has its automatic run canceled when the user starts another run', async () => {
     open()
     await user.click(ui.experiment(other))
     expect(ui.run()).toBeEnabled()
@@ -144,7 +144,7 @@ describe('an experiment without results', () => {
 })
 
 describe('a run', () => {
-  test('shows how far it is, then its figures, beside what was published', async () => {
+  test('shows its progress, and then its metrics beside the published values', async () => {
     open('coin/tosses=4')
     await user.click(ui.run())
     expect(lastJob().job).toEqual({
@@ -170,7 +170,7 @@ describe('a run', () => {
     expect(screen.getByText(/--tosses 4 --side heads/)).toBeInTheDocument()
   })
 
-  test('that fails says why', async () => {
+  test('that fails shows the reason', async () => {
     open()
     await user.click(ui.run())
     say({ kind: 'failed', why: 'no coin' })
@@ -178,7 +178,7 @@ describe('a run', () => {
     expect(ui.run()).toBeEnabled()
   })
 
-  test('is cancelled at once, and gives nothing', async () => {
+  test('is canceled immediately, without a result', async () => {
     open()
     await user.click(ui.run())
     await user.click(ui.cancel())
@@ -187,7 +187,7 @@ describe('a run', () => {
     expect(ui.run()).toBeEnabled()
   })
 
-  test('goes on while another experiment is looked at, and ends with the page', async () => {
+  test('continues while another experiment is shown, and stops when the page closes', async () => {
     const page = open()
     await user.click(ui.run())
     await user.click(ui.experiment(other))
@@ -197,7 +197,7 @@ describe('a run', () => {
     expect(lastJob().ended).toBe(true)
   })
 
-  test('its result is there again on the way back', async () => {
+  test('keeps its result when the user returns to the page', async () => {
     const page = open()
     await user.click(ui.run())
     finish()
@@ -208,7 +208,7 @@ describe('a run', () => {
 })
 
 describe('a sweep', () => {
-  test('runs every point, and shows them as they come; those that came stay when it is cancelled', async () => {
+  test('runs every point, shows the points as they arrive, and keeps them when it is canceled', async () => {
     open()
     await user.click(ui.runSweep(coin.sweeps[0].title))
     expect(lastJob().job.points.map(({ tosses }) => tosses)).toEqual([2, 4, 8])
@@ -226,7 +226,7 @@ describe('a sweep', () => {
 })
 
 describe('earlier results', () => {
-  test('stay listed; the one before is compared with, and any can be shown or cleared', async () => {
+  test('stay listed, the previous result is compared by default, and any result can be shown or cleared', async () => {
     open()
     for (let i = 0; i < 3; i++) {
       await user.click(ui.run())
@@ -249,8 +249,8 @@ describe('earlier results', () => {
   })
 })
 
-describe('work of one experiment', () => {
-  test('goes on when the results of another are cleared, and what it gives is kept', async () => {
+describe('a running experiment', () => {
+  test('continues and keeps its result when another experiment’s results are cleared', async () => {
     open()
     await user.click(ui.run())
     finish()
@@ -264,7 +264,7 @@ describe('work of one experiment', () => {
     expect(work().dataset.work).toBe('done')
   })
 
-  test('hears nothing of work that was cleared before it', async () => {
+  test('ignores reports from an earlier run that was cleared', async () => {
     open()
     await user.click(ui.run())
     finish()
@@ -286,7 +286,7 @@ describe('work of one experiment', () => {
 })
 
 describe('a chart', () => {
-  test('is read off with the keys, as a table, and is a drawing of its own', async () => {
+  test('can be read with the keyboard, viewed as a table, and downloaded as a standalone SVG', async () => {
     let file: Blob | undefined
     vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => {
       file = blob as Blob

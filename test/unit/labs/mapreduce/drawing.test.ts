@@ -27,7 +27,7 @@ const overlaps = (a: Box, b: Box) =>
 describe('the layout', () => {
   for (const size of SIZES) {
     for (const shape of SHAPES) {
-      test(`${shape.maps} maps and ${shape.reducers} reducers on ${size.width} x ${size.height}: boxes are apart and on the stage`, () => {
+      test(`${shape.maps} map tasks and ${shape.reducers} reducers at ${size.width} x ${size.height}: the boxes are on the stage and do not overlap`, () => {
         for (const part of ['map', 'shuffle', 'output'] as const) {
           const layout = layOut(size, 1, shape, part)
           const columns = ['split', 'map', 'partition', 'reduce', 'output'] as const
@@ -52,7 +52,7 @@ describe('the layout', () => {
     }
   }
 
-  test('draws words and pairs for 4 x 3, counts of pairs for 8 x 6, and tiles beyond', () => {
+  test('draws words and pairs for 4 x 3 tasks, pair counts for 8 x 6, and tiles for more', () => {
     const size = SIZES[0]
     const at = (maps: number, reducers: number) => layOut(size, 1, { maps, reducers }, 'map')
     expect(at(4, 3)).toMatchObject({ scale: 'boxes', detailed: { maps: true, reduces: true } })
@@ -62,7 +62,7 @@ describe('the layout', () => {
     expect(at(4, 40).scale).toBe('tiles')
   })
 
-  test('no letter is smaller than 13 pixels', () => {
+  test('no text is smaller than 13 pixels', () => {
     for (const size of SIZES) {
       for (const zoom of [0.72, 1, 1.45]) {
         const { letters } = layOut(size, zoom, { maps: 4, reducers: 3 }, 'map')
@@ -71,7 +71,7 @@ describe('the layout', () => {
     }
   })
 
-  test('alone on a projection no word is smaller than 1/40 of its height, and maps show their pairs', () => {
+  test('in presenter mode, no text is smaller than 1/40 of the screen height, and map tasks show their pairs', () => {
     for (const zoom of [2.08, 1.387]) {
       const size = { width: 900 * zoom, height: 372 * zoom }
       const at = (maps: number, reducers: number) => layOut(size, zoom, { maps, reducers }, 'map', { presenting: true })
@@ -81,13 +81,13 @@ describe('the layout', () => {
     }
   })
 
-  test('a low stage that has the actions under its columns leaves them their room', () => {
+  test('a short stage leaves space for the actions below the columns', () => {
     for (const height of [280, 312, 340, 440]) {
       expect(layOut({ width: 934, height }, 1, { maps: 4, reducers: 3 }, 'map').bottom).toBeLessThan(height - 58)
     }
   })
 
-  test('a narrow stage shows the columns of one part, from edge to edge', () => {
+  test('a narrow stage shows the columns of one phase at full width', () => {
     const shown = {
       map: ['split', 'partition'],
       shuffle: ['partition', 'reduce'],
@@ -102,13 +102,13 @@ describe('the layout', () => {
   })
 })
 
-describe('the nodes on top', () => {
+describe('the row of nodes', () => {
   const services = ['client', 'namenode', 'master']
   const names = (count: number) => Array.from({ length: count }, (_, i) => `w${i + 1}`)
 
   for (const size of SIZES) {
     for (const count of [1, 6, 10, 40, 200]) {
-      test(`${count} workers on ${size.width} pixels: each has a place of its own on the stage`, () => {
+      test(`${count} workers in ${size.width} pixels are on the stage and do not overlap`, () => {
         const layout = layOut(size, 1, { maps: 4, reducers: 3 }, 'map')
         const chips = placeChips(layout, services, names(count))
         expect(chips.map(({ address }) => address)).toEqual([...services, ...names(count)])
@@ -121,7 +121,7 @@ describe('the nodes on top', () => {
     }
   }
 
-  test('a small figure keeps its words at 13 px, and has boxes for them', () => {
+  test('a small figure keeps its labels at 13 px, and its chips are wide enough for them', () => {
     const layout = layOut({ width: 480, height: 240 }, 0.72, { maps: 4, reducers: 3 }, 'map', {
       presenting: true,
     })
@@ -138,7 +138,7 @@ describe('messages on the figure', () => {
     'mapreduce-slow-worker',
     'mapreduce-text-file',
   ]) {
-    test(`${name}: every message in flight has a capsule that rests on the stage, at every step`, {
+    test(`${name}: at every step, each message in flight has a capsule on the stage`, {
       tags: name === 'mapreduce-word-count' ? [] : ['slow'],
     }, () => {
       const recorded = runOf(name)
@@ -160,7 +160,7 @@ describe('messages on the figure', () => {
     })
   }
 
-  test('where tasks are tiles, every message in flight rests on the stage, too', () => {
+  test('when tasks are drawn as tiles, each message in flight is also on the stage', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const many = run({ ...scenario, config: { ...(scenario.config as object), split_bytes: 3, reducers: 9 } })
     for (let cursor = 0; cursor <= many.recording.length; cursor += 5) {
@@ -174,7 +174,7 @@ describe('messages on the figure', () => {
     }
   })
 
-  test('the one that the sentence speaks of is drawn over the others; the next one has its words, too', () => {
+  test('the narrated message is drawn on top, and the next message to arrive also has a label', () => {
     const recorded = runOf('mapreduce-word-count')
     const cursor = arrivalOf(recorded, 'piece') - 1
     const { messages } = drawingAt(recorded, cursor)
@@ -182,7 +182,7 @@ describe('messages on the figure', () => {
     expect(messages.filter(({ tone }) => tone === 'next')).toMatchObject([{ label: '("be", 2)', small: false }])
   })
 
-  test('heartbeats are dots', () => {
+  test('heartbeats are drawn as dots', () => {
     const recorded = runOf('mapreduce-word-count')
     const { messages } = drawingAt(recorded, arrivalOf(recorded, 'ping'))
     expect(messages.length).toBeGreaterThan(4)
@@ -203,7 +203,7 @@ describe('messages on the figure', () => {
     })
   })
 
-  test('a piece leaves its row and ends where the line of its map meets the reducer', () => {
+  test('shuffled data travels along the line from its map task’s row to the reducer', () => {
     const recorded = runOf('mapreduce-word-count')
     const arrival = arrivalOf(recorded, 'piece')
     const { messages, shuffle } = drawingAt(recorded, arrival - 1)
@@ -214,14 +214,14 @@ describe('messages on the figure', () => {
   })
 })
 
-describe('the part that a narrow stage shows', () => {
+describe('the phase that a narrow stage shows', () => {
   const recorded = runOf('mapreduce-word-count')
   const partAt = (cursor: number) => {
     const frame = recorded.recording.frame(cursor)
     return partOf(frame)
   }
 
-  test('follows the event, and stays for heartbeats', () => {
+  test('follows the event, and does not change for heartbeats', () => {
     expect(partAt(0)).toBe('map')
     expect(partAt(arrivalOf(recorded, 'write'))).toBe('map')
     expect(partAt(arrivalOf(recorded, 'ping'))).toBe('map')
@@ -232,7 +232,7 @@ describe('the part that a narrow stage shows', () => {
 })
 
 describe('tiles', () => {
-  test('2,000 of them fit, and each state is one path', () => {
+  test('2,000 tiles fit, with one SVG path per state', () => {
     const states: TileState[] = Array.from({ length: 2000 }, (_, i) => (i < 500 ? 'done' : 'waiting'))
     const area = { x: 32, y: 100, width: 460, height: 380 }
     const { paths, counts, boxOf, side } = gridOf(states, area)
@@ -246,10 +246,10 @@ describe('tiles', () => {
   })
 })
 
-describe('what travels between the nodes and the columns', () => {
+describe('messages between the nodes and the columns', () => {
   const wordCount = runOf('mapreduce-word-count')
 
-  test('no capsule and no waiting dot covers a name of a column', { tags: ['slow'] }, () => {
+  test('no capsule or dot covers a column title', { tags: ['slow'] }, () => {
     for (const size of [
       { width: 1008, height: 564 },
       { width: 848, height: 440 },
@@ -267,7 +267,7 @@ describe('what travels between the nodes and the columns', () => {
     }
   })
 
-  test('while the input is written, its copies stand under no phase of the job', () => {
+  test('while the input is written, its replicas have their own column title instead of a job phase', () => {
     const [writing, done] = [30, wordCount.recording.length].map((cursor) => drawingAt(wordCount, cursor))
     const { split, map, reduce, output } = writing.layout.columns
     expect(writing.titles.map(({ band }) => band.x)).toEqual([split.x, map.x, reduce.x, output.x])
@@ -281,7 +281,7 @@ describe('what travels between the nodes and the columns', () => {
     `)
   })
 
-  test('a projection leaves room between the last column and the code', () => {
+  test('presenter mode leaves a gap between the last column and the code', () => {
     const size = { width: 1229, height: 900 }
     const end = (presenting: boolean) => {
       const { output } = layOut(size, 1.45, { maps: 4, reducers: 3 }, 'map', { presenting }).columns

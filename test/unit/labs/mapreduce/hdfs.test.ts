@@ -27,7 +27,7 @@ import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, markOf, type Recorded, run, runOf, stepWhere } from './support.ts'
 
 const silent = runOf('mapreduce-hdfs-silent')
-/** The step in which the namenode orders copies of what two datanodes had. */
+/** The step in which the namenode orders re-replication of the blocks on the two dead datanodes. */
 let ordered: number
 beforeAll(() => {
   ordered = markOf(silent, 'markDead(w1, w3)')
@@ -47,7 +47,7 @@ const overlaps = (a: Box, b: Box) =>
   a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
 
 for (const name of ['silent', 'rebalance', 'append'])
-  test(`hdfs-${name}, seated: every block has one place, and has it alone`, {
+  test(`hdfs-${name}: every block has a fixed position that no other block shares`, {
     tags: name === 'silent' ? [] : ['slow'],
   }, () => {
     const recorded = runOf(`mapreduce-hdfs-${name}`)
@@ -68,14 +68,14 @@ for (const name of ['silent', 'rebalance', 'append'])
     expect(places.size).toBeGreaterThan(6)
   })
 
-describe('the picture of HDFS', () => {
+describe('the view model of HDFS', () => {
   const standings = (cursor: number, datanode: string) =>
     pictureAt(silent, cursor)
       .racks.flatMap(({ datanodes }) => datanodes)
       .find(({ name }) => name === datanode)
       ?.blocks.map(({ id, standing }) => `${id} ${standing}`)
 
-  test('a block has its live copies, those that were given up, and the one that is on its way', () => {
+  test('a block lists its live replicas, its replicas on dead datanodes, and the replica being copied', () => {
     const { files, lacking, block } = pictureAt(silent, ordered)
     expect(files[0]?.blocks[0]?.places.map(({ datanode, standing }) => `${datanode} ${standing}`)).toEqual([
       'w1 dead',
@@ -91,7 +91,7 @@ describe('the picture of HDFS', () => {
     )
   })
 
-  test('a disk keeps what the namenode counts on no more until it is told to delete it', () => {
+  test('a disk keeps a replica that the namenode no longer counts until the namenode orders its deletion', () => {
     expect(standings(ordered, 'w1')).toEqual(['blk_1 lost', 'blk_3 lost'])
     expect(standings(ordered, 'w5')).toEqual(['blk_3 stored', 'blk_1 coming'])
     const deleted = arrivalOf(silent, 'deleted')
@@ -99,7 +99,7 @@ describe('the picture of HDFS', () => {
     expect(standings(silent.recording.length, 'w5')).not.toContain('blk_3 garbage')
   })
 
-  test('a datanode is silent from the first heartbeat on that is missed', () => {
+  test('a datanode is shown as silent from its first missed heartbeat', () => {
     const silence = (cursor: number) =>
       pictureAt(silent, cursor).racks.flatMap(({ datanodes }) => datanodes.map(({ silent_s }) => silent_s))
     const fallen = markOf(silent, 'w1 and w3 fall silent')
@@ -112,7 +112,7 @@ describe('the picture of HDFS', () => {
     )
   })
 
-  test('what a user has read stands in the picture', () => {
+  test('the data that a user has read is shown', () => {
     const written = runOf('mapreduce-hdfs-write')
     const { use } = pictureAt(written, written.recording.length)
     expect(use).toMatchObject({ file: 'book.txt', isOver: true, text: 'book.tx 0000048\nbook.tx 0000064\n' })
@@ -129,7 +129,7 @@ describe('the picture of HDFS', () => {
     expect(use.words).toMatchInlineSnapshot(`"has appended to log.txt"`)
   })
 
-  test('the reasons for a place are those of the namenode, and asking for them changes nothing', () => {
+  test('the reasons for a replica’s placement match the namenode’s, and computing them changes no state', () => {
     const namenode = silent.recording.frame(ordered).state(NAMENODE) as NamenodeState
     const before = namenode.nextDatanode
     const [first, , third] = pictureAt(silent, ordered).lacking.map((lack) => reasonsFor(namenode, lack))
@@ -161,13 +161,13 @@ describe('the picture of HDFS', () => {
   })
 })
 
-describe('why a copy is where it is', () => {
+describe('the reason for a replica’s location', () => {
   const reasonsIn = (name: string, block: string) => {
     const { recording, config } = runOf(name)
     return Object.fromEntries(reasonsOfCopies(recording.frame(recording.length), block, config))
   }
 
-  test('a block that was written, one that was copied, one that was moved, one that an append began', () => {
+  test('is given for written, re-replicated, rebalanced and appended blocks', () => {
     expect(reasonsIn('mapreduce-hdfs-write', 'blk_1')).toEqual({
       w1: formatPlacementReason({ kind: 'writer' }),
       w3: formatPlacementReason({ kind: 'otherRack' }),
@@ -181,7 +181,7 @@ describe('why a copy is where it is', () => {
   })
 })
 
-describe('the drawing of HDFS', () => {
+describe('the layout of HDFS', () => {
   const { config } = silent
   for (const [datanodes, racks] of [
     [2, 1],
@@ -189,7 +189,7 @@ describe('the drawing of HDFS', () => {
     [20, 5],
     [20, 1],
   ] as const) {
-    test(`${datanodes} datanodes in ${racks} racks: no card covers another one, on any stage`, () => {
+    test(`with ${datanodes} datanodes in ${racks} racks, no cards overlap at any stage size`, () => {
       const spread = inRacks({ ...config, workers: datanodes }, racks)
       expect(new Set(workersOf(spread).map(({ rack }) => rack)).size).toBe(racks)
       const recorded = run({ ...silent.scenario, config: spread, actions: [] })
@@ -211,7 +211,7 @@ describe('the drawing of HDFS', () => {
     })
   }
 
-  test('capsules of copies that are ordered or sent at once do not cover each other, nor the namenode', () => {
+  test('capsules of simultaneous copies cover neither each other nor the namenode', () => {
     for (const cursor of [ordered, arrivalOf(silent, 'copy') + 2]) {
       const { messages, layout } = drawingAt(silent, cursor)
       const boxes = messages
@@ -229,19 +229,19 @@ describe('the drawing of HDFS', () => {
     }
   })
 
-  test('a phone has room for the names of two files over the actions', () => {
+  test('on a phone, the names of two files fit above the actions', () => {
     const { map } = drawingAt(silent, ordered, { width: 360, height: 305 })
     expect(map.files.map(({ name }) => name)).toEqual(['book.txt', 'log.txt'])
   })
 
-  test('free places are those of a disk whose size is known; another one shows none', () => {
+  test('free slots are shown only for a disk whose size is known', () => {
     const freeAtEnd = (recorded: Recorded) =>
       drawingAt(recorded, recorded.recording.length).datanodes.map(({ free }) => free.length)
     expect(freeAtEnd(silent)).toEqual([0, 0, 0, 0, 0, 0])
     expect(freeAtEnd(runOf('mapreduce-hdfs-rebalance'))).toEqual([5, 5, 5, 5, 6])
   })
 
-  test('data is told from orders, and heartbeats can be left out', () => {
+  test('data is distinguished from control messages, and heartbeats can be hidden', () => {
     const sent = drawingAt(silent, arrivalOf(silent, 'copy'))
     expect(sent.messages.filter(({ isData }) => isData).map(({ label }) => label)).toEqual([
       expect.stringContaining('blk_1'),
@@ -252,7 +252,7 @@ describe('the drawing of HDFS', () => {
     expect(capsulesOf(frame, layout, datanodes, { heartbeats: false })).toEqual([])
   })
 
-  test('the namenode shows where each copy is while that fits, then numbers, small squares, and counts', {
+  test('as a file grows, the namenode shows replica locations, then block numbers, then small squares, then a count', {
     tags: ['slow'],
   }, () => {
     const blocksOf = (bytes: number) => {
@@ -270,7 +270,7 @@ describe('the drawing of HDFS', () => {
     expect(words).toMatchInlineSnapshot(`"300 blocks"`)
   })
 
-  test('the small picture of a run without a job has its datanodes and their blocks, and no words', () => {
+  test('the thumbnail of a run without a job has the datanodes and their blocks, but no text', () => {
     const frame = silent.recording.frame(ordered) as Frame<unknown>
     const svg = renderToStaticMarkup(
       createElement(thumbnail.Drawing, { frame, config: silent.config, width: 300, height: 150 }),

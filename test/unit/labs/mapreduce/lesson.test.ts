@@ -53,7 +53,7 @@ describe('word count in key steps', () => {
     ])
   })
 
-  test('the sidebar lists what the reducer of the step has from each map task', () => {
+  test('the sidebar lists the data that the step’s reducer has from each map task', () => {
     const step = keyStepsOf(wordCount)[GROUP_BY_KEY]
     const { rows } = detailsOf(pictureAt(wordCount, step), 'shuffle', wordCount.recording.step(step))
     expect(rows.slice(0, 3).map(({ text }) => text)).toEqual(['("a", 3) ("is", 2)', '("be", 2)', '("be", 2) ("it", 2)'])
@@ -84,7 +84,7 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
   },
 )
 
-test('a long key and a long list are cut to the width of the box', () => {
+test('a long key and a long list are truncated to the width of the box', () => {
   const row = { word: 'a rose by any other name', values: Array(20).fill(12), fresh: [], sum: 240 }
   const { texts, valuesAt } = formatGroups([row], 20)
   expect(texts).toEqual([{ key: '"a ros…"', values: '→ [12, 12 …]' }])

@@ -15,8 +15,8 @@ const slow = runOf('mapreduce-slow-worker')
 
 const LETTER_RANGES = [0, 1, 2].map((reducer) => lettersOf(reducer, 3))
 
-describe('the picture of a job', () => {
-  test('before there is a job, shows its splits with their text, and what is planned', () => {
+describe('the view model of a job', () => {
+  test('before the job starts, it shows the splits with their text, and the planned tasks', () => {
     const { splits, maps, reduces, outputs } = pictureAt(wordCount, 0)
     expect(splits.map(({ text, hosts }) => ({ text, hosts }))).toEqual([
       { text: 'a rose is\na rose is\na rose', hosts: [] },
@@ -29,14 +29,14 @@ describe('the picture of a job', () => {
     expect(outputs.map(({ standing }) => standing)).toEqual(['none', 'none', 'none'])
   })
 
-  test('a split shows the text that its map reads: all of a line that crosses its border, nothing of another’s', () => {
+  test('a split shows the lines that its map task reads, including a line that crosses its end', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const config = { ...(scenario.config as object), input: { text: 'naïve thé 漢\nà\n' }, split_bytes: 8 }
     const { splits } = pictureAt(run({ ...scenario, config }), 0)
     expect(splits.map(({ text }) => text)).toEqual(['naïve thé 漢', 'à', ''])
   })
 
-  test('a split whose workers are all down was stored and is lost', () => {
+  test('a split is shown as lost if all the workers that store it are down', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const crashes = ['w1', 'w2', 'w3', 'w4', 'w5', 'w6'].map((node) => ({ do: 'crash', node, at_step: 120 }))
     const crashed = run({ ...scenario, actions: [...scenario.actions, ...crashes] })
@@ -55,7 +55,7 @@ describe('the picture of a job', () => {
     `)
   })
 
-  test('a map without a pair names the one that has read the line in which its split lies', () => {
+  test('a map task without pairs names the map task that read the line containing its split', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const input = { text: 'one line that goes on and on\nanother\n' }
     const config = { ...(scenario.config as object), input, split_bytes: 10 }
@@ -69,7 +69,7 @@ describe('the picture of a job', () => {
     ])
   })
 
-  test('the keys of a reducer: whether words that begin with no letter are among them', () => {
+  test('a reducer’s key range says whether it includes words that do not start with a letter', () => {
     const keysWith = (text: string, reducers = 3) => {
       const scenario = publicScenario('mapreduce-word-count')
       const config = { ...(scenario.config as object), input: { text }, reducers }
@@ -81,7 +81,7 @@ describe('the picture of a job', () => {
     expect(keysWith('It was 42')[0]).toMatchInlineSnapshot(`"a–i, others"`)
   })
 
-  test('while the input is written, shows the pipeline of each block, and which replicas are stored', () => {
+  test('while the input is written, it shows each block’s pipeline and the stored replicas', () => {
     const first = arrivalOf(wordCount, 'write')
     const [pipeline] = pictureAt(wordCount, first - 1).pipelines
     expect(pipeline?.replicas.map(({ stored }) => stored)).toEqual([false, false])
@@ -91,7 +91,7 @@ describe('the picture of a job', () => {
     expect(written.splits.every(({ hosts }) => hosts.length === 2)).toBe(true)
   })
 
-  test('R3: shows what each map combined, and which partition is empty', () => {
+  test('R3: it shows the combined output of each map task, including empty partitions', () => {
     const { maps } = pictureAt(wordCount, markOf(wordCount, 'mapsDone()'))
     expect(maps.map(({ partitions }) => partitions?.map(({ pairs }) => pairs))).toEqual([
       [
@@ -134,20 +134,20 @@ describe('the picture of a job', () => {
     expect(maps.map(({ pairs }) => pairs)).toEqual([8, 6, 6, 6])
   })
 
-  test('a piece that is on its way, and one that has just come, are fresh at their reducer', () => {
+  test('values are marked as new at their reducer when they arrive', () => {
     const arrival = arrivalOf(wordCount, 'piece', ({ map, reducer }) => map === 3 && reducer === 'r2.0')
     const after = pictureAt(wordCount, arrival).reduces[2]
     expect(after?.rows).toEqual([
       { word: 'rose', values: [3], fresh: [1], sum: undefined },
       { word: 'to', values: [2], fresh: [], sum: undefined },
     ])
-    // The step before only sent something, so the frame is about the arrival.
+    // The previous step only sent a message, so this frame shows the arrival.
     const sent = arrivalOf(wordCount, 'fetch', ({ map, reducer }) => map === 0 && reducer === 'r2.0')
     const rose = pictureAt(wordCount, sent).reduces[2]?.rows.find(({ word }) => word === 'rose')
     expect(rose?.values).toEqual([])
   })
 
-  test('a word is shown before its values come, once a map has it', () => {
+  test('a reducer lists a word as soon as a map task has emitted it, before the values arrive', () => {
     const { reduces } = pictureAt(wordCount, markOf(wordCount, 'mapsDone()'))
     expect(reduces[2]?.rows.map(({ word, values }) => [word, values])).toEqual([
       ['rose', []],
@@ -155,7 +155,7 @@ describe('the picture of a job', () => {
     ])
   })
 
-  test('R5: at the end every reducer has its keys in order, with sums, and its file has the same', () => {
+  test('R5: at the end, every reducer has its keys in order with their sums, and its output file matches', () => {
     const { reduces, outputs } = pictureAt(wordCount, wordCount.recording.length)
     expect(reduces.map(({ rows }) => rows.map(({ word, sum }) => [word, sum]))).toEqual(
       outputs.map(({ pairs }) => pairs),
@@ -169,14 +169,14 @@ describe('the picture of a job', () => {
     ])
   })
 
-  test('each piece stands as it is: none where it is empty, asked, then here', () => {
+  test('each partition has a status: empty, requested, pending or fetched', () => {
     const asked = arrivalOf(wordCount, 'assignReduce', ({ task }) => task === 2)
     expect(pictureAt(wordCount, asked).reduces[2]?.pieces).toEqual(['asked', 'coming', 'none', 'coming'])
     const { reduces } = pictureAt(wordCount, wordCount.recording.length)
     expect(reduces[2]?.pieces).toEqual(['here', 'here', 'none', 'here'])
   })
 
-  test('R4: a map whose worker fails is lost, and runs again on another one', () => {
+  test('R4: a map task whose worker fails is lost, and is rerun on another worker', () => {
     const crash = markOf(failing, 'w3 crashes')
     expect(pictureAt(failing, crash).maps[2]).toMatchObject({
       worker: 'w3',
@@ -192,7 +192,7 @@ describe('the picture of a job', () => {
     })
   })
 
-  test('a backup stands beside the slow attempt, and takes its place when it wins (section 3.6)', () => {
+  test('a backup task is shown beside the slow attempt, and replaces it when the backup wins (section 3.6)', () => {
     expect(pictureAt(slow, markOf(slow, 'backupTask(m3)')).maps[3]).toMatchObject({
       worker: 'w4',
       backup: 'w5',
@@ -205,18 +205,18 @@ describe('the picture of a job', () => {
     })
   })
 
-  test('an output of which no copy is live is said to be gone', () => {
+  test('an output file without a live replica is shown as lost', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const crashes = ['w1', 'w2'].map((node) => ({ do: 'crash', node, at_ms: 20_000 }))
     const both = run({ ...scenario, actions: [...scenario.actions, ...crashes] })
     const { outputs } = pictureAt(both, both.recording.length)
-    // part-r-00000 was on w1 and w2 alone.
+    // part-r-00000 was stored only on w1 and w2.
     expect(outputs.map(({ standing }) => standing)).toEqual(['gone', 'stored', 'stored'])
   })
 })
 
 describe('bytes shuffled', () => {
-  test('106 B with the combiner, 169 B without: the same whether it is on or off', () => {
+  test('are 106 B with the combiner and 169 B without it', () => {
     const { recording } = wordCount
     const end = recording.frame(recording.length)
     expect(shuffledBytes(end, jobOf(end), true)).toEqual({
@@ -227,7 +227,7 @@ describe('bytes shuffled', () => {
     })
   })
 
-  test('without a combiner, what it would leave is worked out from the outputs (R1 and R2)', () => {
+  test('the size with a combiner is computed from the map outputs even if the combiner is off (R1 and R2)', () => {
     const plain = runOf('mapreduce-pairs').recording
     const combined = runOf('mapreduce-pairs-combined').recording
     const [a, b] = [plain.frame(plain.length), combined.frame(combined.length)]
@@ -240,11 +240,11 @@ describe('bytes shuffled', () => {
   })
 })
 
-describe('what a worker does', () => {
+describe('the status of a worker', () => {
   const at = ({ recording }, cursor: number, worker: string) => workerWords(recording.frame(cursor), worker)
   const tasksIn = ({ text }) => numbersIn(text)
 
-  test('names the attempts that run, else the last one that is done', () => {
+  test('names the running attempts, or else the last finished attempt', () => {
     const crash = markOf(failing, 'w3 crashes')
     const workers = [at(failing, 0, 'w1'), at(failing, crash, 'w1'), at(failing, crash, 'w2')]
     expect(workers.map(tasksIn)).toEqual([[], [0], [1]])
@@ -257,7 +257,7 @@ describe('what a worker does', () => {
     `)
   })
 
-  test('says crashed, and failed once the master has noticed', () => {
+  test('says "crashed" at first, and "marked dead" after the master has noticed', () => {
     const [crashed, noticed] = ['w3 crashes', 'workerFailed(w3)'].map((id) => at(failing, markOf(failing, id), 'w3'))
     expect([crashed.standing, noticed.standing]).toEqual(['failed', 'failed'])
     expect(noticed.text).not.toBe(crashed.text)
@@ -270,7 +270,7 @@ describe('what a worker does', () => {
     expect(failing.recording.frame(1).status(MASTER)).toBe('up')
   })
 
-  test('tells a backup from the attempt that it is for, and a slow worker', () => {
+  test('distinguishes a backup task from the original attempt, and marks a slow worker', () => {
     const backup = arrivalOf(slow, 'assignMap', ({ attempt }) => attempt === 1)
     const workers = [at(slow, backup, 'w5'), at(slow, backup, 'w4')]
     expect(workers.map(tasksIn)).toEqual([[3], [3]])

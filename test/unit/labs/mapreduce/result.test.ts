@@ -23,7 +23,7 @@ const sourceOf = (data: Uint8Array) => ({
   read: (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length)),
 })
 
-/** A thread that takes its time, so that others overtake it. */
+/** Wraps a worker function with delays, so that results arrive out of order. */
 function slowly<T, R>(work: (task: T) => R, pauses: readonly number[], firstTurn: number) {
   let turn = firstTurn
   return async (task: T) => {
@@ -36,9 +36,9 @@ const words = fc.constantFrom('a', 'rose', 'Rose,', '“Rose”', 'été', '漢�
 const between = fc.constantFrom(' ', '\n', '\r\n', '\t', '  ', '\n\n')
 const texts = fc.array(fc.tuple(words, between), { maxLength: 50 }).map((all) => all.flat().join(''))
 
-describe('counting a text in pieces, on several threads', () => {
+describe('counting a text in pieces on several workers', () => {
   test.each(['asTheyStand', 'plain'] as const)(
-    'equals a direct count, for any text, threads and cuts: %s',
+    'equals a direct count for any text, number of workers and piece size: %s',
     async (mode) => {
       await fc.assert(
         fc.asyncProperty(
@@ -91,7 +91,7 @@ describe('counting a text in pieces, on several threads', () => {
   )
 })
 
-test('pieces wait for one that takes long, instead of filling the memory', async () => {
+test('later pieces wait for a slow piece instead of filling the memory', async () => {
   const data = new TextEncoder().encode('word '.repeat(1000))
   let begun = 0
   let end = () => {}
@@ -117,7 +117,7 @@ describe('words without case and punctuation', () => {
   const js = `function f(a,b){return a.b+"can't"*3.14;}`
   const chinese = '人人生而平等，造物者赋予他们若干不可剥夺的权利。3，000人'
 
-  test.each([js, chinese, 'alpha,beta,12,13,gamma;'])('are the same in a run of any length: %s', (text) => {
+  test.each([js, chinese, 'alpha,beta,12,13,gamma;'])('are the same in a long text without spaces: %s', (text) => {
     const long = text.repeat(100)
     const whole = [...new Intl.Segmenter('en', { granularity: 'word' }).segment(long)]
       .filter(({ isWordLike }) => isWordLike)
@@ -125,7 +125,7 @@ describe('words without case and punctuation', () => {
     expect(plainWords(long)).toEqual(whole)
   })
 
-  test('are found in a run of 400,000 characters without a space', { timeout: 60_000 }, () => {
+  test('are found in 400,000 characters without a space', { timeout: 60_000 }, () => {
     expect(plainWords('ab+c'.repeat(100_000))).toHaveLength(100_001)
   })
 })
@@ -139,7 +139,7 @@ describe('the words of a text', () => {
     ['rose-rose', 1],
   ] as const
 
-  test('without case and punctuation forms are one word, and it is known how many stand as it does', () => {
+  test('forms that differ in case or punctuation count as one word, with a count for each form', () => {
     expect(tally(standing).slice(0, 2)).toEqual([
       {
         word: 'rose',
@@ -156,7 +156,7 @@ describe('the words of a text', () => {
     ])
   })
 
-  test('are searched and put in the order of the alphabet', () => {
+  test('can be searched and sorted alphabetically', () => {
     const counted = ranked([
       ['rose', 5],
       ['Prose', 3],
@@ -167,7 +167,7 @@ describe('the words of a text', () => {
     expect(having(inOrder(counted, 'count'), '')).toBe(counted)
   })
 
-  test('and other pairs are searched and sorted, too', () => {
+  test('the pairs of other jobs can also be searched and sorted', () => {
     const pairs = [
       [0, 'rose', 'd1, d2'],
       [0, 'is', 3],
@@ -179,7 +179,7 @@ describe('the words of a text', () => {
     expect(keys(pairsHaving(pairs, 'D2'))).toEqual(['rose'])
   })
 
-  test('stay text in a spreadsheet, formulas too', () => {
+  test('are escaped in CSV, so that a spreadsheet does not run them as formulas', () => {
     const rows = [
       ['=1+1', -2],
       ['a,"b"', 1],
@@ -189,7 +189,7 @@ describe('the words of a text', () => {
     expect(lines).toEqual(['\ufeffword,count', '"\'=1+1",-2', '"a,""b""",1', '"\'-",1', ''])
   })
 
-  test('have bars on a round scale that the largest one fits', () => {
+  test('have bars on a rounded scale that fits the largest count', () => {
     for (const count of [1, 7, 76, 100, 12_151]) {
       expect(scaleFor(count)).toBeGreaterThanOrEqual(count)
       expect(scaleFor(count)).toBeLessThan(1.4 * count)
@@ -197,8 +197,8 @@ describe('the words of a text', () => {
   })
 })
 
-describe('the address of a counted text', () => {
-  test('carries the input of a job, and opens it again', () => {
+describe('the URL of a counted text', () => {
+  test('contains the input of a job, and reopens it', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const brought = broughtAt(addressOfJob(scenario))
     expect(brought).toMatchObject({
@@ -208,7 +208,7 @@ describe('the address of a counted text', () => {
     })
   })
 
-  test('carries what another job wrote', () => {
+  test('contains the output of another kind of job', () => {
     const pairs = [
       [0, 'is', 'd1, d2'],
       [1, 'rose', 3],
@@ -220,7 +220,7 @@ describe('the address of a counted text', () => {
     })
   })
 
-  test.each(['kept-9', '~x', '~', 'nothing'])('%s says why it cannot be opened', (place) => {
+  test.each(['kept-9', '~x', '~', 'nothing'])('%s gives an error message', (place) => {
     expect(broughtAt(place)).toMatch(/\.$/)
   })
 })

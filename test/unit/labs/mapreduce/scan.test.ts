@@ -5,7 +5,7 @@ import { scanning_s, seeking_s, turningPoint } from '../../../../src/labs/mapred
 import { comparison } from '../../../../src/labs/mapreduce/scan/words.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 
-test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): 1 % takes 35 days, a scan 5.6 hours', () => {
+test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): updating 1% by random access takes 35 days, and a scan takes 5.6 hours', () => {
   expect(seeking_s(START) / 86_400).toBeCloseTo(34.7, 1)
   expect(scanning_s(START) / 3600).toBeCloseTo(5.56, 2)
   const text = comparison(START).join(' ')
@@ -20,7 +20,7 @@ test('0.0001% of the records take 5 minutes, and all records take 35 days on a s
   expect(seeking_s({ ...START, percent: 100, seek_ms: 0.1 }) / 86_400).toBeCloseTo(35, 0)
 })
 
-test('where the scan begins to win, both take the same time, however many records there are', () => {
+test('at the break-even point, both methods take the same time for any number of records', () => {
   for (const update of [START, { ...START, records: 500, bytes: 1e6 }, { ...START, seek_ms: 0.1 }]) {
     const at = { ...update, percent: turningPoint(update) }
     expect(seeking_s(at) / scanning_s(at)).toBeCloseTo(1, 9)
@@ -28,13 +28,13 @@ test('where the scan begins to win, both take the same time, however many record
   expect(turningPoint({ ...START, records: 7 })).toBe(turningPoint(START))
 })
 
-test('the address keeps every value; what does not fit gives way to the example', () => {
+test('the URL keeps every value, and invalid values fall back to the example', () => {
   const update = { records: 5e6, bytes: 2000, percent: 0.3, seek_ms: 4, rate_mb_s: 250 }
   expect(readUpdate(formatUpdate(update))).toEqual(update)
   expect(readUpdate('percent=-1&bytes=none&seek_ms=4')).toEqual({ ...START, seek_ms: 4 })
 })
 
-test('the chosen part is a point of the curves, so that it can be stepped on from', () => {
+test('the chosen percentage is a point on the curves, so that the keyboard can step from it', () => {
   const [oneByOne] = pictureOf({ ...START, percent: 1.234 }).curves
   expect(oneByOne?.points.map(([x]) => x)).toContain(1.234)
 })

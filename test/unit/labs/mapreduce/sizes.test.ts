@@ -31,7 +31,7 @@ describe('the number of mappers', () => {
     { minLength: 1, maxLength: 4 },
   )
 
-  test('the planned splits are those that the master makes', () => {
+  test('the planned splits equal the splits that the master creates', () => {
     for (const name of ['mapreduce-word-count', 'mapreduce-block-boundary', 'mapreduce-text-file']) {
       const { recording, config } = runOf(name)
       const client = recording.stateAt('client', 0)
@@ -43,7 +43,7 @@ describe('the number of mappers', () => {
     }
   })
 
-  test('one more or one fewer: the nearest number that gives every map a line', () => {
+  test('increasing or decreasing it picks the nearest number that gives every map task a line', () => {
     const hasLines = (texts: readonly string[], size: number) =>
       texts.every((text) => {
         const ranges = splitRanges(text.length, size)
@@ -77,12 +77,12 @@ describe('the number of mappers', () => {
     )
   })
 
-  test('workers that an action names stay', () => {
+  test('workers that an action names cannot be removed', () => {
     expect(fewestWorkers(publicScenario('mapreduce-worker-fails'))).toBe(3)
     expect(fewestWorkers(publicScenario('mapreduce-word-count'))).toBe(1)
   })
 
-  test('workers come and go at the end of the list, under names of their own', () => {
+  test('workers are added and removed at the end of the list, with unique names', () => {
     const { config } = runOf('mapreduce-text-file')
     const names = (count: number) => workersOf(withWorkers(config, count)).map(({ name }) => name)
     expect(names(4)).toEqual(['w1', 'w2', 'w3', 'w4'])
@@ -91,20 +91,20 @@ describe('the number of mappers', () => {
   })
 })
 
-describe('a text of one’s own', () => {
+describe('the user’s own text', () => {
   const accepted = (scenario: Scenario) => {
     const checked = checkScenario(documentOf(scenario), formats)
     return checked.ok ? [] : checked.faults
   }
 
-  test('with nothing open, runs on a cluster that fits it', () => {
+  test('runs on a suitable cluster if no scenario is open', () => {
     const scenario = scenarioOfText('words.txt', 'some words and some more words', undefined)
     expect(accepted(scenario)).toEqual([])
     const { recording } = run(scenario)
     expect(recording.frame(recording.length).verdicts.every(({ holds }) => holds)).toBe(true)
   })
 
-  test('keeps cluster and actions of what is open, cuts the text into as many splits, and takes as long', () => {
+  test('keeps the open scenario’s cluster, actions and number of splits, and takes a similar time', () => {
     const open = publicScenario('mapreduce-worker-fails')
     const text = 'one two three four five six seven eight nine ten\n'.repeat(200)
     const scenario = scenarioOfText('numbers.txt', text, open)
@@ -122,7 +122,7 @@ describe('a text of one’s own', () => {
     'mapreduce-hdfs-silent',
     'mapreduce-average',
     'mapreduce-pairs',
-  ])('is counted whatever was open: %s', (open) => {
+  ])('is counted regardless of the open scenario: %s', (open) => {
     const scenario = scenarioOfDroppedText('own', 'a rose is a rose\nis a rose', publicScenario(open), true)
     expect(accepted(scenario)).toEqual([])
     const { output } = simulate(protocolOf('mapreduce'), scenario) as unknown as {
@@ -137,7 +137,7 @@ describe('a text of one’s own', () => {
     )
   })
 
-  test('is cut so that every map gets a line', () => {
+  test('is split so that every map task gets a line', () => {
     const splits = (text: string) => {
       const scenario = scenarioOfText('own', text, undefined)
       return splitsOf(filesOf(scenario), splitBytesOf(scenario.config as MapReduceConfig))
@@ -148,13 +148,13 @@ describe('a text of one’s own', () => {
     expect(splits('a rose is\n'.repeat(100))).toBe(4)
   })
 
-  test('too long to be stepped begins with as many lines as the figure shows', () => {
+  test('is shortened to its first lines if it is too long to step through', () => {
     expect(firstPart('one two\n'.repeat(3))).toBe('one two\n'.repeat(3))
     expect(firstPart('one two\n'.repeat(1000))).toMatch(/^(one two\n){100,}one two$/)
     expect(firstPart('Wörter '.repeat(1000))).toMatch(/^(Wörter ){100,}Wörter$/)
   })
 
-  test('an empty text, and one without an end of line, are run, too', () => {
+  test('is accepted even if it is empty or has no line break', () => {
     for (const text of ['', 'word', 'ä ö ü']) {
       const scenario = scenarioOfText('own', text, publicScenario('mapreduce-word-count'))
       expect(accepted(scenario)).toEqual([])
@@ -162,8 +162,8 @@ describe('a text of one’s own', () => {
   })
 })
 
-describe('texts on the figure', () => {
-  test('lines break between words and at line breaks, and say when there is more', () => {
+describe('text in the figure', () => {
+  test('wraps between words and at line breaks, and ends in an ellipsis if it does not fit', () => {
     expect(wrap('a rose is\na rose', 10, 3)).toEqual(['a rose is', 'a rose'])
     expect(wrap('to be or not to be', 8, 3)).toEqual(['to be or', 'not to', 'be'])
     expect(wrap('to be or not to be', 8, 2)).toEqual(['to be or', 'not to…'])
@@ -171,7 +171,7 @@ describe('texts on the figure', () => {
     expect(wrap('', 8, 2)).toEqual([''])
   })
 
-  test('never wider or longer than asked', () => {
+  test('never exceeds the given width or number of lines', () => {
     fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 5 }), (text, wide, most) => {
         const lines = wrap(text, wide, most)
@@ -181,13 +181,13 @@ describe('texts on the figure', () => {
     )
   })
 
-  test('a cut text ends in an ellipsis, and whole characters', () => {
+  test('is truncated with an ellipsis, without splitting a character', () => {
     expect(cut('part 0', 6)).toBe('part 0')
     expect(cut('part 10', 6)).toBe('part …')
     expect(cut('👍👍👍', 2)).toBe('👍…')
   })
 
-  test('values are shown whole, or not at all', () => {
+  test('shows each value in full or not at all', () => {
     expect(fitValues([2, 3, 6, 8], 10)).toBe('2, 3, 6, 8')
     expect(fitValues([2, 3, 6, 8], 8)).toBe('2, 3 …')
     expect(fitValues([12, 3], 3)).toBe('…')

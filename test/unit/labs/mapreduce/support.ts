@@ -21,7 +21,7 @@ export interface Recorded {
 
 const recorded = new Map<string, Recorded>()
 
-/** A built-in scenario, which is run to its end when a test first needs the recording. */
+/** Returns a built-in scenario. Its run is recorded when a test first needs the recording. */
 export function runOf(name: string): Recorded {
   let found = recorded.get(name)
   if (found === undefined) {
@@ -52,7 +52,7 @@ export function pictureAt({ recording, config }: Recorded, cursor: number): JobP
   return pictureOf(frame, focusOf(frame), config, true)
 }
 
-/** The picture of a frame on a stage of this size. */
+/** Returns the layout of a frame on a stage of the given size. */
 export function drawingAt(
   { recording, config }: Recorded,
   cursor: number,
@@ -66,14 +66,14 @@ export function drawingAt(
   return drawJob(frame, focus, picture, layout, undefined)
 }
 
-/** The first step that fits; throws where none does. */
+/** Returns the first step that matches. Throws if there is none. */
 export function stepWhere({ recording }: Recorded, fits: (step: Step<MapReduceState>) => boolean): number {
   const step = recording.steps.find(fits)
   if (step === undefined) throw new Error('There is no such step')
   return step.index
 }
 
-/** The step in which a message of this kind arrives, and of which more is asked. */
+/** Returns the first step at which a matching message of this kind arrives. */
 export function arrivalOf<K extends MapReduceMessage['kind']>(
   recorded: Recorded,
   kind: K,
@@ -85,7 +85,6 @@ export function arrivalOf<K extends MapReduceMessage['kind']>(
   })
 }
 
-/** The step of the milestone with this id. */
 export function markOf(recorded: Recorded, id: string): number {
   return stepWhere(recorded, (step) => step.milestone?.id === id)
 }

@@ -16,7 +16,7 @@ describe('the bars of the timeline', () => {
     expect(lanes(wordCount.recording as Recording<unknown>)).toEqual(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])
   })
 
-  test('a bar reaches from the step in which its worker begins to the one in which it ends', () => {
+  test('a bar spans the steps from the start of its task to its end', () => {
     const m1 = all(wordCount).find(({ id }) => id.includes('m1'))
     expect(m1).toMatchObject({ address: 'w2', tone: 'plain' })
     expect(m1?.from).toBe(arrivalOf(wordCount, 'assignMap', ({ task }) => task === 1))
@@ -24,7 +24,7 @@ describe('the bars of the timeline', () => {
     expect(m1?.to).toBe(ended)
   })
 
-  test('reduces have the identity of their partition', () => {
+  test('reduce tasks have the color of their partition', () => {
     const reduces = all(wordCount).filter(({ id }) => id.includes(' r'))
     expect(reduces.map(({ shortLabels, tone }) => [shortLabels.at(-1), tone])).toEqual([
       ['r0', 'cat-1'],
@@ -33,7 +33,7 @@ describe('the bars of the timeline', () => {
     ])
   })
 
-  test('a map that runs again says so', () => {
+  test('a map task that is rerun is labeled as a rerun', () => {
     const again = all(failing).filter(({ id }) => id.includes('m2'))
     expect(again.map(({ address, tone }) => [address, tone])).toEqual([
       ['w3', 'plain'],
@@ -47,7 +47,7 @@ describe('the bars of the timeline', () => {
     `)
   })
 
-  test('a backup and a slow worker say so; who is stopped ends there', () => {
+  test('a backup task and a slow attempt are labeled, and a killed attempt ends at that step', () => {
     const m3 = all(slow).filter(({ id }) => id.includes('m3'))
     expect(m3.map(({ address, tone }) => [address, tone])).toEqual([
       ['w4', 'plain'],
@@ -62,7 +62,7 @@ describe('the bars of the timeline', () => {
     expect(m3[0]?.to).toBe(arrivalOf(slow, 'kill'))
   })
 
-  test('work that is lost with its worker is failed, and ends with the crash', () => {
+  test('a task whose worker crashes is shown as failed, and ends at the crash', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const crashed = run({
       ...scenario,
@@ -73,7 +73,7 @@ describe('the bars of the timeline', () => {
     expect(m0[1]).toMatchObject({ tone: 'again' })
   })
 
-  test('a map that runs again after the barrier is done again', () => {
+  test('rerunning a map task after the barrier adds a second milestone for the finished map phase', () => {
     const scenario = publicScenario('mapreduce-word-count')
     const { recording } = run({
       ...scenario,
@@ -85,7 +85,7 @@ describe('the bars of the timeline', () => {
     expect(marks).toEqual(['mapsDone', 'mapsDoneAgain'])
   })
 
-  test('a recording that grows gives the same bars as one that is read at once', () => {
+  test('a growing recording gives the same bars as a complete recording', () => {
     const { recording } = failing
     const fresh = recording.prefix(recording.length) as Recording<unknown>
     for (let length = 0; length <= recording.length; length += 7) bars(fresh, length)
@@ -103,11 +103,11 @@ describe('heartbeats', () => {
   const at = (cursor: number, worker: string) =>
     heartbeatsOf(recording, cursor, worker, recording.frame(cursor).now_us, 5 * heartbeat_us)
 
-  test('before the first there are none', () => {
+  test('none are shown before the first one arrives', () => {
     expect(at(3, 'w1')).toEqual({ beats: [], ago_us: undefined })
   })
 
-  test('each is a pong that the master has heard', () => {
+  test('each heartbeat is a pong that the master has received', () => {
     const first = arrivalOf(runOf('mapreduce-worker-fails'), 'pong')
     const { node, from, time_us } = recording.step(first) as { node: string; from: string; time_us: number }
     expect(node).toBe('master')
@@ -115,7 +115,7 @@ describe('heartbeats', () => {
     expect(at(first - 1, from).beats).toEqual([])
   })
 
-  test('they stop when a worker crashes, and the last one grows old', () => {
+  test('a crashed worker has no recent heartbeats, and the age of its last heartbeat grows', () => {
     const end = recording.length
     const now = recording.frame(end).now_us
     expect(at(end, 'w3').beats).toEqual([])
@@ -125,14 +125,14 @@ describe('heartbeats', () => {
     expect(now).toBeGreaterThan(0)
   })
 
-  test('looking back gives the same as looking forward', () => {
+  test('the result for a step is the same after visiting later steps', () => {
     const middle = Math.floor(recording.length / 2)
     const before = at(middle, 'w2')
     at(recording.length, 'w2')
     expect(at(middle, 'w2')).toEqual(before)
   })
 
-  test('the line has a beat for each, in order, and ends with now', () => {
+  test('the line has one spike per heartbeat, in order, and ends at the current time', () => {
     const path = beatLine([1e6, 2e6, 3e6], 4e6, 5e6, 120)
     expect(path.match(/l4 -9/g)).toHaveLength(3)
     const starts = [...path.matchAll(/H([\d.]+)l/g)].map((match) => Number(match[1]))

@@ -28,8 +28,8 @@ const withConfig = (change: Partial<MapReduceConfig>) => {
   return run({ ...scenario, config: { ...(scenario.config as object), ...change } })
 }
 
-describe('the steps that touch a word', () => {
-  test('map, combine, shuffle, reduce and output, each where it happens', () => {
+describe('the steps that process a word', () => {
+  test('are map, combine, shuffle, reduce and output, each on its worker', () => {
     const trail = trailIn(wordCount, 'rose')
     expect(trail.map(({ kind, address, map, values }) => [kind, address, map, values])).toEqual([
       ['map', 'w4', 3, [1]],
@@ -53,7 +53,7 @@ describe('the steps that touch a word', () => {
     `)
   })
 
-  test('a run that grows is read on, not again; a word that is not there has none', () => {
+  test('are extended as the run grows, and an absent word has none', () => {
     const { recording } = withConfig({})
     const shape = shapeIn(wordCount)
     const half = trailOf(recording, 125, 'rose', shape).length
@@ -64,14 +64,14 @@ describe('the steps that touch a word', () => {
   test.each([
     ['mapreduce-pairs', 'c', [3, 6]],
     ['mapreduce-inverted-index', 'rose', ['d1', 'd1']],
-  ])('%s: what map emits of %s has its own values', (name, word, values) => {
+  ])('%s: the pairs that map emits for %s have their own values', (name, word, values) => {
     const trail = trailIn(runOf(name), word)
     const emitted = trail.filter(({ kind }) => kind === 'map')
     expect(emitted.map((touch) => touch.values)).toContainEqual(values)
     expect(emitted.map((touch) => plain(sentenceOf(touch, word, trail, true)))).toMatchSnapshot()
   })
 
-  test('in a large text only what may be the word is parted again, and a step that maps it parts its beginning', {
+  test('in a large text, only candidates for the word are tokenized again, and a map step’s notes tokenize only the start of its split', {
     tags: ['slow'],
   }, () => {
     const lines = ['Is it a “Rose”?', ...Array(3000).fill('It’s “so”.')]
@@ -92,15 +92,15 @@ describe('the steps that touch a word', () => {
     part.mockRestore()
   })
 
-  test('a map that ran again counts once', () => {
+  test('a map task that was rerun counts once', () => {
     const journey = journeyIn(runOf('mapreduce-worker-fails'), 'let')
     expect(countsOf(journey).map).toBe(2)
     expect(textsOf(journey)[1]).toMatchInlineSnapshot(`"2 pairs emitted: two in task 2"`)
   })
 })
 
-describe('the way of a word in numbers', () => {
-  test('R3: rose is 4 times in the text, leaves the maps as 3 and 1, and is one line of the output', () => {
+describe('the counts along a word’s path', () => {
+  test('R3: "rose" occurs 4 times in the text, leaves the map tasks as 3 and 1, and is one line of the output', () => {
     const journey = journeyIn(wordCount, 'rose')
     expect(countsOf(journey)).toEqual({ text: 4, map: 4, combine: 2, shuffle: 2, output: 1 })
     expect(journey.map(({ places }) => numbersIn(places))).toEqual([
@@ -121,7 +121,7 @@ describe('the way of a word in numbers', () => {
     `)
   })
 
-  test('R2: without a combiner each pair travels', () => {
+  test('R2: without a combiner, every pair is shuffled', () => {
     const journey = journeyIn(withConfig({ combiner: false }), 'rose')
     expect(countsOf(journey)).toMatchObject({ combine: 4, shuffle: 4 })
     expect(numbersIn(journey[3].places)).toEqual([32])
@@ -137,7 +137,7 @@ describe('the way of a word in numbers', () => {
     })
   })
 
-  test('Chinese, and words without case and punctuation', () => {
+  test('Chinese words and words without case and punctuation are traced', () => {
     const input = { text: '漢字 是 漢字\n漢字' }
     expect(journeyIn(withConfig({ input }), '漢字').at(-1).places).toContain('("漢字", 3)')
     const plainly = withConfig({ input: { text: 'A rose.\nRose!' }, words: 'plain' })
@@ -145,11 +145,11 @@ describe('the way of a word in numbers', () => {
   })
 })
 
-describe('the thread on the figure', () => {
+describe('a word’s path in the figure', () => {
   const layout = layOut({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
   const threadAt = (cursor: number, word: string) => threadOf(pictureAt(wordCount, cursor), layout, word)
 
-  test('goes from both maps to the reducer and its file, as thick as the counts; the others step back', () => {
+  test('goes from both map tasks to the reducer and its file, with line widths proportional to the counts', () => {
     const { marks, places } = threadAt(wordCount.recording.length, 'rose')
     const widthOf = (wanted: string) => marks.find(({ name }) => name === wanted)?.width ?? 0
     expect(marks.map(({ name }) => name)).toEqual(['map 0', 'map 3', 'shuffle 0', 'shuffle 3', 'output'])
@@ -160,14 +160,14 @@ describe('the thread on the figure', () => {
     )
   })
 
-  test('before anything runs, its places in the text and its reducer are known', () => {
+  test('highlights the word’s splits and its reducer before anything runs', () => {
     const { marks, places } = threadAt(0, 'rose')
     expect(marks).toEqual([])
     expect(places).toContain('split 3')
     expect(places).toContain('reduce 2')
   })
 
-  test('the pairs of a map stand beside the lines that they are of', () => {
+  test('the pairs of a map task are aligned with their input lines', () => {
     const { splits, maps } = pictureAt(wordCount, wordCount.recording.length)
     const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
     const pairs = wordsOfMap(maps[0], layout)
@@ -176,7 +176,7 @@ describe('the thread on the figure', () => {
   })
 })
 
-test('a piece of many pairs offers the word that is followed', () => {
+test('a message with many pairs includes the followed word', () => {
   const many = withConfig({ input: { text: 'a b c d e\n'.repeat(3) }, reducers: 1, block_bytes: 10 })
   const frame = many.recording.frame(arrivalOf(many, 'piece') - 1)
   const layout = layOut({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
@@ -190,7 +190,7 @@ test.each([
   ['map', 60, 'a rose is a rose is a rose'],
   ['map', 295, 'a 3, is 2, rose 3'],
   ['output', 295, 'a 4, any 1, be 4, by 1, is 2, it 2'],
-] as const)('a phone shows the words of its part, in a line: %s at step %i', (part, cursor, text) => {
+] as const)('a phone shows the words of the current phase in one line: %s at step %i', (part, cursor, text) => {
   const layout = layOut({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
   const box = { x: 12, y: 116, width: 336, height: 27 }
   const words = wordsInLine(pictureAt(wordCount, cursor), 0, box, layout)
@@ -198,7 +198,7 @@ test.each([
   expect(words.map((word) => word.text).join(' ')).toBe(text)
 })
 
-test('a projection shows what map emits, in letters that can be read from afar', () => {
+test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
   const layout = layOut({ width: 1846, height: 781 }, 1.45, { maps: 4, reducers: 3 }, 'map', {
     presenting: true,
     hasNodes: false,
@@ -208,7 +208,7 @@ test('a projection shows what map emits, in letters that can be read from afar',
   expect(wordsOfMap(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
 })
 
-test('what does not fit is an ellipsis that stands for its words', () => {
+test('words that do not fit are replaced by an ellipsis that keeps their keys', () => {
   const token = (text: string) => ({ text, keys: [text] })
   const lines = flow([['one', 'two'].map(token), ['three', 'four'].map(token)], 9, 1)
   expect(lines[0]?.map(({ text }) => text)).toEqual(['one', 'two', '…'])

@@ -9,8 +9,8 @@ import type { AgentState, MesosState } from '../../../../src/protocols/mesos/sta
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { drawn, recordedMesos } from './support.ts'
 
-describe('many agents as squares', () => {
-  test('all fit into their area, and a point in a square is that of its agent', () => {
+describe('many agents drawn as squares', () => {
+  test('all squares fit in the area, and a point in a square selects its agent', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 20_000 }),
@@ -43,13 +43,13 @@ describe('many agents as squares', () => {
     run = recordedMesos(scenario)
   })
 
-  test('take the place of bars whose names do not fit', () => {
+  test('squares replace the bars if the agents’ names do not fit', () => {
     const { layout, marks } = drawn(run, run.length)
     expect(layout.map?.names).toHaveLength(300)
     expect(marks.agents).toEqual([])
   })
 
-  test('what tasks hold, what is on offer and to whom', () => {
+  test('a square shows the resources that tasks use and the frameworks that have an offer', () => {
     const frame = run.frame(run.length) as World<MesosState>
     const cells = agentCells(frame, ['S1', 'S300'])
     expect(cells).toMatchObject([
@@ -66,7 +66,7 @@ describe('many agents as squares', () => {
     expect(mapWords(cells)).toMatchInlineSnapshot(`"2 agents: 1 allocated, 1 offered"`)
   })
 
-  test('a chosen one says which tasks its executors run; of many, the first ones', () => {
+  test('a selected agent lists the first few tasks of each executor', () => {
     const attempt = (framework: string, task: number) => ({ framework, task: `task ${task}` })
     const tasks = [...[1, 2, 3, 4, 5].map((task) => attempt('Hadoop', task)), attempt('MPI', 7)]
     const state = { executors: { Hadoop: 1, MPI: 1, Spark: 1 }, tasks } as unknown as AgentState

@@ -19,12 +19,12 @@ const draft = (changes = {}) => ({
   ...changes,
 })
 
-test('nobody is asked while no offer is open', () => {
+test('the user is not asked for an answer while no offer is open', () => {
   expect(openAnswers(publicRun('mesos-answer-yourself').frame(0))).toEqual([])
   expect(answersAtEnd(publicRun('mesos-two-frameworks'))).toEqual([])
 })
 
-describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <16, 16>', () => {
+describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3 has <16, 16>', () => {
   const run = mine([
     { cpus: 8, mem_gb: 2 },
     { cpus: 4, mem_gb: 12 },
@@ -34,7 +34,7 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
   const [answer] = answersAtEnd(run)
   const label = (task) => task
 
-  test('a task fits where the tasks before it leave room', () => {
+  test('a task fits on the agents that have enough resources left after the earlier placements', () => {
     const agentsOf = (task, places) =>
       agentsFor(answer.waiting.find(([name]) => name === task)[1], leftOf(answer, places))
     expect(agentsOf('task 2', {})).toEqual(['S2', 'S3'])
@@ -42,7 +42,7 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
     expect(agentsOf('task 4', {})).toEqual([])
   })
 
-  test('what it costs others is said before it is done', () => {
+  test('the effect of a placement on other tasks is described in advance', () => {
     const places = { 'task 2': 'S3' }
     expect(effectOf(answer, places, 'task 1', 'S2')).toMatchObject({
       isPossible: true,
@@ -58,7 +58,7 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
     expect(effectOf(answer, places, 'task 4', 'S3').isPossible).toBe(false)
   })
 
-  test('a task that costs no other task anything is described by what it leaves', () => {
+  test('a placement that affects no other task is described by the remaining resources', () => {
     expect(effectOf(answer, {}, 'task 2', 'S2')).toMatchObject({
       left: { cpus: 4, mem_gb: 4 },
       spent: [],
@@ -69,13 +69,13 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
     )
   })
 
-  test('automatic placement keeps what the user has placed', () => {
+  test('automatic placement keeps the user’s placements', () => {
     const places = placeTheRest(answer, { 'task 1': 'S3' }, run.frame(run.length).state('Mine'))
     expect(places).toMatchObject({ 'task 1': 'S3', 'task 2': 'S2' })
     expect(places['task 4']).toBeUndefined()
   })
 
-  test('placed tasks are launches; without any the offer is declined for as long as the user says', () => {
+  test('placed tasks are launched, and without any the offer is declined for the chosen time', () => {
     expect(actionOf(answer, draft({ places: { 'task 1': 'S2' } }))).toEqual({
       do: 'accept',
       framework: 'Mine',
@@ -90,7 +90,7 @@ describe('an answer that is put together: S1 has <8 CPU, 8 GB>, S2 <8, 16>, S3 <
   })
 })
 
-test('a framework that is down holds no offer: neither its box nor a ticket asks for an answer', () => {
+test('a crashed framework shows no offer and does not ask for an answer', () => {
   const run = recordedMesos(
     mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks: [{ cpus: 1, mem_gb: 1 }] }] }, [
       { do: 'crash', node: 'Mine', at_ms: 2000 },

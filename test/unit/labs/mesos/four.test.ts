@@ -8,8 +8,8 @@ import { runExperiment } from '../../../support/experiments.ts'
 
 const outcomesOf = (load) => ARCHITECTURES.map((scheduler) => outcomeOf(scheduler, { load, nodes: 8, seed: 1 }))
 
-describe('the address of the four architectures', () => {
-  test('is read as it is written', () => {
+describe('the URL state of the scheduler architectures page', () => {
+  test('survives a round trip', () => {
     const place = { load: 'slow', now_us: 17e6 } as const
     expect(readPlace(formatPlace(place))).toEqual({ place, faults: [] })
   })
@@ -18,7 +18,7 @@ describe('the address of the four architectures', () => {
     ['nothing/3', { load: 'bursts', now_us: 3e6 }],
     ['even/-1', { load: 'even', now_us: 0 }],
     ['even/x', { load: 'even', now_us: 0 }],
-  ])('%s: what does not fit is said, and gives way', (rest, place) => {
+  ])('%s: an invalid value is reported and replaced by its default', (rest, place) => {
     const read = readPlace(rest)
     expect(read.place).toEqual(place)
     expect(read.faults).toHaveLength(1)
@@ -26,7 +26,7 @@ describe('the address of the four architectures', () => {
   })
 })
 
-describe('a moment of the four runs', () => {
+describe('the four runs at one point in time', () => {
   let outcomes: ReturnType<typeof outcomesOf>
   beforeAll(() => {
     outcomes = outcomesOf('bursts')
@@ -37,7 +37,7 @@ describe('a moment of the four runs', () => {
       now_us,
     )
 
-  test('each machine runs a task, is locked or is idle; each task that has come runs, waits or is done', () => {
+  test('each machine is running a task, locked or idle, and each submitted task is running, waiting or done', () => {
     for (const outcome of outcomes) {
       for (const now_us of stopsOf(outcomes)) {
         const { running, locked, idle, waits } = momentOf(outcome, now_us)
@@ -49,13 +49,13 @@ describe('a moment of the four runs', () => {
     }
   })
 
-  test('the global plan leaves no machine idle while a task waits; the partition does', () => {
+  test('the global scheduler leaves no machine idle while a task waits, but static partitioning does', () => {
     const holes = Object.fromEntries(outcomes.map((outcome) => [outcome.scheduler, holesOf(outcome).length]))
     expect(holes.global).toBe(0)
     expect(holes.static).toBeGreaterThan(0)
   })
 
-  test('the sentence names the waste of the partition, and the order in which they end', () => {
+  test('the narration describes the waste of static partitioning, and the order in which the runs finish', () => {
     expect(momentAt('static', 10e6)).toMatchObject({ idle: 2, waiting: { Hadoop: 8, MPI: 0 } })
     expect(sentenceAt(outcomes, 10e6)).toMatchInlineSnapshot(
       `"With static partitioning, 8 Hadoop tasks wait while 2 of MPI’s machines are idle."`,
@@ -71,12 +71,12 @@ describe('a moment of the four runs', () => {
     )
   })
 
-  test('8 tasks wait in the partition at the start, none for the global scheduler; shared state has 5 conflicts at 10 s', () => {
+  test('at the start, 8 tasks wait with static partitioning and none with the global scheduler; shared state has 5 conflicts at 10 s', () => {
     expect([momentAt('static', 0).waits, momentAt('global', 0).waits]).toEqual([8, 0])
     expect(momentAt('sharedState', 10e6).conflicts).toBe(5)
   })
 
-  test('the figures are those of the experiment mesos/utilization', async () => {
+  test('the metrics equal those of the experiment mesos/utilization', async () => {
     for (const { scheduler, figures } of outcomes)
       expect((await runExperiment('mesos/utilization', { scheduler })).summary).toMatchObject({
         utilization: figures.utilization,
@@ -91,7 +91,7 @@ test('the page explains why offers lose when MPI decides slowly', () => {
   )
 })
 
-test('M4 (CS162 slide 52): the same work in short tasks lets small jobs in and ends earlier', () => {
+test('M4 (CS162 slide 52): splitting the same work into short tasks lets small jobs start sooner, and finishes earlier', () => {
   const outcomes = ['coarse', 'fine'].map((load) => outcomeOf('mesos', { load, nodes: 8, seed: 1 }))
   expect(outcomes.map(({ figures }) => [Math.round(100 * figures.utilization), figures.makespan_s])).toEqual([
     [66, 201],

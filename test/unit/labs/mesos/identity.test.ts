@@ -6,7 +6,7 @@ import { publicNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { publicRun, recordedMesos } from './support.ts'
 
-/** What the frameworks that take part are filled with, by name. */
+/** Returns the fill of each framework in a frame, by name. */
 function fills(run: ReturnType<typeof recordedMesos>, cursor: number) {
   const identities = identitiesOf(run.frame(cursor) as World<MesosState>)
   return new Map([...identities.values()].map((identity) => [identity.name, fillOf(identity)]))
@@ -34,8 +34,8 @@ test.each([
   expect(new Set(fills(run, 0).values()).size).toBe(12)
 })
 
-test('frameworks that leave or join do not change the looks of the others', () => {
-  // Flink would look like MPI, and P like A.
+test('frameworks that leave or join do not change the fills of the others', () => {
+  // By default, Flink would get the same fill as MPI, and P the same as A.
   const run = recordedMesos(
     mesosScenario({ frameworks: [{ name: 'MPI' }, { name: 'Flink' }, { name: 'A' }] }, [
       { do: 'removeFramework', framework: 'MPI', at_ms: 1000 },

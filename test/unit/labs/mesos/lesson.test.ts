@@ -87,7 +87,7 @@ describe('the goal of answering an offer', () => {
     expect(formatFeedback(parts)).toMatchInlineSnapshot(`"Agent S2 does not store H2’s input."`)
   })
 
-  test('is missed by automatic placement, which leaves no room for MPI', () => {
+  test('is missed by automatic placement, which leaves no resources for MPI', () => {
     const parts = check(placeTheRest(openAnswers(world)[0], {}, world.state('Hadoop')))
     expect(statuses(parts)).toEqual(['holds', 'holds', 'violated'])
     expect(formatFeedback(parts)).toMatchInlineSnapshot(`"MPI’s task fits on no agent and must wait."`)

@@ -12,7 +12,7 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
     plain = (await historyOf([], wanted)) as History
   })
 
-  test('no agent is used twice, and nothing is left over for long while tasks wait', () => {
+  test('no agent is used twice, and no agent stays idle for long while tasks wait', () => {
     expect(plain).toHaveLength(301)
     for (const { counts } of plain) {
       const used = USES.reduce((sum, use) => sum + counts[use], 0)
@@ -22,7 +22,7 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
     expect(plain[100]?.counts.MPI).toBe(24)
   })
 
-  test('Hadoop starves among eight notebooks that refuse what it needs', () => {
+  test('Hadoop starves while eight notebooks keep declining the resources that it needs', () => {
     expect(nextMinute(plain, 60)).toBeGreaterThan(50)
     expect(nextMinute(plain, 180)).toBeLessThan(15)
     expect(plain[180]?.waiting).toBeGreaterThan(500)
@@ -31,7 +31,7 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
 
   for (const remedy of REMEDIES) {
     const tags = remedy === 'quota' ? [] : ['slow']
-    test(`${remedy}: helps from its time on, and changes nothing before`, { tags }, async () => {
+    test(`${remedy} helps from the time it is applied, and changes nothing earlier`, { tags }, async () => {
       const helped = (await historyOf([{ remedy, at_s: 180 }], wanted)) as History
       expect(nextMinute(helped, 180)).toBeGreaterThan(40)
       expect(nextMinute(helped, 180)).toBeLessThan(100)
@@ -53,13 +53,13 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
     )
   })
 
-  test('a run that nobody wants any more ends', async () => {
+  test('a canceled run stops without a result', async () => {
     expect(await historyOf([], async () => false)).toBeUndefined()
   })
 })
 
-describe('the address', () => {
-  test('keeps what the page shows', () => {
+describe('the URL state', () => {
+  test('survives a round trip', () => {
     const place = { now_s: 200, tried: 'quota', applied: [{ remedy: 'refuse', at_s: 180 }] } as const
     expect(readPlace(formatPlace(place))).toEqual(place)
     expect(readPlace('')).toEqual(FIRST_PLACE)
@@ -72,7 +72,7 @@ describe('the address', () => {
       '10//refuse@200,refuse@210,quota@190',
       { now_s: 10, tried: undefined, applied: [{ remedy: 'refuse', at_s: 200 }] },
     ],
-  ])('leaves out what does not fit: %s', (rest, place) => {
+  ])('ignores invalid values: %s', (rest, place) => {
     expect(readPlace(rest)).toEqual(place)
   })
 })

@@ -25,7 +25,7 @@ const at = (wanted: string) => lecture.milestones.find(({ id }) => id === wanted
 const messageOf = ({ id }) => lecture.message(id).message
 
 describe('M7 (CS162 slide 60) on the stage', () => {
-  test('the first offer is a ticket with everything; what is on offer is dashed in the bars', () => {
+  test('the first offer lists all resources, and offered resources are dashed in the bars', () => {
     const { marks } = drawn(lecture, at('offer(Hadoop)'))
     expect(marks.tickets.map(({ framework, rows, more, tone }) => ({ framework, rows, more, tone }))).toEqual([
       {
@@ -47,11 +47,11 @@ describe('M7 (CS162 slide 60) on the stage', () => {
       [['8'], ['16']],
       [['16'], ['16']],
     ])
-    // The registrations and their confirmations are dots beside it.
+    // The registrations and their confirmations are drawn as dots.
     expect(marks.messages.map(({ small }) => small)).toEqual(Array(5).fill(true))
   })
 
-  test('MPI is offered what Hadoop’s tasks leave: 6 and 4, 4 and 12, 16 and 16', () => {
+  test('MPI is offered the resources that Hadoop’s tasks leave: <6, 4>, <4, 12> and <16, 16>', () => {
     const { marks } = drawn(lecture, at('offer(MPI)'))
     expect(marks.tickets[0]?.rows.map(({ agent, cpus, mem_gb }) => [agent, cpus, mem_gb])).toEqual([
       ['S1', 6, 4],
@@ -95,7 +95,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     `)
   })
 
-  test('bars are to scale: a task takes its part of the agent, in both kinds', () => {
+  test('the bars are to scale for both CPU and memory', () => {
     const { marks } = drawn(lecture, at('offer(MPI)'))
     const [cpus, memory] = marks.agents[0]?.bars ?? []
     expect((cpus?.segments[0]?.box.height ?? 0) / (cpus?.box.height ?? 1)).toBeCloseTo(2 / 8)
@@ -104,7 +104,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect(bar(2) / bar(0)).toBeCloseTo(2)
   })
 
-  test('the step that books tasks says so: fresh segments, and the share that it changes', () => {
+  test('the step that allocates tasks highlights the new segments and the changed share', () => {
     const booked = lecture.steps.find(
       ({ node, messageId }) =>
         node === 'master' && (lecture.message(messageId ?? -1)?.message as { kind?: string })?.kind === 'accept',
@@ -132,7 +132,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     `)
   })
 
-  test('before anybody has registered, agents and frameworks are not members and nothing is on offer', () => {
+  test('before registration, agents and frameworks are shown as joining and nothing is offered', () => {
     const { marks } = drawn(lecture, 6)
     const standings = [...marks.agents, ...marks.frameworks].map(({ standing }) => standing)
     expect(new Set(standings)).toEqual(new Set(['joining']))
@@ -141,7 +141,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
 })
 
 describe('M8 (CS162 slide 61): the blue file', () => {
-  test('lies on S2 and S3 at every step, also while tasks read it and afterwards', () => {
+  test('is on S2 and S3 at every step, including while and after tasks read it', () => {
     const run = publicRun('mesos-blue-file')
     for (let cursor = 0; cursor <= run.length; cursor++) {
       const files = drawn(run, cursor).marks.agents.map(({ file }) => file)
@@ -166,7 +166,7 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
   const run = publicRun('mesos-jobs-and-tasks')
   const launched = run.milestones.find(({ id }) => id === 'accept(Hadoop)')?.step ?? -1
 
-  test('a task is shown with its job, in the bar and beside it; the framework counts the tasks of its jobs', () => {
+  test('a task is labeled with its job in and beside the bar, and the framework counts the tasks per job', () => {
     const { marks } = drawn(run, launched + 2)
     const [s1] = marks.agents
     expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['J1·1', 'J1·2'])
@@ -178,7 +178,7 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
     expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"job 1: 4 tasks, job 2: 3 tasks"`)
   })
 
-  test('a job whose name has no number is too long for a bar', () => {
+  test('a job name without a number is omitted from the bar, because it is too long', () => {
     const blue = publicRun('mesos-blue-file')
     const labels = Array.from({ length: blue.length }, (_, i) => drawn(blue, i + 1).marks.agents).flatMap((agents) =>
       agents.flatMap(({ bars }) => bars.flatMap(({ segments }) => segments)),
@@ -189,14 +189,14 @@ describe('M3 (CS162 slide 49): jobs on the stage', () => {
   })
 })
 
-/** For each offer, the framework that got it and every framework's share in percent. */
+/** Returns, for each offer, the framework that received it and every framework's share in percent. */
 const sharesIn = (ledger) =>
   ledger.map(({ picked, standings }) => [
     picked,
     Object.fromEntries(standings.map(({ framework, figure }) => [framework, Math.round(100 * figure)])),
   ])
 
-test('the ledger says why a framework was passed over: it wants no offers', () => {
+test('the ledger shows that a framework was skipped because it had suppressed offers', () => {
   const run = publicRun('mesos-blue-file')
   const { ledger, allocator } = run.frame(run.length).state(MASTER) as MasterState
   expect(sharesIn(ledger)).toEqual([
@@ -237,7 +237,7 @@ test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided eac
   )
 })
 
-test('the ledger compares roles before the frameworks in them, each by its weight', () => {
+test('the ledger compares roles before their frameworks, and applies their weights', () => {
   const task = { cpus: 2, mem_gb: 2 }
   const framework = (name: string, role: string, weight: number) => ({
     name,
@@ -273,7 +273,7 @@ const heldAt = (run: ReturnType<typeof recordedMesos>, cursor: number) =>
   (run.frame(cursor).state('MPI') as FrameworkState).offers.length > 0
 
 describe('an offer that waits for the user', () => {
-  test('stays as a ticket that is no message', () => {
+  test('stays visible as a ticket, although it is no longer a message', () => {
     const run = publicRun('mesos-answer-yourself')
     const { marks } = drawn(run, run.length)
     expect(marks.tickets.map(({ framework, tone, message }) => [framework, tone, message])).toEqual([
@@ -282,7 +282,7 @@ describe('an offer that waits for the user', () => {
     expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"waiting for your answer"`)
   })
 
-  test('does not ask for the user’s answer while its framework thinks itself', () => {
+  test('does not ask for the user’s answer while the framework makes its own decision', () => {
     const frameworks = [{ name: 'MPI', decision_s: 2, tasks: [{ cpus: 1, mem_gb: 1, duration_s: 1 }] }]
     const run = recordedMesos(mesosScenario({ frameworks, scheduler: 'sharedState' }))
     const thinks = run.steps.findIndex(({ node }, i) => node === 'MPI' && heldAt(run, i + 1))
@@ -294,7 +294,7 @@ describe('an offer that waits for the user', () => {
   })
 })
 
-test('an agent that has crashed keeps its tasks in the drawing until the master gives it up', () => {
+test('a crashed agent’s tasks are drawn until the master marks the agent dead', () => {
   const scenario = mesosScenario(
     {
       frameworks: [{ name: 'Hadoop', tasks: [{ cpus: 2, mem_gb: 2, duration_s: 60, prefers: ['S1'] }] }],
@@ -311,7 +311,7 @@ test('an agent that has crashed keeps its tasks in the drawing until the master 
   expect(drawn(run, run.length).marks.agents[0]?.bars[0]?.segments).toEqual([])
 })
 
-describe('nothing covers anything', () => {
+describe('no shapes overlap', () => {
   const sizes = [WIDE, { width: 848, height: 384 }, { width: 390, height: 420 }, { width: 1230, height: 720 }]
   const crowd = {
     agents: { count: 200, cpus: 8, mem_gb: 16 },
@@ -328,7 +328,7 @@ describe('nothing covers anything', () => {
 
   for (const [name, scenario] of casts) {
     for (const size of sizes) {
-      test(`${name} at ${size.width} by ${size.height}: boxes and bars are apart and on the stage`, () => {
+      test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
         const cast = castOf(new Run(mesos, scenario).kernel)
         const layout = layOut(cast, size, 1, 76)
         const boxes: Box[] = [
@@ -349,7 +349,7 @@ describe('nothing covers anything', () => {
     }
   }
 
-  test('four agents on a laptop have their capacity and tasks beside them, and keep to their columns', () => {
+  test('on a laptop, each of four agents has space for its capacity and tasks within its column', () => {
     const four = recordedMesos(mesosScenario({ agents: { count: 4, cpus: 4, mem_gb: 8 }, frameworks: [{ name: 'A' }] }))
     const { layout } = drawn(four, 0)
     const starts = layout.agents.map(({ words }) => words?.x ?? Number.NaN)
@@ -359,7 +359,7 @@ describe('nothing covers anything', () => {
 
   for (const size of [WIDE, { width: 848, height: 478 }]) {
     for (const name of shortNames.filter((one) => one.startsWith('mesos-'))) {
-      test(`${name} at ${size.width} by ${size.height}: no dot lies on the words of a capsule`, () => {
+      test(`${name} at ${size.width} by ${size.height}: no dot covers the label of a capsule`, () => {
         const run = publicRun(name)
         const covered = []
         let pairs = 0

@@ -5,7 +5,7 @@ import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
 import { useSession } from '../../../../src/store/session.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-// Going to a step ends the animation, which Node does not have.
+// Moving to a step cancels the animation frame, and Node.js has no such function.
 vi.stubGlobal('cancelAnimationFrame', () => {})
 
 const opened = () => useSession.getState().opened

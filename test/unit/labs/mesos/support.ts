@@ -12,12 +12,12 @@ import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 export const recordedMesos = (scenario: Scenario) => recorded(mesos, scenario) as unknown as Recording<unknown>
 
-/** The built-in scenario with this name, recorded. */
+/** Records the built-in scenario with this name. */
 export const publicRun = (name: string) => recordedMesos(publicScenario(name))
 
 export const WIDE = { width: 1008, height: 564 }
 
-/** What is drawn of a frame on a stage of this size. */
+/** Returns the layout and shapes of a frame on a stage of the given size. */
 export function drawn(recording: Recording<unknown>, cursor: number, size = WIDE, zoom = 1) {
   const frame = recording.frame(cursor)
   const layout = layOut(castOf(frame as World<MesosState>), size, zoom, size.width < 560 ? 8 : 76)

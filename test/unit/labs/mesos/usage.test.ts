@@ -12,7 +12,7 @@ test('DRF (NSDI 2011, section 4.1): A and B end at 3/9 and 6/9 of the CPUs, 12/1
   expect(points.at(-1)?.shares.cpus).toEqual({ A: 0, B: 0 })
 })
 
-test('a recording that grows gives the same as one that is complete, and each point is a change', () => {
+test('a growing recording gives the same points as a complete recording, and each point is a change', () => {
   const whole = publicRun('mesos-two-frameworks')
   const growing = publicRun('mesos-two-frameworks')
   for (const length of [1, 7, 19, 20, 41, growing.length]) usageOf(growing, length)

@@ -29,16 +29,17 @@ async function expectColumnsToMatchTheirLabs(nodes, fail) {
       const result = simulate(trip.name === 'chord' ? chord : overlays, read(scenarioOf(trip, fail)))
       const { owner, hops, timeouts = 0, ok } = result.operations[0]
       expect([trip.owner, trip.hops, trip.timeouts]).toEqual([owner, hops, timeouts])
-      // Chord's lab judges by the members of the ring, and has none once a whole successor list is dead.
+      // The Chord lab checks answers against the ring's members, and there is no ring once a whole successor list is
+      // dead.
       const hasNoRing = result.properties.AtLeastOneRing === 'violated'
       expect(trip.isRight).toBe(hasNoRing ? owner === (field.live.find((id) => id >= trip.key) ?? field.live[0]) : ok)
       expect(result.nodes.filter(({ alive }) => alive).map(({ id }) => id)).toEqual(field.live)
     }
 }
 
-test('among 16 nodes a column is what its lab runs', () => expectColumnsToMatchTheirLabs(16, 0))
+test('with 16 nodes, each column matches the run in its lab', () => expectColumnsToMatchTheirLabs(16, 0))
 
-test('among 64 nodes, a third of them failed, a column is what its lab runs', { tags: ['slow'] }, () =>
+test('with 64 nodes and a third of them failed, each column matches the run in its lab', { tags: ['slow'] }, () =>
   expectColumnsToMatchTheirLabs(64, 33),
 )
 
@@ -73,7 +74,7 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
   )
 })
 
-test('without failures no step leads away from the key in Chord and CAN, and Kademlia asks α at once', async () => {
+test('without failures, no hop moves away from the key in Chord or CAN, and Kademlia queries α nodes at once', async () => {
   for (const { trips } of await races(64, 0, 30)) {
     for (const trip of trips.slice(0, 2)) {
       const distances = Array.from({ length: trip.end }, (_, step) => READINGS[trip.name].distance(trip, step))
@@ -85,19 +86,22 @@ test('without failures no step leads away from the key in Chord and CAN, and Kad
   }
 })
 
-test.each([16, 256])('when half of %d fail, every hop is drawn at its step, from a row that has it', async (nodes) => {
-  const sketchers = [ringSketch, zonesSketch, prefixSketch, prefixSketch, treeSketch]
-  for (const { trips } of await races(nodes, 50, 5))
-    for (const [i, trip] of trips.entries())
-      for (const leg of trip.legs) {
-        const sketch = sketchers[i](trip, leg.step, { width: 164, height: 200 }, nodes === 16)
-        if (!leg.isSilent) expect(sketch.arrows.map((arrow) => arrow.leg)).toContain(leg)
-        if (sketchers[i] === prefixSketch) expect(choiceOf(trip, leg).cells).toContain(leg.to)
-        expect(JSON.stringify(sketch)).not.toMatch(/NaN|null/)
-      }
-})
+test.each([16, 256])(
+  'when half of %d nodes fail, every hop is drawn at its step and comes from a table row that contains it',
+  async (nodes) => {
+    const sketchers = [ringSketch, zonesSketch, prefixSketch, prefixSketch, treeSketch]
+    for (const { trips } of await races(nodes, 50, 5))
+      for (const [i, trip] of trips.entries())
+        for (const leg of trip.legs) {
+          const sketch = sketchers[i](trip, leg.step, { width: 164, height: 200 }, nodes === 16)
+          if (!leg.isSilent) expect(sketch.arrows.map((arrow) => arrow.leg)).toContain(leg)
+          if (sketchers[i] === prefixSketch) expect(choiceOf(trip, leg).cells).toContain(leg.to)
+          expect(JSON.stringify(sketch)).not.toMatch(/NaN|null/)
+        }
+  },
+)
 
-test('an address keeps any name, and what does not fit gives way', () => {
+test('the URL keeps any key name, and invalid values fall back to their defaults', () => {
   const place = { nodes: 1000, fail: 33, key: 'a/b & 100% ü~41', from: '4095', step: 3 }
   expect(readPlace(decodeURIComponent(formatPlace(place)))).toEqual({ place, faults: [] })
   expect(withNodes(place, 16).from).toBe('63')

@@ -28,7 +28,10 @@ function rowsAt(name, step) {
 
 const textsAt = (name, step) => rowsAt(name, step).map((row) => row.join(' ').trim())
 
-/** Each hop of a prefix overlay: the node, its shared digits, the part of its state that it used, and the next node. */
+/**
+ * Returns each hop of a prefix overlay: the node, the number of shared digits, the part of its state that it used, and
+ * the next node.
+ */
 function hopsAt(name, step) {
   const { stations, errand } = pictureAt(name, step).quest
   return rowsAt(name, step).map(([node, digits, , next], i) => [
@@ -39,8 +42,8 @@ function hopsAt(name, step) {
   ])
 }
 
-describe('the way of an errand', () => {
-  test('has a node once that has tried twice, with its later choice', () => {
+describe('the route of a request', () => {
+  test('lists a node that retried only once, with its later choice', () => {
     expect(hopsAt('pastry-failure', 3)).toEqual([[36, 0, 0, 29]])
     expect(hopsAt('pastry-failure', 9)).toEqual([
       [36, 0, 0, 12],
@@ -61,12 +64,12 @@ describe('the way of an errand', () => {
     `)
   })
 
-  test('of a join is without the newcomer, and that of a key that moves is without the join', () => {
+  test('omits the new node for a join, and omits the join’s hops for a key transfer', () => {
     expect(textsAt('can-join', 12)).toEqual(['43 29.7 4', '4 15.6 12', '12 11.0 29', '29 0'])
     expect(textsAt('can-join', 21)).toEqual(['29 13.0 27', '27 0'])
   })
 
-  test('tells a surrogate digit from a pointer', () => {
+  test('distinguishes a surrogate digit from an object pointer', () => {
     expect(hopsAt('tapestry-lookup', 8).slice(2)).toEqual([
       [23, 2, 2, 21],
       [21, 2, undefined, ''],
@@ -89,13 +92,13 @@ describe('the way of an errand', () => {
     `)
   })
 
-  test('of a search stays when it has ended, with its last answer', () => {
+  test('stays visible after a Kademlia lookup has ended, with its last reply', () => {
     expect(rowsAt('kademlia-lookup', 20)[0]).toEqual([21, 1, 29, STATUS_WORDS.asked])
     expect(rowsAt('kademlia-lookup', 22)[0]).toEqual([21, 1, 29, STATUS_WORDS.answered])
   })
 })
 
-test('a way round the torus leaves at one edge and comes back at the other', () => {
+test('a path around the torus leaves at one edge and re-enters at the opposite edge', () => {
   const box = { x: 0, y: 0, width: 100, height: 100 }
   const from = { x: 90, y: 10 }
   const way = (to) => roundTorus(box, from, to, (end) => bowed(from, end, 0))
@@ -105,7 +108,7 @@ test('a way round the torus leaves at one edge and comes back at the other', () 
   expect(wayPoint(way({ x: 20, y: 90 }), 1)).toEqual({ x: 20, y: 90 })
 })
 
-test('in the tree every key stands between the nodes below and above it', () => {
+test('in the tree, every key is placed between the nodes with lower and higher identifiers', () => {
   const ids = [4, 8, 18, 21, 23, 62]
   for (let key = 0; key < 64; key++) {
     const tree = treeOf(ids, 6, ROOM, key)
@@ -122,9 +125,9 @@ const variants = [
   { overlay: 'kademlia', k: 3 },
 ]
 
-describe.each([1, 200])('among %i nodes of 32 bits', (count) => {
+describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
   test.each(variants)(
-    '%j draws what the sentence tells, and its subject can be clicked',
+    '%j draws the narrated step, and its node can be clicked',
     { tags: count > 1 ? ['slow'] : [] },
     (variant) => {
       const config = { ...variant, bits: 32, nodes: { count, placement: 'even' } }
@@ -146,13 +149,13 @@ describe.each([1, 200])('among %i nodes of 32 bits', (count) => {
   )
 })
 
-describe('a parameter', () => {
-  test.each([4, 32, 256])('of %i nodes keeps the script whole', (count) => {
+describe('changing a parameter', () => {
+  test.each([4, 32, 256])('to %i nodes keeps the script valid', (count) => {
     const { config, actions } = withNodes(builtIn('pastry-join'), count)
     expect(overlayResult(config, actions).nodes.filter(({ member }) => member)).toHaveLength(count + 1)
   })
 
-  test('of larger digits makes identifiers a whole number of them', () => {
+  test('to larger digits rounds the identifier length up to whole digits', () => {
     expect(withValues(builtIn('pastry-join'), { digitBits: 4 }).config.bits).toBe(8)
   })
 })

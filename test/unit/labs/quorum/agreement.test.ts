@@ -15,7 +15,10 @@ import { drawnOn, slowUnless } from './drawn.ts'
 
 const upTo = (most) => Array.from({ length: most }, (_, i) => i + 1)
 
-/** A scenario with every W and every R, one replica less and more, and the policies that change what gets do. */
+/**
+ * Returns variants of a scenario: every W and every R, one replica fewer and one more, and the policies that affect
+ * gets.
+ */
 const variantsOf = (old) => [
   ...[-1, 1].map((more) => withReplicas(old, Math.max(1, old.config.n + more))),
   ...upTo(old.config.n).flatMap((size) => [withQuorums(old, { w: size }), withQuorums(old, { r: size })]),
@@ -25,7 +28,10 @@ const variantsOf = (old) => [
 
 const verdictOf = (frame, name) => frame.verdicts[quorumProperties.properties.findIndex((one) => one.name === name)]
 
-/** The word beside a replica, and the tint of where the sets meet, against what the replica held and answered. */
+/**
+ * Checks each replica's label, and the highlighted overlap of the quorums, against the replica's stored value and
+ * reply.
+ */
 function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement) {
   if (judgement === undefined) return
   const returned = returnStep(frame, get.id)
@@ -44,7 +50,7 @@ function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement)
   }
 }
 
-/** The step at which an operation has returned. */
+/** Returns the step at which an operation returned. */
 function returnStep({ recording, operations }, id) {
   const { returned_us } = operations[id - 1]
   return recording.steps.find(
@@ -52,7 +58,7 @@ function returnStep({ recording, operations }, id) {
   ).index
 }
 
-/** What is drawn and said of a frame, against what the engine knows of it. */
+/** Checks the figure and the text of a frame against the engine's state. */
 function compare(scenario, frame) {
   const { n, w, r } = scenario.config
   const { put, get } = shownOf(frame)
@@ -61,7 +67,7 @@ function compare(scenario, frame) {
     const [operation, size] = kind === 'write' ? [put, w] : [get, r]
     expect(needed).toBe(size)
     const result = frame.operations[operation.id - 1].result
-    // A set is whole just when its operation has what it waits for.
+    // A quorum is complete exactly when its operation has received enough replies.
     if (result?.status === 'ok' && members >= needed)
       expect((kind === 'write' ? result.acks : result.answers).length).toBeGreaterThanOrEqual(size)
     if (result?.status === 'failed') expect(members).toBeLessThan(needed)
@@ -72,7 +78,7 @@ function compare(scenario, frame) {
   expect(missProbability(n, w, r) === 0).toBe(kept)
   if (kept && conditionsOf(scenario).length === 0)
     expect(verdictOf(frame, 'SetsOverlap').holds !== false || verdictOf(frame, 'SetsOverlap').isUndecided).toBeTruthy()
-  // A put that some replica refused is no part of the promise where too few have acked it.
+  // The overlap guarantee does not cover a put that too few replicas acknowledged.
   const putEnded = put && frame.operations[put.id - 1].result
   if (kept && putEnded) expect(overlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
   if (judgement === undefined) return
@@ -90,14 +96,14 @@ function compare(scenario, frame) {
   }
 }
 
-/** Where a leader or nobody orders puts, there are no quorums. */
+/** The leader and unordered schemes have no quorums. */
 const names = publicNames.filter(
   (name) => name.startsWith('quorum-') && publicScenario(name).config.scheme === 'quorum',
 )
 
 const RETURNS = ['putOk', 'putOkBelowQuorum', 'putFailed', 'getOk', 'getFailed']
 
-describe('picture, verdict and sentence say what the engine found, whatever the sliders say', () => {
+describe('the figure, verdicts and narration agree with the engine for any slider values', () => {
   for (const name of names)
     test(name, slowUnless(name, 'quorum-stale-read'), () => {
       let returns = 0
@@ -105,7 +111,7 @@ describe('picture, verdict and sentence say what the engine found, whatever the 
         const scenario = read(documentOf(variant))
         const recording = recordedQuorum(scenario)
         const { n, w, r } = scenario.config
-        // What is drawn changes most where somebody hears of something; the last step shows what has come since.
+        // Check the steps at which operations return, where the figure changes most, and the last step.
         const steps = recording.milestones.flatMap(({ step, kind }) => (RETURNS.includes(kind) ? step : []))
         returns += steps.length
         for (const step of new Set([...steps, recording.length])) {

@@ -9,7 +9,7 @@ import { focusOf } from '../../../../src/scene/focus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
-/** What the stage draws of a frame at this size, as the page asks for it. */
+/** Returns the shapes of a frame at the given stage size, computed as on the page. */
 export function drawnOn(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
   const found = shownOf(frame)
@@ -32,7 +32,7 @@ export function drawnOn(scenario: Scenario, frame: Frame<unknown>, width = 1008,
   return quorumMarks(scene, { sets: true, ways: true })
 }
 
-/** A built-in scenario with its whole recording. */
+/** Returns a built-in scenario with its complete recording. */
 export function run(name: string) {
   const scenario = publicScenario(name)
   const recording = recordedQuorum(scenario)

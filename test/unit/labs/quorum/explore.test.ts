@@ -21,8 +21,8 @@ const system = (n: number, w: number, r: number, lost = 0, p = 0.01) => ({ n, w,
 const value = (id: FigureId, of: ReturnType<typeof system>) => figureOf(id).of(of)
 const text = (id: FigureId, of: ReturnType<typeof system>) => figureOf(id).text(value(id, of))
 
-describe('the figures of a choice of N, W and R', () => {
-  test('P(stale) (Bailis et al. 2012, section 3.1): 2/3, 1/3, 1.88e-6; with copies lost 1/3, 0, .1', () => {
+describe('the metrics for a choice of N, W and R', () => {
+  test('P(stale) is 2/3, 1/3 and 1.88e-6 (Bailis et al. 2012, section 3.1), and 1/3, 0 and 0.1 with lost replicas', () => {
     expect(value('stale', system(3, 1, 1))).toBeCloseTo(2 / 3, 12)
     expect(value('stale', system(3, 2, 1))).toBeCloseTo(1 / 3, 12)
     expect(text('stale', system(100, 30, 30))).toBe('1.88e-6')
@@ -31,33 +31,33 @@ describe('the figures of a choice of N, W and R', () => {
     expect(value('stale', system(5, 4, 3, 2))).toBeCloseTo(0.1, 12)
   })
 
-  test('availability with p = .01: a majority of 3 .999702, of 5 .99999015', () => {
+  test('with p = 0.01, a majority of 3 has availability 0.999702, and a majority of 5 has 0.99999015', () => {
     expect(1 - value('putAvailable', system(3, 2, 1))).toBeCloseTo(0.999702, 6)
     expect(1 - value('getAvailable', system(5, 1, 3))).toBeCloseTo(0.99999015, 8)
     expect(text('getAvailable', system(3, 1, 2))).toBe('99.9702%')
     expect(text('putAvailable', system(5, 3, 1))).toBe('99.999015%')
-    // Both need as many as the one that needs more.
+    // The availability of both operations is that of the larger quorum.
     expect(value('bothAvailable', system(5, 4, 2))).toBe(value('putAvailable', system(5, 4, 2)))
     expect(value('bothAvailable', system(5, 2, 4))).toBe(value('getAvailable', system(5, 2, 4)))
   })
 
-  test('availability of replicas that are never down, or always', () => {
+  test('availability is 1 if replicas are never down, and 0 if they are always down', () => {
     expect(text('bothAvailable', system(3, 2, 2, 0, 0))).toBe('100%')
     expect(text('bothAvailable', system(3, 2, 2, 0, 1))).toBe('0.0%')
   })
 
-  test('the mean wait for the k-th of 3: .963, 1.824, 3.213', () => {
+  test('the mean wait for the first, second and third of 3 replies is 0.963, 1.824 and 3.213', () => {
     expect([1, 2, 3].map((k) => text('putWaits', system(3, k, 1)))).toEqual(['0.963', '1.824', '3.213'])
     expect([1, 2, 3].map((k) => text('getWaits', system(3, 1, k)))).toEqual(['0.963', '1.824', '3.213'])
   })
 
-  test('failures tolerated, and load', () => {
+  test('the tolerated failures and the load follow from the quorum sizes', () => {
     expect(value('putTolerates', system(5, 3, 2))).toBe(2)
     expect(value('getTolerates', system(5, 3, 2))).toBe(3)
     expect(value('load', system(5, 3, 2))).toBe(0.5)
   })
 
-  test('a cell of a table has room for every figure', () => {
+  test('every metric fits in a table cell', () => {
     for (const figure of FIGURES) {
       for (const p of [0, 1e-4, 0.01, 0.5, 1]) {
         for (const [n, w, r] of [
@@ -75,7 +75,7 @@ describe('the figures of a choice of N, W and R', () => {
     }
   })
 
-  test('chances in a few characters', () => {
+  test('probabilities are formatted in a few characters', () => {
     expect([0, 1, 1 / 3, 0.0476, 0.00123, 1.8812e-6].map(chanceText)).toEqual([
       '0%',
       '100%',
@@ -87,8 +87,8 @@ describe('the figures of a choice of N, W and R', () => {
   })
 })
 
-describe('the address of the page', () => {
-  test('says everything, and is read back', () => {
+describe('the URL state of the page', () => {
+  test('contains every value and survives a round trip', () => {
     const choice = { n: 100, w: 30, r: 31, lost: 2, p: 0.013, figure: 'load' } as const
     expect(formatChoice(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
     expect(readChoice(formatChoice(choice))).toEqual({ choice, faults: [] })
@@ -96,7 +96,7 @@ describe('the address of the page', () => {
     expect(readChoice('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({ choice: START, faults: [] })
   })
 
-  test('is not believed: what does not fit is named, the rest is shown', () => {
+  test('is validated: invalid values are reported, and the other values are used', () => {
     const { choice, faults } = readChoice('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
     expect(choice).toEqual({ ...START, n: 5 })
     expect(faults).toHaveLength(6)
@@ -117,15 +117,15 @@ describe('the address of the page', () => {
     expect(readChoice('n=1').choice).toMatchObject({ n: 1, w: 1, r: 1 })
   })
 
-  test('a smaller N takes W, R and the copies lost with it', () => {
+  test('reducing N also reduces W, R and the number of lost replicas', () => {
     const choice = { ...START, n: 7, w: 5, r: 6, lost: 4 }
     expect(withSizes(choice, { n: 3 })).toMatchObject({ n: 3, w: 3, r: 3, lost: 3 })
     expect(withSizes(choice, { w: 2 })).toMatchObject({ n: 7, w: 2, r: 6, lost: 2 })
   })
 })
 
-describe('a pair of sets', () => {
-  test('the least overlap: W + R − N replicas, from the left and from the right', () => {
+describe('a pair of quorums', () => {
+  test('quorums chosen from opposite ends have the minimum overlap of W + R − N replicas', () => {
     expect(leastOverlap(system(5, 4, 3, 1))).toEqual({ write: [0, 1, 2, 3], lost: [3], read: [2, 3, 4] })
     for (let n = 1; n <= 7; n++) {
       for (let w = 1; w <= n; w++) {
@@ -134,7 +134,7 @@ describe('a pair of sets', () => {
     }
   })
 
-  test('says why it is fresh or stale', () => {
+  test('the text explains why the read is fresh or stale', () => {
     const pairs = [
       pairOf(0b011, 0b110, 0),
       pairOf(0b011, 0b110, 1),
@@ -161,7 +161,7 @@ describe('a pair of sets', () => {
     `)
   })
 
-  test('Q4 (slide 3): what the sizes promise, with copies lost', () => {
+  test('Q4 (slide 3): the text states the guarantee of the quorum sizes, including lost replicas', () => {
     const systems = [system(3, 2, 2), system(3, 2, 2, 1), system(5, 4, 3, 1), system(3, 1, 1)]
     const texts = systems.map((one) => systemText(one, text('stale', one)))
     // The share of stale gets is named only if some gets are stale.
@@ -180,7 +180,7 @@ describe('a pair of sets', () => {
     [3, []],
     [4, ['slow']],
   ])
-    test(`stepped through: the get is as fresh as the page says, for every pair of sets of N ≤ ${String(maxN)}`, {
+    test(`the simulated get is fresh exactly when the page says so, for every pair of quorums with N ≤ ${String(maxN)}`, {
       tags,
     }, () => {
       let stale = 0
@@ -210,7 +210,7 @@ describe('a pair of sets', () => {
       expect(stale).toBeGreaterThan(0)
     })
 
-  test('the link to it opens, up to the greatest system of the lab', () => {
+  test('the link to the simulation is valid up to the lab’s largest N', () => {
     for (const n of [1, 7, 50]) {
       const link = stepThroughLink(n, leastOverlap(system(n, Math.ceil(n / 2), 1)))
       expect(parseLink(link?.slice(1) ?? '')).toMatchObject({ ok: true })
@@ -219,9 +219,9 @@ describe('a pair of sets', () => {
   })
 })
 
-describe('the keys of a grid', () => {
+describe('keyboard navigation in a grid', () => {
   const press = (key: string, ctrlKey = false) => movedCell({ key, ctrlKey }, { row: 1, column: 2 }, 3, 4)
-  test('lead to the next cell, to the ends of the row, and to those of the column', () => {
+  test('moves to adjacent cells and to the ends of the row or column', () => {
     expect(press('ArrowRight')).toEqual({ row: 1, column: 3 })
     expect(press('ArrowLeft')).toEqual({ row: 1, column: 1 })
     expect(press('ArrowUp')).toEqual({ row: 0, column: 2 })
@@ -239,7 +239,7 @@ describe('the keys of a grid', () => {
       { row: 2, column: 2 },
     ])
   })
-  test('stay in the grid, and leave other keys alone', () => {
+  test('stays inside the grid, and ignores other keys', () => {
     expect(movedCell({ key: 'ArrowRight', ctrlKey: false }, { row: 0, column: 3 }, 3, 4)).toEqual({
       row: 0,
       column: 3,

@@ -10,7 +10,7 @@ import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum
 
 const recordedName = (name: string) => recordedQuorum(publicScenario(name))
 
-/** The history of the first key after `cursor` steps; at the end where none is given. */
+/** Returns the history of the first key after `cursor` steps. By default, uses the end of the run. */
 function at(recording: ReturnType<typeof recordedName>, cursor = recording.length) {
   const [key = ''] = keysOf(recording)
   const operations = operationsOf(recording, key)
@@ -27,7 +27,7 @@ describe('the verdict at a step', () => {
   const place = quorumProperties.properties.findIndex(({ name }) => name === 'Linearizable')
 
   test.each(publicNames.filter((name) => name.startsWith('quorum-')))(
-    '%s: some key is violated just where the property is',
+    '%s: a key is not linearizable exactly when the property is violated',
     (name) => {
       const recording = recordedName(name)
       for (let cursor = 0; cursor <= recording.length; cursor++) {
@@ -38,7 +38,7 @@ describe('the verdict at a step', () => {
     },
   )
 
-  test('put(1) [0,100], get → 1 [10,30], get → NIL [40,90]: all three, from the last return on', () => {
+  test('put(1) [0,100], get → 1 [10,30] and get → NIL [40,90] form a violation once the second get returns', () => {
     const recording = recordedName('quorum-new-then-old')
     const { operations, verdict } = at(recording)
     expect(verdict).toEqual({ linearizable: false, violation: [1, 2, 3], since: 17 })
@@ -71,7 +71,7 @@ describe('the verdict at a step', () => {
     ).toEqual(['2.1', '5'])
   })
 
-  test('what is violated stays so by the same operations, whichever step is looked at first', () => {
+  test('a violation keeps the same operations, whichever step is viewed first', () => {
     const recording = recordedName('quorum-stale-read')
     const forward = recording.steps.map(({ index }) => at(recording, index).verdict)
     const again = recordedName('quorum-stale-read')
@@ -82,8 +82,8 @@ describe('the verdict at a step', () => {
   })
 })
 
-describe('what is drawn', () => {
-  test('with write-back each operation has its point, within its interval and in its order', () => {
+describe('the history diagram', () => {
+  test('with write-back, each operation has a linearization point within its interval, in order', () => {
     const { marks } = at(recordedName('quorum-write-back'))
     const points = marks.operations.map(({ point, x1, x2 }) => {
       expect(point?.x).toBeGreaterThanOrEqual(x1)
@@ -96,13 +96,13 @@ describe('what is drawn', () => {
     expect(marks.operations.some(({ violates }) => violates)).toBe(false)
   })
 
-  test('a violated history has no points, and marks the smallest set alone', () => {
+  test('a non-linearizable history has no points, and marks only the smallest violating set', () => {
     const { marks } = at(recordedName('quorum-stale-read'))
     expect(marks.operations.map(({ violates }) => violates)).toEqual([true, true, true, false, false])
     expect(marks.operations.every(({ point }) => point === undefined)).toBe(true)
   })
 
-  test('what is pending ends at the cursor and says no answer; what is to come says none either', () => {
+  test('a pending operation ends at the cursor, and pending and future operations show no result', () => {
     const recording = recordedName('quorum-new-then-old')
     const { marks, operations } = at(recording, 8)
     expect(marks.operations.map(({ standing }) => standing)).toEqual(['pending', 'pending', 'future'])
@@ -118,7 +118,7 @@ describe('what is drawn', () => {
     expect(marks.operations[2]?.x1).toBeGreaterThan(marks.now)
   })
 
-  test('intervals stand where they are at every step', () => {
+  test('intervals keep their positions at every step', () => {
     const recording = recordedName('quorum-put-at-3-get-at-3')
     const places = recording.steps.map(({ index }) =>
       at(recording, index).marks.operations.map(({ id, x1, y }) => [id, x1, y]),
@@ -126,7 +126,7 @@ describe('what is drawn', () => {
     expect(new Set(places.map((one) => JSON.stringify(one))).size).toBe(1)
   })
 
-  test('a put that failed may still take effect: its line goes on to the cursor', () => {
+  test('the line of a failed put continues to the cursor, because the put may still take effect', () => {
     const refuse = (node: string) => ({ do: 'refuse', node, count: 1 })
     const recording = recordedQuorum(quorumScenario([refuse('N1'), refuse('N3'), put('a'), get(['N4', 'N1'])]))
     const { marks, verdict } = at(recording)
@@ -142,7 +142,7 @@ describe('what is drawn', () => {
     expect(marks.operations.map(({ point }) => point?.number)).toEqual([1, 2])
   })
 
-  test('of very many operations the nearest are drawn, and those that no order explains', () => {
+  test('a long history shows only the operations near the cursor and those in the violation', () => {
     const many = Array.from({ length: 100 }, (_, i) => ({
       id: i + 1,
       client: 'a',

@@ -7,7 +7,7 @@ import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
-/** The comparisons of a scenario, at every step. */
+/** Returns the tree comparison at every step of the scenario. */
 function comparisons(depth = 3) {
   const scenario = publicScenario('quorum-merkle')
   const config = { ...(scenario.config as QuorumConfig), merkleDepth: depth }
@@ -17,15 +17,15 @@ function comparisons(depth = 3) {
   )
 }
 
-/** The last state of the first comparison, which found the difference. */
+/** Returns the final state of the first comparison, which found the difference. */
 const first = (depth?: number) => {
   const all = comparisons(depth)
   const end = all.findIndex((one) => one?.copies !== undefined && one.copies > 0 && one.done)
   return all[end]
 }
 
-describe('two compared trees (Dynamo 2007, section 4.7)', () => {
-  test('only where a hash differs is there a look at its children', () => {
+describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
+  test('children are compared only if their parent’s hashes differ', () => {
     const shown = first()
     const nodes = treeMarks(shown as NonNullable<typeof shown>, 500, 160).trees[0]?.nodes ?? []
     const outcomes = new Map(nodes.map(({ path, outcome }) => [path, outcome]))
@@ -37,7 +37,7 @@ describe('two compared trees (Dynamo 2007, section 4.7)', () => {
     expect([...outcomes.values()].filter((one) => one === 'different')).toHaveLength(4)
   })
 
-  test('both trees stand face to face, with the keys of each leaf between them', () => {
+  test('the trees mirror each other, with the keys of each leaf between them', () => {
     const shown = first()
     const { trees, keys } = treeMarks(shown as NonNullable<typeof shown>, 500, 160)
     const [left, right] = trees.map(({ nodes }) => new Map(nodes.map(({ path, at }) => [path, at])))
@@ -54,7 +54,7 @@ describe('two compared trees (Dynamo 2007, section 4.7)', () => {
     expect(keys.filter(({ differs }) => differs).map(({ text }) => text)).toEqual(['corn, ham'])
   })
 
-  test('what it cost stands beside what a full exchange would', () => {
+  test('the cost is shown beside the cost of a full exchange', () => {
     const shown = first() as NonNullable<ReturnType<typeof first>>
     expect(shown).toMatchObject({ hashes: 7, copies: 2, messages: 6, keys: 8 })
     expect([spentText(shown), fullText(shown)]).toMatchInlineSnapshot(`
@@ -65,12 +65,12 @@ describe('two compared trees (Dynamo 2007, section 4.7)', () => {
     `)
   })
 
-  test('hashes on their way are told from those that were compared', () => {
+  test('hashes in flight are distinguished from hashes that have been compared', () => {
     const outcomes = comparisons().map((shown) => shown?.outcome('r'))
     expect([...new Set(outcomes)]).toEqual([undefined, 'asked', 'different', 'same'])
   })
 
-  test('a deep tree shows what was looked at, in few rows', () => {
+  test('a deep tree shows only the visited part, in a few rows', () => {
     const shown = first(8) as NonNullable<ReturnType<typeof first>>
     const { trees, keys } = treeMarks(shown, 500, 160)
     const paths = trees[0]?.nodes.map(({ path }) => path) ?? []
@@ -84,7 +84,7 @@ describe('two compared trees (Dynamo 2007, section 4.7)', () => {
     [848, 424, false, true],
     [390, 420, false, false],
     [1200, 800, true, true],
-  ])('on a stage of %i x %i they are within it', (width, height, presenting, fits) => {
+  ])('on a stage of %i x %i, the trees are inside the stage or omitted', (width, height, presenting, fits) => {
     const place = treesPlace(first() as never, { width, height }, 120, { zoom: 1, presenting, asTabs: false })
     expect(place !== undefined).toBe(fits)
     if (place === undefined) return

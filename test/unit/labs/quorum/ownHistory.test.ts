@@ -6,8 +6,8 @@ import { keyHistories, operationText, reasonOf } from '../../../../src/labs/quor
 const history = (...records) => records.map((one) => JSON.stringify(one)).join('\n')
 const of = (text, initial = null) => keyHistories(readHistory(text).operations, initial)
 
-describe('a history that a user brings', () => {
-  test('is judged key by key, the violated one first, with the reason in words', () => {
+describe('a history that the user provides', () => {
+  test('is checked per key, with the violating key first and an explanation', () => {
     const [first, second] = of(
       history(
         { client: 'a', do: 'put', key: 'x', value: 1, call: 1, return: 2 },
@@ -56,7 +56,7 @@ describe('a history that a user brings', () => {
     `)
   })
 
-  test('stands in the address, which is not believed', async () => {
+  test('is stored in the URL, which is validated', async () => {
     const text = '{:process 0, :type :invoke, :f :read, :value nil}'
     const address = await addressOfText('é.edn', text)
     expect(historyAt(address)).toEqual({ name: 'é.edn', text, initial: '' })

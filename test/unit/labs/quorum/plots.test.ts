@@ -8,7 +8,7 @@ import { legsOf, meanOf, measuredElsewhere } from '../../../../src/labs/quorum/p
 import { answeredPicture, freshPicture } from '../../../../src/labs/quorum/plots/pictures.ts'
 import { layOut } from '../../../../src/ui/chart/layout.ts'
 
-// No limit of time: a slow machine draws the same trials.
+// There is no timeout, so a slow machine runs the same trials.
 vi.setConfig({ testTimeout: 0 })
 
 const all = (latency: Latency) => ({ W: latency, A: latency, R: latency, S: latency })
@@ -17,14 +17,14 @@ const drawn = async (asked: PlotsAsked, trials = 4000) => ({ asked, curves: awai
 const network = { latency_ms: 5, loss: 0, duplication: 0 }
 
 describe('the delays of the plots', () => {
-  test('are those of the legs, and of the network where a leg has none', () => {
+  test('use each leg’s own latency, or else the network’s latency', () => {
     expect(legsOf({ legs: { W: { kind: 'exponential', mean: 40 } } }, network)).toEqual({
       ...all(5),
       W: exponential(40),
     })
   })
 
-  test('have means', () => {
+  test('have the correct mean for each distribution', () => {
     expect(meanOf(7)).toBe(7)
     expect(meanOf({ kind: 'uniform', min: 2, max: 6 })).toBe(4)
     expect(meanOf({ kind: 'pareto', xm: 3, alpha: 1.5 })).toBeCloseTo(9, 12)
@@ -53,7 +53,7 @@ describe('the delays of the plots', () => {
 })
 
 describe('gets answered within t ms', () => {
-  test('constant delays: one upright step for every R', async () => {
+  test('constant delays give one vertical step that is the same for every R', async () => {
     const picture = answeredPicture(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
     expect(picture.curves).toMatchObject([{ tone: 'now', before: true }])
     expect(picture.curves[0].name).toMatchInlineSnapshot(`"same for all R"`)
@@ -63,7 +63,7 @@ describe('gets answered within t ms', () => {
     expect(points.at(-1)?.[0]).toBeGreaterThan(20)
   })
 
-  test('random delays: the first answer, the chosen R, and all answers, each later than the one before', async () => {
+  test('random delays give curves for R = 1, the chosen R and R = N, each slower than the previous one', async () => {
     const picture = answeredPicture(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(5)) }))
     expect(picture.curves.map(({ name, tone }) => [name, tone])).toEqual([
       ['R = 1', 'reference'],
@@ -75,13 +75,13 @@ describe('gets answered within t ms', () => {
     expect(half[2]).toBeLessThan(half[1] as number)
   })
 
-  test('R = 1 of N = 1 is one curve', async () => {
+  test('N = R = 1 gives a single curve', async () => {
     const { curves } = answeredPicture(await drawn({ n: 1, w: 1, r: 1, legs: all(exponential(5)) }))
     expect(curves.map(({ name }) => name)).toEqual(['R = 1'])
   })
 })
 
-test('the names in the plots of the rail stand on no other name', async () => {
+test('the labels in the sidebar’s plots do not overlap', async () => {
   const measure = (text: string) => text.length * 7
   for (const sizes of [
     { w: 3, r: 3 },
@@ -102,7 +102,7 @@ test('the names in the plots of the rail stand on no other name', async () => {
 })
 
 describe('fresh gets t ms after a put', () => {
-  test('W + R > N: always, beside W = R = 1', async () => {
+  test('with W + R > N, gets are always fresh, and W = R = 1 is shown for reference', async () => {
     const { curves } = freshPicture(await drawn({ n: 3, w: 2, r: 2, legs: all(exponential(10)) }))
     expect(curves.map(({ tone }) => tone)).toEqual(['reference', 'now'])
     expect(curves.map(({ name }) => name)).toMatchInlineSnapshot(`
@@ -115,7 +115,7 @@ describe('fresh gets t ms after a put', () => {
     expect(curves[0]?.points[0]?.[1]).toBeLessThan(0.8)
   })
 
-  test('PBS (Bailis et al. 2012): exponential legs of one rate, N = 3, W = R = 1: .7518 are fresh at once', async () => {
+  test('PBS (Bailis et al. 2012): with identical exponential legs, N = 3 and W = R = 1, a fraction of 0.7518 is fresh immediately', async () => {
     const { curves } = freshPicture(await drawn({ n: 3, w: 1, r: 1, legs: all(exponential(10)) }, 40_000))
     expect(curves).toHaveLength(1)
     expect(curves[0]?.name).toBe('W = R = 1')
@@ -123,19 +123,19 @@ describe('fresh gets t ms after a put', () => {
     expect(curves[0]?.points.at(-1)?.[1]).toBeGreaterThan(0.97)
   })
 
-  test('constant delays: gets are fresh at once unless a write is lost, which the curve says', async () => {
+  test('with constant delays, gets are fresh immediately unless a write is lost, as the label says', async () => {
     const { curves } = freshPicture(await drawn({ n: 5, w: 3, r: 1, legs: all(10) }))
     expect(curves).toHaveLength(1)
     expect(curves[0].points.every(([, share]) => share === 1)).toBe(true)
     expect(curves[0].name).toMatchInlineSnapshot(`"if no write is lost"`)
   })
 
-  test('sizes that differ stand in the name', async () => {
+  test('the label gives W and R separately if they differ', async () => {
     const { curves } = freshPicture(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(10)) }))
     expect(curves.map(({ name }) => name)).toEqual(['W = R = 1', 'W = 1, R = 2'])
   })
 
-  test('before anything is drawn there are axes alone', () => {
+  test('before any trials have run, only the axes are drawn', () => {
     expect([answeredPicture(undefined), freshPicture(undefined)].map(({ curves }) => curves)).toEqual([[], []])
   })
 })

@@ -12,7 +12,7 @@ const byName = <T extends { readonly name: string }>(marks: readonly T[], name: 
 }
 
 describe('versions and repair', () => {
-  test('siblings stand under each other, and the word beside them says both (Dynamo 2007, section 4.4)', () => {
+  test('siblings are listed one below the other, with the label "both" (Dynamo 2007, section 4.4)', () => {
     const { recording, draw } = run('quorum-siblings')
     const both = recording.steps.findLastIndex(({ after }) => JSON.stringify(after ?? '').includes('"siblings"'))
     const frames = Array.from({ length: both + 1 }, (_, cursor) => draw(cursor).replicas)
@@ -31,7 +31,7 @@ describe('versions and repair', () => {
   })
 
   test.each(['quorum-read-repair', 'quorum-write-back'])(
-    '%s: messages that bring old replicas what they lack are named',
+    '%s: the messages that repair outdated replicas are labeled',
     (name) => {
       const { recording, draw } = run(name)
       const marks = Array.from({ length: recording.length + 1 }, (_, cursor) => draw(cursor))
@@ -44,7 +44,7 @@ describe('versions and repair', () => {
     },
   )
 
-  test('words on ways never stand on each other', () => {
+  test('the labels of arrows never overlap', () => {
     let pairs = 0
     for (const name of ['quorum-siblings', 'quorum-cap-views', 'quorum-write-back', 'quorum-sloppy']) {
       const { recording, draw } = run(name)
@@ -65,10 +65,10 @@ describe('versions and repair', () => {
   })
 })
 
-describe('stand-ins (Dynamo 2007, section 4.6)', () => {
+describe('fallback nodes (Dynamo 2007, section 4.6)', () => {
   const { recording, draw } = run('quorum-sloppy')
 
-  test('d keeps 1 for a as a ticket until a has it, and is in the write set', () => {
+  test('node d shows a hint for node a until the handoff, and is in the write quorum', () => {
     const tickets = Array.from(
       { length: recording.length + 1 },
       (_, cursor) => byName(draw(cursor).replicas, 'd').hint?.text,
@@ -89,7 +89,7 @@ describe('stand-ins (Dynamo 2007, section 4.6)', () => {
     expect(byName(marks.replicas, 'd').word).toMatchInlineSnapshot(`"fallback"`)
   })
 
-  test('a hint goes over the replicas from the stand-in to its home', () => {
+  test('a hint travels above the replicas, from the fallback node to its intended replica', () => {
     const handoff = recording.messages.find(({ message }) => message.kind === 'handoff')
     const marks = draw(handoff.sentStep)
     const message = marks.messages.find(({ id }) => id === handoff.id)
@@ -101,12 +101,12 @@ describe('stand-ins (Dynamo 2007, section 4.6)', () => {
   })
 })
 
-describe('a cut (CS162 and CAP)', () => {
+describe('a network partition (CS162 and CAP)', () => {
   const { scenario, recording, draw } = run('quorum-cap-stock')
   const cutFrom = 1 + recording.steps.findIndex(({ kind }) => kind === 'partition')
   const healed = 1 + recording.steps.findIndex(({ kind }) => kind === 'heal')
 
-  test('each side has its part of the stage, and the line is between them', () => {
+  test('each side has its own part of the stage, with the partition line between them', () => {
     const { cuts, replicas, boxes } = draw(cutFrom)
     expect(cuts).toHaveLength(1)
     expect([cuts[0].left, cuts[0].right]).toMatchInlineSnapshot(`
@@ -122,7 +122,7 @@ describe('a cut (CS162 and CAP)', () => {
     expect(draw(healed).cuts).toEqual([])
   })
 
-  test('units in stock: bob is refused; video views: bob is told a stale count', () => {
+  test('for units in stock, bob’s request is rejected; for video views, bob reads a stale count', () => {
     const labels = (name: string) => {
       const other = run(name)
       const end = 1 + other.recording.steps.findIndex(({ kind }) => kind === 'heal')
@@ -133,14 +133,14 @@ describe('a cut (CS162 and CAP)', () => {
     expect(labels('quorum-cap-views').at(-1)).toBe('stored')
   })
 
-  test('messages end at the line', () => {
+  test('lost messages end at the partition line', () => {
     const { cuts, ways } = draw(healed - 1)
     const lost = ways.filter(({ tone }) => tone === 'lost')
     expect(lost.length).toBeGreaterThan(0)
     for (const { labelAt } of lost) expect(labelAt.x).toBeCloseTo(cuts[0]?.labelAt.x as number)
   })
 
-  test('a node that the cut does not name is alone', () => {
+  test('a node that the partition does not list is isolated', () => {
     const sides = sidesOf({ networkPartition: [['N1']], addresses: ['N1', 'N2', 'N3'] })
     expect(sides.map(({ letter, members }) => [letter, members])).toEqual([
       ['A', ['N1']],
@@ -149,7 +149,7 @@ describe('a cut (CS162 and CAP)', () => {
     ])
   })
 
-  test('a line that is drawn over the row parts it; a slip, or a line beside it, does not', () => {
+  test('a line drawn across the row partitions it, but a very short line or a line beside the row does not', () => {
     const { layout } = drawnOn(scenario, recording.frame(0))
     const x = ((layout.places.get('N3')?.x ?? 0) + (layout.places.get('N4')?.x ?? 0)) / 2
     const down = groupsBeside({ x, y: 60 }, { x: x + 4, y: 380 }, layout, [])
@@ -163,8 +163,8 @@ describe('a cut (CS162 and CAP)', () => {
   })
 })
 
-describe('who orders puts (CS162: replication brings its own problems)', () => {
-  test('updates in different orders: N1 has applied b before a, and differs', () => {
+describe('the ordering of puts (CS162: replication brings its own problems)', () => {
+  test('without ordering, N1 applies b before a and differs from the other replicas', () => {
     const { recording, draw } = run('quorum-order-lost')
     const { replicas } = draw(recording.length)
     expect(
@@ -197,7 +197,7 @@ describe('who orders puts (CS162: replication brings its own problems)', () => {
     expect(appliedBy(recording.frame(0), 'x').size).toBe(0)
   })
 
-  test('without a majority all differ; lists that only lack something do not', () => {
+  test('without a majority order all replicas differ, but a list with missing updates does not', () => {
     expect([
       ...outOfOrder(
         new Map([
@@ -217,7 +217,7 @@ describe('who orders puts (CS162: replication brings its own problems)', () => {
     ]).toEqual([])
   })
 
-  test('the leader crashes: N1 leads term 1, then N2 term 2', () => {
+  test('N1 leads term 1, and after it crashes N2 leads term 2', () => {
     const { recording, draw } = run('quorum-leader-lost')
     const leaders = Array.from({ length: recording.length + 1 }, (_, cursor) =>
       leaderAt(recording.frame(cursor), ['N1', 'N2', 'N3'], 'x'),
@@ -234,7 +234,7 @@ describe('who orders puts (CS162: replication brings its own problems)', () => {
     `)
   })
 
-  test('long lists show their end', () => {
+  test('long lists show only their last entries', () => {
     expect(orderText(['a', 'b'])).toBe('1 a, 2 b')
     expect(orderText(['a', 'b', 'c', 'd', 'e'])).toBe('… 3 c, 4 d, 5 e')
     expect([[], ['1'], ['1', '2'], ['1', '2', '3', '4']].map(changesText)).toEqual(['', '', '1 → 2', '… 2 → 3 → 4'])

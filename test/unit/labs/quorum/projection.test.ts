@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { projectionOf, treesBeside } from '../../../../src/labs/quorum/drawing/projection.ts'
 
-/** The stage of a figure that is projected alone, at 1920 x 1080 and at 1280 x 720. */
+/** The stage in presenter mode without the code, at 1920 x 1080 and at 1280 x 720. */
 const STAGES = [
   { size: { width: 1871, height: 781 }, zoom: 2.078 },
   { size: { width: 1279, height: 513 }, zoom: 1.385 },
@@ -9,8 +9,8 @@ const STAGES = [
 const five = { replicas: ['N1', 'N2', 'N3', 'N4', 'N5'], others: [], bottom: ['reader'] }
 const three = { replicas: ['N1', 'N2', 'N3'], others: [], bottom: [] }
 
-describe('a wide and low stage', () => {
-  test.each(STAGES)('$size.width x $size.height: notes stand where no client does', ({ size, zoom }) => {
+describe('a wide and short stage', () => {
+  test.each(STAGES)('at $size.width x $size.height, the notes go on a side that has no client', ({ size, zoom }) => {
     const beside = projectionOf(five, size, zoom, false)
     expect(beside).toMatchObject({ notes: 'beside', trees: false, figure: { height: size.height } })
     expect(beside?.figure.width).toBeLessThan(size.width - 200 * zoom)
@@ -19,18 +19,21 @@ describe('a wide and low stage', () => {
     expect(under?.figure.height).toBeLessThan(size.height - 60 * zoom)
   })
 
-  test.each(STAGES)('$size.width x $size.height: few replicas leave half of it to their trees', (stage) => {
-    const { size, zoom } = stage
-    const halves = projectionOf(three, size, zoom, true)
-    expect(halves).toMatchObject({ trees: true, notes: 'beside' })
-    if (halves === undefined) throw new Error('The stage is not divided.')
-    const trees = treesBeside(halves, size, zoom)
-    expect(halves.figure.width + trees.width).toBeLessThanOrEqual(size.width)
-    expect(trees.height).toBeGreaterThan(300 * zoom)
-    expect(projectionOf(five, size, zoom, true)?.trees).toBe(false)
-  })
+  test.each(STAGES)(
+    'at $size.width x $size.height, a few replicas leave half of the stage for their Merkle trees',
+    (stage) => {
+      const { size, zoom } = stage
+      const halves = projectionOf(three, size, zoom, true)
+      expect(halves).toMatchObject({ trees: true, notes: 'beside' })
+      if (halves === undefined) throw new Error('The stage is not divided.')
+      const trees = treesBeside(halves, size, zoom)
+      expect(halves.figure.width + trees.width).toBeLessThanOrEqual(size.width)
+      expect(trees.height).toBeGreaterThan(300 * zoom)
+      expect(projectionOf(five, size, zoom, true)?.trees).toBe(false)
+    },
+  )
 
-  test('a stage with code beside it, a high one and a narrow one are not divided', () => {
+  test('a stage is not divided if it has code beside it, is tall or is narrow', () => {
     for (const size of [
       { width: 1229, height: 781 },
       { width: 1920, height: 1100 },

@@ -12,12 +12,12 @@ const layout = layOut(
 )
 const row = [...layout.places.values()]
 
-/** The corners of an outline: the control points of its path. */
+/** Returns the corners of an outline, which are the control points of its path. */
 function corners(path: string): [number, number][] {
   return [...path.matchAll(/Q([\d.-]+) ([\d.-]+)/g)].map(([, x, y]) => [Number(x), Number(y)])
 }
 
-/** Whether a point is inside a polygon. */
+/** Returns whether a point is inside a polygon. */
 function isInside([x, y]: [number, number], polygon: readonly [number, number][]): boolean {
   let inside = false
   polygon.forEach(([x1, y1], i) => {
@@ -27,15 +27,15 @@ function isInside([x, y]: [number, number], polygon: readonly [number, number][]
   return inside
 }
 
-describe('the outline of a set', () => {
-  test('holds its members and nobody else, whoever they are', () => {
+describe('the outline of a quorum', () => {
+  test('encloses exactly its members, for any set of members', () => {
     fc.assert(
       fc.property(fc.constantFrom('write', 'read'), fc.integer({ min: 1, max: 31 }), (kind, bits) => {
         const isMember = (i: number) => ((bits >> i) & 1) === 1
         const outline = outlineOf(kind, row, isMember, layout)
         const polygon = corners(outline?.path ?? '')
         row.forEach(({ x, y }, i) => {
-          // The whole circle: its middle, its top and its bottom.
+          // Check the whole circle: its center, top and bottom.
           for (const dy of [0, -layout.radius, layout.radius])
             expect(isInside([x, y + dy], polygon), `${kind} ${bits} at ${i}`).toBe(isMember(i))
         })
@@ -43,18 +43,18 @@ describe('the outline of a set', () => {
     )
   })
 
-  test('an empty set has none', () => {
+  test('is absent for an empty quorum', () => {
     expect(outlineOf('write', row, () => false, layout)).toBeUndefined()
   })
 
-  test('the two outlines of the same set do not cover each other', () => {
+  test('the write and read outlines of the same replicas do not coincide', () => {
     const [write, read] = (['write', 'read'] as const).map((kind) => outlineOf(kind, row, () => true, layout))
     expect(write?.top).not.toBe(read?.top)
     expect(write?.bottom).not.toBe(read?.bottom)
     expect(write?.left).not.toBe(read?.left)
   })
 
-  test('runs are the stretches of members', () => {
+  test('adjacent members are grouped into ranges', () => {
     expect(runsOf(6, (i) => [0, 1, 3, 5].includes(i))).toEqual([
       [0, 1],
       [3, 3],

@@ -9,10 +9,10 @@ import { publicNames, publicScenario, refusal } from '../../../support/scenarios
 
 const configOf = ({ config }: { config: unknown }) => config as QuorumConfig
 
-describe('moving N', () => {
+describe('changing N', () => {
   const scenario = publicScenario('quorum-put-at-3-get-at-3')
 
-  test('to less: W and R stay within it, placements and gets keep their first replicas', () => {
+  test('a smaller N limits W and R, and placements and gets keep their first replicas', () => {
     const { n, w, r, nodes, placement } = configOf(withReplicas(scenario, 2))
     expect([n, w, r]).toEqual([2, 2, 2])
     expect(nodes).toHaveLength(5)
@@ -22,7 +22,7 @@ describe('moving N', () => {
     expect(withReplicas(scenario, 2).actions.find((action) => action.do === 'get')).not.toHaveProperty('from')
   })
 
-  test('to more: nodes are added by free names, placements go on', () => {
+  test('a larger N adds nodes with unused names and extends the placements', () => {
     const { nodes, placement } = configOf(withReplicas(scenario, 7))
     expect(nodes).toEqual(['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7'])
     expect(placement.k14).toEqual(nodes)
@@ -30,28 +30,29 @@ describe('moving N', () => {
     expect(configOf(withReplicas(taken, 6)).nodes.at(-1)).toBe('N7')
   })
 
-  test('what was done to single messages stays: the session judges which of them are others now', () => {
+  test('actions on individual messages are kept, because the session decides which still apply', () => {
     for (const edited of [withReplicas(scenario, 5), withQuorums(scenario, { w: 2 })])
       expect(edited.actions.map((one) => ({ ...one, mark: undefined }))).toEqual(
         scenario.actions.map((one) => ({ ...one, mark: undefined })),
       )
   })
 
-  test('with other quorums or policies the marks stay that are still true', () => {
+  test('changing the quorums or policies keeps the marks that are still true', () => {
     const marksOf = ({ actions }: Scenario) => actions.map(({ mark }) => mark)
     const alone = publicScenario('quorum-n3-alone-nil')
     expect(marksOf(alone).at(-1)).toBeDefined()
     expect(marksOf(withQuorums(alone, { r: 2 })).at(-1)).toBeUndefined()
     const stale = publicScenario('quorum-stale-read')
     expect(marksOf(withQuorums(stale, { w: 3, r: 2 }))).toEqual(marksOf(stale))
-    // A put that all must ack has another write set than the mark of the refusal says.
+    // If all replicas must acknowledge a put, its write quorum differs from the quorum that the refusal's mark
+    // describes.
     const overlap = publicScenario('quorum-overlap')
     const markedRefusals = ({ actions }: Scenario) => actions.filter((action) => action.do === 'refuse' && action.mark)
     expect(markedRefusals(overlap)).toHaveLength(3)
     expect(markedRefusals(withQuorums(overlap, { w: 3 }))).toEqual([])
   })
 
-  test.each(publicNames.filter((name) => name.startsWith('quorum-')))('%s is right with every N, W and R', (name) => {
+  test.each(publicNames.filter((name) => name.startsWith('quorum-')))('%s is valid for every N, W and R', (name) => {
     for (let n = 1; n <= 7; n++) {
       const moved = withReplicas(publicScenario(name), n)
       expect(refusal(moved)).toEqual([])
@@ -60,8 +61,8 @@ describe('moving N', () => {
   })
 })
 
-describe('the slider of N', () => {
-  test('back where it began, everything is as it was', () => {
+describe('the slider for N', () => {
+  test('returning to the original value restores the scenario', () => {
     for (const name of publicNames.filter((one) => one.startsWith('quorum-'))) {
       const scenario = publicScenario(name)
       const { n } = configOf(scenario)
@@ -73,7 +74,7 @@ describe('the slider of N', () => {
     }
   })
 
-  test('what the slider pushes comes back, what the user has chosen since stays', () => {
+  test('values that the slider reduced are restored, but values that the user has chosen since are kept', () => {
     const slide = replicaSlider()
     const scenario = publicScenario('quorum-put-k14')
     const small = slide(scenario, 1)
@@ -85,7 +86,7 @@ describe('the slider of N', () => {
     expect(slide({ ...chosen, seed: 9 }, 3).seed).toBe(9)
   })
 
-  test('another scenario, or one that somebody has changed, is where it begins anew', () => {
+  test('it starts over for another scenario or a changed scenario', () => {
     const slide = replicaSlider()
     slide(publicScenario('quorum-put-at-3-get-at-3'), 2)
     const other = publicScenario('quorum-put-k14')
@@ -94,7 +95,7 @@ describe('the slider of N', () => {
     expect(slide(grown, 3).actions.at(-1)).toEqual({ do: 'crash', node: 'N4' })
   })
 
-  test('what an edit has left out of the messages by hand comes back with N, what is new is not lost', () => {
+  test('restoring N restores the removed actions on messages, and keeps newly added actions', () => {
     const slide = replicaSlider()
     const scenario = publicScenario('quorum-put-at-3-get-at-3')
     const moved = slide(scenario, 4)
@@ -106,7 +107,7 @@ describe('the slider of N', () => {
     expect(slide(grown, 5).actions.at(-1)).toEqual(drop)
   })
 
-  test('a get that asks others than its mark says has none', () => {
+  test('a get loses its mark if it no longer reads from the replicas that the mark names', () => {
     const scenario = publicScenario('quorum-put-k14')
     const gets = ({ actions }: Scenario) => actions.filter(({ do: verb }) => verb === 'get')
     expect(gets(scenario).map(({ mark }) => mark)).not.toContain(undefined)
@@ -115,8 +116,8 @@ describe('the slider of N', () => {
   })
 })
 
-describe('words about the sizes', () => {
-  test('what they promise', () => {
+describe('the text about the quorum sizes', () => {
+  test('states their guarantee', () => {
     expect(verdictText(9, 8, 8)).toContain('7')
     expect([verdictText(5, 3, 3), verdictText(5, 5, 5), verdictText(5, 2, 3)]).toMatchInlineSnapshot(`
       [
@@ -127,13 +128,13 @@ describe('words about the sizes', () => {
     `)
   })
 
-  test('where a leader orders puts, or nobody, W and R promise nothing', () => {
+  test('says that W and R guarantee nothing in the leader and unordered schemes', () => {
     const sizes = { n: 3, w: 2, r: 2, ackAfter: 0 }
     expect(promiseOf({ ...sizes, scheme: 'quorum' })).toMatchObject({ on: '2 + 2 > 3', kept: true })
     expect(promiseOf({ ...sizes, scheme: 'everyone' })).toMatchObject({ kept: false })
     expect(promiseOf({ ...sizes, scheme: 'everyone' }).on).toMatchInlineSnapshot(`"Unordered"`)
     expect(promiseOf({ ...sizes, scheme: 'leader' })).toMatchObject({ on: 'F = 0', kept: false })
-    // More followers than there are: all of them.
+    // An F above the number of followers means all followers.
     const led = promiseOf({ ...sizes, scheme: 'leader', ackAfter: 9 })
     expect(led).toMatchObject({ on: 'F = 2', kept: true })
     expect(led.text).toContain('3')
@@ -142,7 +143,7 @@ describe('words about the sizes', () => {
     )
   })
 
-  test('the chances are shown where quorums are what counts', () => {
+  test('shows probabilities only for the quorum scheme', () => {
     expect((['quorum', 'leader', 'everyone'] as const).map((one) => whyNoChances(one) === undefined)).toEqual([
       true,
       false,
@@ -160,14 +161,14 @@ describe('words about the sizes', () => {
     expect(conditions).toMatchSnapshot()
   })
 
-  test('conditions stand in place of "always"', () => {
+  test('lists the conditions instead of an unconditional guarantee', () => {
     const text = verdictText(5, 3, 3, ['<first>', '<second>'])
     expect(text).toMatch(/<first>.*<second>/)
     expect(text).toMatchInlineSnapshot(`"W + R > N: reads see the latest write if <first> and <second>."`)
     expect(verdictText(5, 2, 3, ['<first>'])).toBe(verdictText(5, 2, 3))
   })
 
-  test('the pairs are counted where they are few, and the formula says the same', () => {
+  test('counts the quorum pairs if there are few, and the formula agrees with the count', () => {
     const texts = [missText(5, 2, 3), missText(5, 3, 3), missText(20, 1, 10)]
     expect(texts.map((text) => text.match(/\d+/g).map(Number))).toEqual([
       [10, 100, 3, 3, 5, 3, 10],
@@ -183,7 +184,7 @@ describe('words about the sizes', () => {
     `)
   })
 
-  test('a small chance is not none', () => {
+  test('does not round a small probability to zero', () => {
     expect([0, 0.001, 0.1, 0.295].map(percentText)).toEqual(['0%', '<1%', '10%', '30%'])
   })
 })

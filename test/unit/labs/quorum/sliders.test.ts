@@ -51,7 +51,7 @@ function expectDrawnCases(n: number) {
   }
 }
 
-describe('the engine plays the case that is drawn', () => {
+describe('the simulation matches the case that is drawn', () => {
   test.each(upTo(4))('for N = %i and every W and R', expectDrawnCases)
   test.each(upTo(MAX_SLIDER_N).slice(4))('for N = %i and every W and R', { tags: ['slow'] }, expectDrawnCases)
 })

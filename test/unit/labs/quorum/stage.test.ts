@@ -16,7 +16,7 @@ const quorumNames = publicNames.filter((name) => name.startsWith('quorum-'))
 
 const LAYERS = { sets: true, ways: true }
 
-/** What is drawn of a frame on a stage of this size. */
+/** Returns the layout and shapes of a frame on a stage of the given size. */
 function drawn(scenario: Scenario, frame: Frame<unknown>, width = 1008, height = 390) {
   const config = scenario.config as QuorumConfig
   const found = shownOf(frame)
@@ -35,8 +35,8 @@ const at = (name: string, cursor: number) => {
   return { scenario, frame: recordedQuorum(scenario).frame(cursor) }
 }
 
-describe('what the figure shows of the put and the get', () => {
-  test('put at 3, get at 3, as the second answer has come: sets, ages, ways', () => {
+describe('the put and the get in the figure', () => {
+  test('with W = R = 3, after the second reply, the figure shows the quorums, replica ages and arrows', () => {
     const { scenario, frame } = at('quorum-put-at-3-get-at-3', 28)
     const { marks, shown } = drawn(scenario, frame)
     expect([writeSet(shown.put), readSet(shown.get)]).toEqual([
@@ -95,13 +95,13 @@ describe('what the figure shows of the put and the get', () => {
     `)
   })
 
-  test('the step that changes a copy shows the old value and the new one', () => {
+  test('the step that changes a replica shows the old and the new value', () => {
     const { scenario, frame } = at('quorum-put-k14', 3)
     const changed = drawn(scenario, frame).marks.replicas.filter(({ before }) => before !== undefined)
     expect(changed.map(({ name, before, value }) => [name, before, value])).toEqual([['N1', 'NIL', 'V14']])
   })
 
-  test('a refusal stands on its way, and before it at the replica', () => {
+  test('a refusal is shown first at the replica and later on its arrow', () => {
     const first = at('quorum-put-k14', 1)
     const marks = drawn(first.scenario, first.frame).marks
     expect(marks.replicas.filter(({ refuses }) => refuses).map(({ name }) => name)).toEqual(['N3'])
@@ -117,7 +117,7 @@ describe('what the figure shows of the put and the get', () => {
     `)
   })
 
-  test('a client that has put and then gets: the words on its ways are those of the get', () => {
+  test('if a client puts and then gets, its arrows are labeled for the get', () => {
     const own = quorumScenario([put('V14'), get(undefined, { client: 'writer', at_ms: 100 })])
     const recording = recordedQuorum(own)
     const before = recording.steps.findIndex(({ time_us }) => time_us >= 100_000)
@@ -127,14 +127,14 @@ describe('what the figure shows of the put and the get', () => {
     expect(new Set(labeled(recording.length).map(({ label }) => label))).toEqual(new Set(['V14']))
   })
 
-  test('a get of before the put is not shown beside it', () => {
+  test('a get from before the put is not shown beside the put', () => {
     const scenario = quorumScenario([get(), put('V14')])
     const recording = recordedQuorum(scenario)
     expect(shownOf(recording.frame(recording.length)).get).toBeUndefined()
     expect(shownOf(recording.frame(1)).get?.client).toBe('reader')
   })
 
-  test('a late ack is about its own put, although another one has begun', () => {
+  test('a late acknowledgment is shown with its own put, even if another put has begun', () => {
     const scenario = quorumScenario([put('old'), put('new', { at_ms: 15 })], { config: { w: 1 } })
     const recording = recordedQuorum(scenario)
     const values = recording.steps.map((step) => [step.time_us, shownOf(recording.frame(step.index)).put?.value])
@@ -142,7 +142,7 @@ describe('what the figure shows of the put and the get', () => {
     expect(values.at(-1)).toEqual([35_000, 'new'])
   })
 
-  test('how a copy stands: nothing, old, new', () => {
+  test('a replica without a value is missing only if the key has been written', () => {
     const { frame } = at('quorum-put-at-3-get-at-3', 28)
     const latest = latestVersions(frame, 'k14')
     expect(latest).toMatchObject([{ seq: 2 }])
@@ -159,7 +159,7 @@ describe('layout', () => {
     [844, 250],
   ] as const
 
-  test('on a phone a call that does not fit into its box is its name alone', () => {
+  test('on a phone, a call that does not fit in its box shows only its name', () => {
     const { scenario, frame } = at('quorum-cap-stock', 22)
     const { marks } = drawn(scenario, frame, 390, 400)
     const bob = marks.boxes.find(({ name }) => name === 'bob')
@@ -167,7 +167,7 @@ describe('layout', () => {
     expect(bob?.call).toBe('get')
   })
 
-  test('messages whose ways cross stand beside each other, each with its words', () => {
+  test('messages with crossing paths are placed apart, and each keeps its label', () => {
     const { scenario, frame } = at('quorum-order-lost', 3)
     for (const [width, height] of sizes.slice(0, 2)) {
       const { messages } = drawn(scenario, frame, width, height).marks
@@ -180,7 +180,7 @@ describe('layout', () => {
 
   for (const name of quorumNames)
     test(
-      `${name}: on every size and at every step, circles and boxes keep apart and on the stage`,
+      `${name}: at every size and step, circles and boxes are on the stage and do not overlap`,
       slowUnless(name, 'quorum-put-k14'),
       () => {
         const scenario = publicScenario(name)
@@ -207,11 +207,11 @@ describe('layout', () => {
       },
     )
 
-  test('on low stages messages stand between the boxes and the outlines of the sets, on neither', () => {
+  test('on short stages, messages cover neither the client boxes nor the quorum outlines', () => {
     const scenario = publicScenario('quorum-put-at-3-get-at-3')
     const recording = recordedQuorum(scenario)
     const CAPSULE = 28
-    // 960 x 700, 1024 x 768, 900 x 700 and a phone on its side.
+    // The stages for windows of 960 x 700, 1024 x 768 and 900 x 700, and for a phone in landscape.
     for (const [width, height] of [
       [600, 268],
       [664, 336],
@@ -236,43 +236,39 @@ describe('layout', () => {
   })
 
   for (const name of quorumNames)
-    test(
-      `${name}: no message, arrow or words about one stand on the size of a set`,
-      slowUnless(name, 'quorum-put-k14'),
-      () => {
-        const scenario = publicScenario(name)
-        const recording = recordedQuorum(scenario)
-        let labels = 0
-        // 960 x 700, 1280 x 720 and 1366 x 625 are the lowest.
-        for (const [width, height] of [...sizes, [600, 246], [850, 270], [950, 217]] as const) {
-          for (let cursor = 0; cursor <= recording.length; cursor++) {
-            const { marks } = drawn(scenario, recording.frame(cursor), width, height)
-            for (const { label, labelAt, needed } of marks.sets) {
-              labels++
-              const half = (label.length * 7.4) / 2
-              const [left, right] = [-half, half]
-              expect(label).toContain(String(needed))
-              for (const message of marks.messages) {
-                const { x, y } = pointAt(message.curve, message.rest)
-                const [wide, high] = message.small ? [10, 10] : [message.width, 28]
-                const isClear = Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
-                expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
-              }
-              for (const way of marks.ways.filter((one) => one.label.length > 1)) {
-                const wide = way.label.length * 8.2
-                const start = way.labelAt.x + (way.tone === 'lost' ? 13 : -wide / 2)
-                const isBeside = start > labelAt.x + right || start + wide < labelAt.x + left
-                const isClear = isBeside || Math.abs(way.labelAt.y - labelAt.y) >= 14
-                expect(isClear, `${way.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
-              }
+    test(`${name}: no message or arrow label covers the label of a quorum`, slowUnless(name, 'quorum-put-k14'), () => {
+      const scenario = publicScenario(name)
+      const recording = recordedQuorum(scenario)
+      let labels = 0
+      // Windows of 960 x 700, 1280 x 720 and 1366 x 625 give the shortest stages.
+      for (const [width, height] of [...sizes, [600, 246], [850, 270], [950, 217]] as const) {
+        for (let cursor = 0; cursor <= recording.length; cursor++) {
+          const { marks } = drawn(scenario, recording.frame(cursor), width, height)
+          for (const { label, labelAt, needed } of marks.sets) {
+            labels++
+            const half = (label.length * 7.4) / 2
+            const [left, right] = [-half, half]
+            expect(label).toContain(String(needed))
+            for (const message of marks.messages) {
+              const { x, y } = pointAt(message.curve, message.rest)
+              const [wide, high] = message.small ? [10, 10] : [message.width, 28]
+              const isClear = Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
+              expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
+            }
+            for (const way of marks.ways.filter((one) => one.label.length > 1)) {
+              const wide = way.label.length * 8.2
+              const start = way.labelAt.x + (way.tone === 'lost' ? 13 : -wide / 2)
+              const isBeside = start > labelAt.x + right || start + wide < labelAt.x + left
+              const isClear = isBeside || Math.abs(way.labelAt.y - labelAt.y) >= 14
+              expect(isClear, `${way.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
             }
           }
         }
-        expect(labels > 0).toBe(recording.operationRecords.length > 0)
-      },
-    )
+      }
+      expect(labels > 0).toBe(recording.operationRecords.length > 0)
+    })
 
-  test.each(quorumNames)('%s: nobody moves from step to step, also when the network is cut', (name) => {
+  test.each(quorumNames)('%s: no node moves between steps, even during a network partition', (name) => {
     const scenario = publicScenario(name)
     const recording = recordedQuorum(scenario)
     const places = Array.from({ length: recording.length + 1 }, (_, cursor) => {
@@ -282,7 +278,7 @@ describe('layout', () => {
     expect(new Set(places).size).toBe(1)
   })
 
-  test('fifty replicas stand in rows, with rings for sets', () => {
+  test('fifty replicas are laid out in rows, and quorum members are marked with rings', () => {
     const nodes = Array.from({ length: 50 }, (_, i) => `N${i + 1}`)
     const scenario = quorumScenario([put('V14')], { config: { nodes, n: 50, w: 20, r: 20, placement: {} } })
     const recording = recordedQuorum(scenario)
@@ -294,7 +290,7 @@ describe('layout', () => {
   })
 
   test.each([...sizes, [824, 360], [888, 330]] as const)(
-    'fifty replicas on %i x %i: names stay above the next row and the reader',
+    'with fifty replicas at %i x %i, names stay above the next row and the reader',
     (width, height) => {
       const names = Array.from({ length: 50 }, (_, i) => `N${i + 1}`)
       const cast = {
@@ -314,7 +310,7 @@ describe('layout', () => {
         return { top: at.y - high / 2, bottom: at.y + high / 2 }
       }
       expect(rows.length).toBeGreaterThan(1)
-      // The halo of a selected client and the rings of the sets have their room, too.
+      // Also leave space for the halo of a selected client and for the quorum rings.
       expect((rows[0] as number) - radius - 7).toBeGreaterThanOrEqual(edges('writer').bottom + 7)
       expect((rows.at(-1) as number) + radius + below).toBeLessThanOrEqual(edges('reader').top - 7)
       rows.slice(1).forEach((y, i) => {

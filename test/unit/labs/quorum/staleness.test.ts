@@ -29,7 +29,7 @@ function at(scenario: Scenario, cursor: number) {
 describe('a stale get', () => {
   const scenario = publicScenario('quorum-stale-read')
 
-  test('is said from the step on at which it returns, with what it has missed and why', () => {
+  test('is reported from the step at which it returns, with the missed write and the reason', () => {
     expect(at(scenario, 18).missed).toBeUndefined()
     const { get, missed, marks, recording } = at(scenario, 19)
     expect(missed).toMatchObject({ value: 'v2', acks: ['N2'], returnedStep: 14, isDropped: false })
@@ -57,7 +57,7 @@ describe('a stale get', () => {
     expect([staleText(get, missed, recording), reader.outcome]).toMatchSnapshot()
   })
 
-  test('what replicas have got since is not called missed: at step 29 N3, which answered v1, and N4 hold v2', () => {
+  test('replicas that were updated later are not marked as missed: at step 29, N3 (which replied v1) and N4 hold v2', () => {
     const { marks } = at(scenario, 29)
     expect(marks.replicas.map(({ name, standing, age, missed }) => [name, standing ?? age, missed])).toEqual([
       ['N1', 'old', false],
@@ -77,7 +77,7 @@ describe('a stale get', () => {
     `)
   })
 
-  test('a put that a wrong clock made look older is on no replica, and none is said to have it', () => {
+  test('a put that was discarded because of clock skew is not shown on any replica', () => {
     const lost = publicScenario('quorum-lost-update')
     const { get, missed, marks, recording } = at(lost, recordedQuorum(lost).length)
     expect(missed).toMatchObject({ value: 'book+pen', returnedStep: 14, isDropped: true })
@@ -87,7 +87,7 @@ describe('a stale get', () => {
     expect(marks.replicas.some(({ missed: is }) => is)).toBe(false)
   })
 
-  test('the step that it names is the one at which the put returned ok', () => {
+  test('the text names the step at which the put returned ok', () => {
     const recording = recordedQuorum(scenario)
     const { put, missed } = at(scenario, 19)
     const returned = (cursor: number) =>
@@ -97,7 +97,7 @@ describe('a stale get', () => {
   })
 
   test.each(publicNames.filter((name) => name.startsWith('quorum-')))(
-    '%s: it is said of just those gets that break FreshReads',
+    '%s: exactly the gets that violate FreshReads are reported as stale',
     (name) => {
       const one = publicScenario(name)
       const recording = recordedQuorum(one)

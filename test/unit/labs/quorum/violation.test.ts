@@ -23,7 +23,7 @@ const get = (client: string, value: string | null, call: number, end: number): C
   end,
 })
 
-describe('why no order explains some operations', () => {
+describe('the explanation of a linearizability violation', () => {
   test.each([
     [
       'NIL after a put that has returned: put [0,10], get → NIL [20,30]',
@@ -75,7 +75,7 @@ describe('why no order explains some operations', () => {
     expect(violationText(operations)).toMatchSnapshot()
   })
 
-  test('get → NIL [10,20] beside put [0,10] that returns as it begins is explained', () => {
+  test('get → NIL [10,20] is no conflict with a put [0,10] that returns at the instant the get begins', () => {
     expect(conflictOf([put('w', '1', 0, 10), get('r', null, 10, 20)])).toBeUndefined()
   })
 
@@ -85,7 +85,7 @@ describe('why no order explains some operations', () => {
     ['quorum-sloppy', 'nil'],
     ['quorum-stale-read', 'crossed'],
     ['quorum-lost-update', 'crossed'],
-  ])('%s, at its end', (name, kind) => {
+  ])('at the end of %s', (name, kind) => {
     const recording = recordedQuorum(publicScenario(name))
     const [key = ''] = keysOf(recording)
     const verdict = verdictOf(recording, key, recording.length)
@@ -96,7 +96,7 @@ describe('why no order explains some operations', () => {
   })
 })
 
-test('a history of values that differ has a conflict just where no order explains it (Gibbons and Korach 1997)', () => {
+test('a history with unique values has a conflict exactly when it is not linearizable (Gibbons and Korach 1997)', () => {
   const instant = fc.integer({ min: 0, max: 14 })
   const operation = fc.record({
     verb: fc.constantFrom('put' as const, 'get' as const),

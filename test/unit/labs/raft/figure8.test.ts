@@ -24,7 +24,7 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
     ])
   })
 
-  test('S5 wins in (d), and is refused in (e)', () => {
+  test('S5 wins the election in (d), and loses it in (e)', () => {
     expect(
       ENDINGS.map((ending) =>
         ballotOf(stories[line][ending])
@@ -34,7 +34,7 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
     ).toEqual(['down yes yes yes yes', 'down no no yes yes'])
   })
 
-  test('the line decides whether (c) commits, and so whether (d) is a loss', () => {
+  test('the line decides whether (c) commits, and therefore whether (d) loses a committed entry', () => {
     expect(panelOf(stories[line], 'c').wasCommitted).toBe(line === 'out')
     expect(panelOf(stories[line], 'd')).toMatchObject({
       holders: [],
@@ -50,7 +50,7 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
   })
 })
 
-test('of an address, what fits is kept and the rest is named', () => {
+test('valid values in the URL are kept, and invalid values are reported', () => {
   const { place, faults } = readAddress('part=z&line=out')
   expect(place).toEqual({ part: 'a', line: 'out' })
   expect(faults).toHaveLength(1)

@@ -14,7 +14,7 @@ test.each([
   ['figure-7', 'append.match', { LogMatching: ['L', '11', '4'] }],
   ['split-vote', 'vote.once', { ElectionSafety: ['2'] }],
   ['read-index', 'serve.confirm', { Linearizable: ['A', '1'] }],
-])('%s without %s says what broke; with it nothing does', (name, line, evidence) => {
+])('%s without %s explains the violation, and has no violation with that line', (name, line, evidence) => {
   const violations = (without: string[]) => {
     const recording = recorded(raft, { ...publicScenario(`raft-${name}`), without })
     return Object.fromEntries(
@@ -31,7 +31,7 @@ test.each([
   expect(violations([])).toEqual({})
 })
 
-test('a line that is left out, or put back, is told in a sentence', () => {
+test('the summary names a line that is disabled or restored', () => {
   const whole = publicScenario('raft-request')
   const bent = { ...whole, without: ['restart.vote'] }
   const { text } = raft
@@ -51,7 +51,7 @@ test('a line that is left out, or put back, is told in a sentence', () => {
   `)
 })
 
-test('the table of steps names what a client asks', () => {
+test('the table of steps names a client’s request', () => {
   const { steps } = recorded(raft, publicScenario('raft-request'))
   const start = steps.find(({ node, input }) => node === 'S1' && input?.do === 'start')
   const request = steps.find(({ node, input }) => node === 'A' && input?.do === 'request')
@@ -64,7 +64,7 @@ test('the table of steps names what a client asks', () => {
   `)
 })
 
-test('a sweep draws no point for elections that were given up, and says so', async () => {
+test('a sweep omits the points of elections that timed out, and says so', async () => {
   const results = await Promise.all([0, 50].map((spread_ms) => runExperiment(election.name, { spread_ms, trials: 2 })))
   const [{ curves }] = picturesOf(election, { sweep: 0, results }, [])
   expect(curves[0].points.map(([x]) => x)).toEqual([50])

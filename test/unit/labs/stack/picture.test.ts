@@ -26,7 +26,7 @@ const at = (step: number) =>
   pictureOf(recording.frame(step), scenario.config, step < outage.died.index ? undefined : outage)
 const marked = (mark: string) => at(recording.milestones.find(({ id }) => id === mark).step)
 
-test('each layer notices in the step after which it no longer counts on the machine: the ring first, HDFS last', () => {
+test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
   const costs = costsOf(at(recording.length))
   for (const { layer, noticed } of costs)
     expect([-1, 0].map((by) => countsOn(recording.frame(noticed.index + by), layer, 'w3'))).toEqual([true, false])
@@ -55,7 +55,7 @@ test('each layer notices in the step after which it no longer counts on the mach
   `)
 })
 
-test('the table tells nothing before it has happened, and later work does not change when Mesos was whole', () => {
+test('the table reveals no event in advance, and later work does not change the recovery time of Mesos', () => {
   for (const cost of costsOf(marked('crashMachine(w3)')))
     expect(cost).toMatchObject({ noticed: undefined, isBlind: true, mended: undefined, whole: undefined })
   expect(costsOf(marked('crashMachine(w3)')).map(({ when }) => when)).toMatchInlineSnapshot(`
@@ -71,7 +71,7 @@ test('the table tells nothing before it has happened, and later work does not ch
   expect(costsOf(marked('jobDone()'))[1].whole).toBe(costsOf(marked('mapsDone()'))[1].whole)
 })
 
-test('HDFS never notices a machine that is back soon', () => {
+test('HDFS never detects a crash if the machine recovers quickly', () => {
   const brief = recorded(stack, {
     ...scenario,
     actions: [
@@ -89,7 +89,7 @@ test('HDFS never notices a machine that is back soon', () => {
   `)
 })
 
-test('what is mended after one death is not counted for another', { tags: ['slow'] }, () => {
+test('the repairs after one crash are not attributed to another crash', { tags: ['slow'] }, () => {
   const twice = recorded(stack, {
     ...scenario,
     actions: [
@@ -106,14 +106,14 @@ test('what is mended after one death is not counted for another', { tags: ['slow
   expect([second[0], second[2]]).toEqual([undefined, expect.stringMatching(/\d/)])
 })
 
-test('a task is followed down to its block, a get to its answer', () => {
+test('a task is traced down to its block, and a get to its result', () => {
   expect(marked('rerunTask(m0)').chain).toEqual({ task: 'm0', machine: 'w1', block: 'blk_1' })
   const [answer] = standings(marked('getOk(4)')).quorum
   expect(answer).toMatch(/rose\D+4/)
   expect(answer).toMatchInlineSnapshot(`"get("rose") → 4"`)
 })
 
-test('at every stop the messages are inside the figure, and the first that is told has its words', {
+test('at every stop, the messages are inside the figure and the narrated message has a label', {
   tags: ['slow'],
 }, () => {
   const plan = planOf(scenario.config, 860, 350)
@@ -127,7 +127,7 @@ test('at every stop the messages are inside the figure, and the first that is to
   expect(faulty.map(({ index }) => index)).toEqual([])
 })
 
-test('fewer machines take N and W down with them', () => {
+test('reducing the number of machines also reduces N and W', () => {
   expect(withMachines(withPart(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum).toEqual({
     n: 4,
     w: 4,

@@ -35,7 +35,7 @@ import { publicNames, publicScenario } from '../../../support/scenarios.ts'
 
 const runs = new Map<string, Opened>()
 
-/** A run at its end. The lenses have followed it while it grew, as they do on the page. */
+/** Returns a run at its last step. The lenses have processed it incrementally while it grew, as they do on the page. */
 function whole(name: string): Opened {
   const known = runs.get(name)
   if (known !== undefined) return known
@@ -94,12 +94,12 @@ const DRAW: Readonly<Record<Layer, (run: Opened) => { readonly messages: readonl
 
 describe.each(LENSES)('inside $id', (lens) => {
   for (const name of publicNames.filter((one) => one.startsWith('stack-')))
-    test(`each stop and each kind of routine in ${name} has a picture, a sentence and its line`, {
+    test(`each stop and each kind of background event in ${name} has a figure, a narration and a pseudocode line`, {
       tags: name === 'stack-new' ? [] : ['slow'],
     }, () => {
       const run = lens.project(whole(name))
       const faults: string[] = []
-      // Routine repeats itself: between two milestones, one step of each kind will do.
+      // Background events repeat, so one step of each kind between two milestones is enough.
       const distinct = new Map(
         run.recording.steps.map((step) => {
           const passed = run.recording.milestones.filter((one) => one.step < step.index).length
@@ -117,7 +117,7 @@ describe.each(LENSES)('inside $id', (lens) => {
       expect([...new Set(faults)]).toEqual([])
     })
 
-  test('the world is the part’s share of the stack’s, and the same whether it was followed or not', () => {
+  test('the layer’s world is its part of the stack’s world, whether it is projected incrementally or at once', () => {
     const run = whole('stack-machine-dies')
     const facts = (world: World<unknown>) => [
       world.now_us,
@@ -132,7 +132,7 @@ describe.each(LENSES)('inside $id', (lens) => {
     for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
   })
 
-  test('stepping stops at its own news, and at the death of a machine', () => {
+  test('stepping stops only at the layer’s own events and at the crash of a machine', () => {
     const stops = lens.project(whole('stack-machine-dies')).recording.steps.filter(({ isRoutine }) => !isRoutine)
     expect(
       stops.filter(({ node, kind }) => node === null || kind === 'crash').map(({ milestone }) => milestone?.id),
@@ -141,7 +141,7 @@ describe.each(LENSES)('inside $id', (lens) => {
   })
 })
 
-test('a replica that is handed a word stands among the replicas of that word', { tags: ['slow'] }, () => {
+test('a node that receives a word is shown among the replicas of that word', { tags: ['slow'] }, () => {
   const run = projector('quorum')(whole('stack-replica-dies'))
   const handed = run.recording.steps.filter((step) => !step.isRoutine && runningLine(step) === 'share.keep')
   expect(handed).not.toEqual([])
@@ -153,7 +153,7 @@ test('a replica that is handed a word stands among the replicas of that word', {
   }
 })
 
-test('a link holds the layer, at the start, at an event and in a branch', () => {
+test('a link keeps the layer at the start, at an event and in a branch', () => {
   const run = whole('stack-machine-dies')
   const tree = run.tree.grow({ parent: 0, action: { do: 'crash', node: 'w1', at_step: 90 } })
   for (const place of [at(run, 0), run, { ...run, tree, branch: 1 }]) {

@@ -5,7 +5,7 @@ import { firstYearShort, standingIn } from '../../../../src/labs/tiers/deluge/gr
 import { sentenceOf } from '../../../../src/labs/tiers/deluge/words.ts'
 import { describe } from '../../../../src/ui/chart/picture.ts'
 
-test('S1, White, Hadoop: The Definitive Guide: a terabyte takes over 2.5 hours, on 100 disks under 2 minutes', () => {
+test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5 hours on one disk, and under 2 minutes on 100 disks', () => {
   expect(standingIn({ ...START, data_tb: 1 }, 2010)).toMatchObject({
     alone_s: 10_000,
     together_s: 100,
@@ -13,14 +13,14 @@ test('S1, White, Hadoop: The Definitive Guide: a terabyte takes over 2.5 hours, 
   })
 })
 
-test('S1, White: twenty years back, the rates of growth give the disk of 1990, with 1,370 MB and 4.4 MB/s', () => {
+test('S1, White: extrapolating twenty years back gives the disk of 1990, with 1,370 MB and 4.4 MB/s', () => {
   const { disk_bytes, rate_bytes_s } = standingIn(START, 1990)
   expect(disk_bytes / 1370e6).toBeCloseTo(1, 1)
   expect(rate_bytes_s / 4.4e6).toBeCloseTo(1, 1)
 })
 
-test('S1: the first year in which a pass takes longer than a day follows from size, rate and machines', () => {
-  // A day reads 8.64 TB, and the data is 1, 2, 4, 8, 16 TB.
+test('S1: the first year in which a scan takes more than a day follows from the data size, transfer rate and number of machines', () => {
+  // One disk reads 8.64 TB per day, and the data grows through 1, 2, 4, 8 and 16 TB.
   const doubling = { ...START, data_tb: 1, data_percent: 100, rate_percent: 0 }
   expect([1, 2, 100].map((machines) => firstYearShort(doubling, 'toRead', machines))).toEqual([2014, 2015, 2020])
   expect(firstYearShort({ ...doubling, rate_mb_s: 10 }, 'toRead', 1)).toBe(2010)
@@ -40,7 +40,7 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
   expect(together_s / 60).toBeCloseTo(4.2, 1)
 })
 
-test('the chart writes years as years and sizes with their units', () => {
+test('the chart formats years without separators, and sizes with their units', () => {
   const picture = pictureOf({ ...START, show: 'size' })
   expect(picture.curves.slice(0, 3).map(({ points }) => points[0])).toEqual([
     [2010, 500e9],
@@ -52,7 +52,7 @@ test('the chart writes years as years and sizes with their units', () => {
   )
 })
 
-test('the address keeps the values, and names those that no slider has', () => {
+test('the URL keeps the values, and reports values that no slider offers', () => {
   const place = { ...START, data_tb: 0.02, machines: 10_000 }
   expect(readAddress(formatPlace(place))).toEqual({ place, faults: [] })
   const refused = readAddress('machines=0')

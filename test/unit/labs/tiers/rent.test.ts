@@ -15,13 +15,13 @@ const plans = fc.record({
   rent_ct: price,
 })
 
-test('K1: a load whose peak is ten times its mean costs ten times as much to own as it uses', () => {
+test('K1: if the peak load is ten times the mean, owning costs ten times as much as renting at the same price', () => {
   const costs = costsOf({ ...START, own_ct: 10, rent_ct: 10 })
   expect(costs).toMatchObject({ peak: 100, mean: 10, use: 0.1, turnedAway: 0 })
   expect([costs.owning, costs.renting].map(total_ct)).toEqual([24_000, 2400])
 })
 
-test('K1: owning is cheaper than renting for the same work from the use on that the page names', () => {
+test('K1: owning is cheaper than renting exactly above the break-even utilization that the page gives', () => {
   fc.assert(
     fc.property(plans, (plan) => {
       const { use, breakEven, owning } = costsOf(plan)
@@ -49,7 +49,7 @@ test('K1: with infrastructure as a service, the user runs the application and th
   `)
 })
 
-test('no number of owned machines costs less than the cheapest', () => {
+test('the reported cheapest plan is the minimum over all numbers of owned machines', () => {
   fc.assert(
     fc.property(plans, (plan) => {
       const hours = plan.load.length === 12 ? 730 : 1
@@ -61,7 +61,7 @@ test('no number of owned machines costs less than the cheapest', () => {
   )
 })
 
-test('nothing needed, nothing owned, and one request in thousands are said as they are', () => {
+test('zero load, zero owned machines and very small fractions are described correctly', () => {
   const load = LOADS.sale.map(() => 0)
   expect(costsOf({ ...START, load })).toMatchObject({ use: 0, turnedAway: 0 })
   expect(loadSentence(load, costsOf({ ...START, load }))).toMatchInlineSnapshot(
@@ -71,20 +71,20 @@ test('nothing needed, nothing owned, and one request in thousands are said as th
   expect([1 / 2400, 0.475, 0.999].map(shareText).map(Number.parseFloat)).toEqual([0.04, 47.5, 99.9])
 })
 
-test('a fast stroke fills the slots that it passes over, and no others', () => {
+test('a fast drag fills exactly the time slots that it crosses', () => {
   expect(stroked([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
     1, 10, 20, 30, 40, 1,
   ])
   expect(stroked([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
 })
 
-test('the card of the idle share covers no bar', () => {
+test('the label for the idle share covers no bar', () => {
   const place = (load: number[]) => idlePlace(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
   expect(place([0, 90, 20, 0])).toEqual({ x: 300, y: 40 })
   expect(place([0, 90, 0, 90])).toBeUndefined()
 })
 
-test('the address keeps every plan', () => {
+test('every plan survives a round trip through the URL', () => {
   fc.assert(
     fc.property(plans, (plan) => {
       const place = { ...START, ...plan }
@@ -100,6 +100,6 @@ test.each([
   'owned=-1',
   'rent_ct=0',
   'show=x',
-])('%s is refused in words', (rest) => {
+])('%s is rejected with a message', (rest) => {
   expect(readAddress(rest)).toEqual({ place: START, faults: [expect.stringContaining(rest.split('=')[0])] })
 })

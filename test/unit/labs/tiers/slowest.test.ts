@@ -20,7 +20,7 @@ test('more servers make more of the sampled requests slow', { tags: ['slow'] }, 
   expect(Math.abs(slowCount(100) - 0.63 * 20)).toBeLessThan(3)
 })
 
-test('the request to watch is the one that is drawn', () => {
+test('the simulated request is the request that is drawn', () => {
   const { scenario, replies_ms, slowest_ms, isSlow } = exampleOf(sampleRequests(20))
   const recording = recorded(tiers, scenario)
   expect(isSlow).toBe(true)

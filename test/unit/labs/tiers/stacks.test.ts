@@ -14,7 +14,7 @@ const layersOf = (stack: Stack) =>
       .join(', '),
   )
 
-test('S2, slides 43 and 44: every part is in its layer, those of third parties marked', () => {
+test('S2, slides 43 and 44: every part is in its layer, and third-party parts are marked', () => {
   expect(layersOf('hadoop')).toEqual(['Giraph, HadoopMR, Hive, Impala, Pig, Storm', 'Yarn', 'HDFS'])
   expect(layersOf('bdas')).toEqual([
     'GraphX, MLBase, MLlib, Sample Clean, Spark Core, Spark Streaming, SparkR, SparkSQL, Velox',
@@ -23,7 +23,7 @@ test('S2, slides 43 and 44: every part is in its layer, those of third parties m
   ])
 })
 
-test('every part has a box, stands on parts of its own stack, and leads to a run that exists', () => {
+test('every part has a box, depends only on parts of its own stack, and links to an existing run', () => {
   for (const part of PARTS) {
     expect(cellsOf(part).wide, part.id).toBeGreaterThan(0)
     for (const id of part.needs?.flat() ?? []) expect(partOf(id)?.stack, id).toBe(part.stack)
@@ -36,13 +36,13 @@ test.each([
   ['part=mesos&without=mesos.bdas-yarn', 9],
   ['part=spark&without=mesos.bdas-yarn', 9],
   ['part=hive&without=hdfs', 5],
-])('a part stops when nothing is left that meets one of its needs: %s', (rest, count) => {
+])('a part stops working when one of its dependencies has no alternative left: %s', (rest, count) => {
   const place = readPlace(rest)
   expect(stopped(place.without).filter(({ stack }) => stack === place.part.stack)).toHaveLength(count)
   expect(works(place.part, place.without)).toBe(false)
   expect(sentenceOf(place)).toMatchSnapshot()
 })
 
-test('unknown parts in an address are faults', () => {
+test('unknown parts in the URL are reported as errors', () => {
   expect(readAddress('part=x&without=mr.y')).toMatchObject({ place: readPlace(''), faults: { length: 2 } })
 })

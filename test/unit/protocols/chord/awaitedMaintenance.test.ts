@@ -33,7 +33,7 @@ describe.each([
     expect(periodic.nodes).toEqual(chordResult(scenario(actions, 'manual')).nodes)
   })
 
-  test('maintain ends although periodic rounds overlap it all the time', () => {
+  test('the maintain action finishes although periodic rounds constantly overlap it', () => {
     const network = { latency_ms: { kind: 'uniform', min: 5, max: 15 } }
     const overlapping = scenario([JOIN, { do: 'maintain', rounds: 2 }], { stabilize_ms: 100 }, network)
     expect(chordRun(overlapping, 0).toEnd(50_000)).toBe(true)

@@ -7,7 +7,7 @@ import { chordDocument, chordResult, chordScenario, type Document, refusal } fro
 
 const refused = (config: Document) => refusal(chordDocument([], { config }))
 
-describe('what a scenario of Chord may say', () => {
+describe('Chord scenario validation', () => {
   const cases: readonly (readonly [what: string, config: Document, path: string])[] = [
     ['more replicas than an owner has successors', { replicas: 3 }, 'config.replicas'],
     ['virtual nodes of listed identifiers', { virtualNodes: 2 }, 'config.virtualNodes'],
@@ -23,12 +23,12 @@ describe('what a scenario of Chord may say', () => {
     ['more virtual nodes than identifiers', { nodes: { count: 40 }, virtualNodes: 2 }, 'config.nodes.count'],
   ]
 
-  test.each(cases)('%s is refused', (_, config, path) => {
+  test.each(cases)('rejects %s', (_, config, path) => {
     expect(faultPaths(chordDocument([], { config }))).toContain(path)
     expect(refused(config)).toMatchSnapshot()
   })
 
-  test('`state` gives a node its own pointers', () => {
+  test('`state` sets the initial pointers of individual nodes', () => {
     const state = { 58: { successors: [4, 8], predecessor: 35 }, 4: { successors: [8] } }
     const { node } = chordResult(chordScenario([], { config: { successors: 2, state } }))
     expect(node(58)).toMatchObject({ successor: 4, predecessor: 35, successors: [4, 8] })
@@ -38,12 +38,12 @@ describe('what a scenario of Chord may say', () => {
 })
 
 describe('identifiers from SHA-1 (Stoica et al. 2003, section IV-B)', () => {
-  test('the leading bits of the digest: sha1("abc") begins with a9993e36 (FIPS 180)', () => {
+  test('an identifier is the leading bits of the digest: sha1("abc") begins with a9993e36 (FIPS 180)', () => {
     expect(idOfName('abc', 32)).toBe(0xa9993e36)
     expect(idOfName('abc', 6)).toBe(0xa9993e36 >>> 26)
   })
 
-  test('virtual nodes: each machine has so many identifiers', () => {
+  test('each machine gets one identifier per virtual node', () => {
     const dice = () => new RandomStream(1, 'workload')
     const nodes = { count: 10, placement: 'hash' } as const
     const one = identifiers({ bits: 32, nodes }, dice())
@@ -55,7 +55,7 @@ describe('identifiers from SHA-1 (Stoica et al. 2003, section IV-B)', () => {
 })
 
 describe('large rings', () => {
-  test('a ring of 20,000 nodes builds, a lookup by fingers takes few hops, and the answer is judged', () => {
+  test('in a ring of 20,000 nodes, a lookup with fingers takes at most 16 hops and its result is checked', () => {
     const { operations } = chordResult(
       chordScenario([{ do: 'lookup', from: 0, key: 123_456_789 }], {
         config: { bits: 32, nodes: { count: 20_000, placement: 'even' }, routing: 'finger' },
@@ -65,7 +65,7 @@ describe('large rings', () => {
     expect(operations[0]?.hops).toBeLessThanOrEqual(16)
   })
 
-  test('a path by successors is cut after 1,024 nodes; its hops are counted on', () => {
+  test('a successor-only path is truncated after 1,024 nodes, but all of its hops are counted', () => {
     const { operations } = chordResult(
       chordScenario([{ do: 'lookup', from: 0, key: 2998 }], {
         config: { bits: 12, nodes: Array.from({ length: 1500 }, (_, i) => 2 * i) },

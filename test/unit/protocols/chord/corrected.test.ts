@@ -5,13 +5,13 @@ import { chordResult, chordScenario, recordedChord } from '../../../support/scen
 const corrected = (actions: Parameters<typeof chordScenario>[0], config = {}) =>
   chordScenario(actions, { config: { successors: 3, variant: 'corrected', ...config } })
 
-describe('Zave 2017: how to make Chord correct', () => {
-  test('a joining node takes over the list of its predecessor, so its list is full at once', () => {
+describe('the corrected protocol (Zave 2017, How to Make Chord Correct)', () => {
+  test("a joining node copies its predecessor's successor list, so its own list is full immediately", () => {
     const { node } = chordResult(corrected([{ do: 'join', node: 50, via: 15 }]))
     expect(node(50)).toMatchObject({ successors: [58, 4, 8], predecessor: 44 })
   })
 
-  test('stabilize reads the better successor’s list before it adopts it', () => {
+  test("stabilize reads a closer successor's list before adopting that successor", () => {
     const { node, properties } = chordResult(
       corrected([
         { do: 'join', node: 50, via: 15 },
@@ -24,7 +24,7 @@ describe('Zave 2017: how to make Chord correct', () => {
     expect(properties.ConnectedAppendages).toBe('holds')
   })
 
-  test('a dead successor is replaced by an artificial entry at the end: the list stays full', () => {
+  test('when a dead successor is removed, an artificial entry at the end keeps the list full', () => {
     const recording = recordedChord(
       corrected([
         { do: 'fail', node: 15 },
@@ -37,7 +37,7 @@ describe('Zave 2017: how to make Chord correct', () => {
     expect([last?.successor, last?.backups]).toEqual([20, [32, 35]])
   })
 
-  test('rectify: another predecessor is taken only when the old one is dead', () => {
+  test('rectify accepts a more distant predecessor when the current predecessor is dead', () => {
     const { node } = chordResult(
       corrected([
         { do: 'fail', node: 15 },
@@ -47,8 +47,8 @@ describe('Zave 2017: how to make Chord correct', () => {
     expect([node(20).predecessor, node(8).successor]).toEqual([8, 20])
   })
 
-  test('rectify: a live old predecessor is asked for a sign of life, and stays', () => {
-    // 8 points past 15, which lives, and its question to 15 is lost: it offers itself to 20 as its predecessor.
+  test('rectify pings the current predecessor and keeps it if it is alive', () => {
+    // Node 8 points past the live node 15, and its request to node 15 is lost. It therefore notifies node 20.
     const state = { 8: { successors: [20, 32, 35], predecessor: 4 } }
     const recording = recordedChord(
       corrected(
@@ -68,7 +68,7 @@ describe('Zave 2017: how to make Chord correct', () => {
     expect(recording.frame(recording.length).state(20)?.predecessor).toBe(15)
   })
 
-  test('a node that waits for an answer answers questions about itself later', () => {
+  test('a node that is waiting for a reply postpones requests for its own state', () => {
     const recording = recordedChord(
       corrected([
         { do: 'stabilize', node: 8, at_ms: 0 },
@@ -86,7 +86,7 @@ describe('Zave 2017: how to make Chord correct', () => {
     expect(kinds.findIndex(([from, , kind]) => from === 8 && kind === 'predecessor')).toBeGreaterThan(wait)
   })
 
-  test('all stabilize at once: nodes that wait in a circle give up by and by, and the run ends', () => {
+  test('when all nodes stabilize at once, the circular wait is eventually broken and the run ends', () => {
     const { properties } = chordResult(
       corrected([
         { do: 'stabilize', node: 'all', at_ms: 0 },
@@ -106,15 +106,15 @@ describe('Zave 2017: how to make Chord correct', () => {
     expect(steps).toBe(16)
   })
 
-  test('1,000 random steps keep the invariant', () => {
+  test('the invariant holds during 1,000 random steps', () => {
     const { broken, joins, failures } = correctedWalk(1, 1000)
     expect(broken).toBeUndefined()
     expect(Math.min(joins, failures)).toBeGreaterThan(0)
   })
 
-  // Ten times 10^4 steps.
+  // Ten runs of 10^4 steps each.
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
-    '10^5 random steps of maintenance, joins and failures within her assumption keep the invariant: part %i',
+    "the invariant holds during 10^5 random maintenance steps, joins and failures within Zave's assumption (part %i)",
     { tags: ['slow'] },
     (seed) => {
       const { broken, joins, failures } = correctedWalk(seed, 10_000)

@@ -6,13 +6,13 @@ const run = (actions: readonly Document[], config: Document = {}, more: Document
   chordResult(chordScenario(actions, { config: { keys, ...config }, ...more }))
 const get = (key: number) => ({ do: 'get', from: 35, key })
 
-describe('a node that leaves hands its keys over', () => {
+describe('a leaving node transfers its keys', () => {
   test.each([
     ['lecture', 1],
     ['lecture', 3],
     ['paper', 3],
     ['corrected', 2],
-  ])('in %s with lists of %i', (variant, successors) => {
+  ])('in the %s variant with successor lists of length %i', (variant, successors) => {
     const { operations, properties } = run([{ do: 'leave', node: 15 }, { do: 'maintain', rounds: 2 }, get(14)], {
       variant,
       successors,
@@ -21,12 +21,12 @@ describe('a node that leaves hands its keys over', () => {
     expect(properties.EveryKeyFound).toBe('holds')
   })
 
-  test.each(['lecture', 'paper', 'corrected'])('to the next node where its successor has failed (%s)', (variant) => {
+  test.each(['lecture', 'paper', 'corrected'])('to the next live node if its successor has crashed (%s)', (variant) => {
     const actions = [{ do: 'fail', node: 20 }, { do: 'leave', node: 15 }, { do: 'maintain', rounds: 3 }, get(14)]
     expect(run(actions, { variant, successors: 3 }).operations).toMatchObject([{ owner: 32, value: 'V14' }])
   })
 
-  test('also those that are put while it waits', () => {
+  test('including keys that are written while it is leaving', () => {
     const actions = [
       { do: 'leave', node: 15, at_ms: 0 },
       { do: 'put', from: 8, key: 14, value: 'new', at_ms: 5 },
@@ -38,7 +38,7 @@ describe('a node that leaves hands its keys over', () => {
     expect(node(15).alive).toBe(false)
   })
 
-  test('to the next node where its successor leaves at the same time', () => {
+  test('to the next node if its successor leaves at the same time', () => {
     const actions = [
       { do: 'leave', node: 15, at_ms: 0 },
       { do: 'leave', node: 20, at_ms: 1 },
@@ -49,8 +49,8 @@ describe('a node that leaves hands its keys over', () => {
   })
 })
 
-describe('a key that nobody has any more', () => {
-  test('is missed by the property', () => {
+describe('a key that no live node stores', () => {
+  test('violates EveryKeyFound', () => {
     const { properties } = run(
       [
         { do: 'fail', node: 15 },
@@ -61,7 +61,7 @@ describe('a key that nobody has any more', () => {
     expect(properties).toMatchObject({ Ideal: 'holds', EveryKeyFound: 'violated' })
   })
 
-  test('is there again with its node', () => {
+  test('is found again when its node recovers', () => {
     const actions = [
       { do: 'fail', node: 15 },
       { do: 'recover', node: 15 },
@@ -71,10 +71,10 @@ describe('a key that nobody has any more', () => {
   })
 })
 
-describe('one failure does not lose the ring of the 2003 paper', () => {
+describe('the ring of the 2003 paper survives one crash', () => {
   const paper = { variant: 'paper', successors: 2 }
 
-  test('with maintenance by hand', () => {
+  test('with manual maintenance', () => {
     const { properties } = run(
       [
         { do: 'fail', node: 15 },
@@ -85,7 +85,7 @@ describe('one failure does not lose the ring of the 2003 paper', () => {
     expect(properties).toMatchObject({ AtLeastOneRing: 'holds', AtMostOneRing: 'holds', Ideal: 'holds' })
   })
 
-  test('with periodic maintenance, whatever the order of its rounds', { tags: ['slow'] }, () => {
+  test('with periodic maintenance, in any order of rounds', { tags: ['slow'] }, () => {
     const maintenance = { stabilize_ms: { min: 500, max: 1500 }, checkPredecessor_ms: 1000 }
     for (let seed = 1; seed <= 30; seed++) {
       const { properties } = run(
@@ -99,7 +99,7 @@ describe('one failure does not lose the ring of the 2003 paper', () => {
 })
 
 test.each(['lecture', 'paper', 'corrected'])(
-  'whatever half of a ring is left, maintenance makes it ideal again, as long as it is one (%s)',
+  'after half of the nodes crash, maintenance makes the ring ideal again if a ring remains (%s)',
   { tags: ['slow'] },
   (variant) => {
     const config = { variant, successors: 3, routing: 'finger', keys: {} }
@@ -118,8 +118,8 @@ test.each([
   ['lecture', 1],
   ['paper', 2],
   ['corrected', 2],
-])('a put that is acknowledged while a node joins is there afterwards (%s)', (variant, successors) => {
-  // 50 has told 58 of itself, but 44 still takes 58 for the owner of 46.
+])('a put that is acknowledged during a join is not lost (%s)', (variant, successors) => {
+  // Node 50 has notified node 58, but node 44 still treats node 58 as the owner of key 46.
   const actions = [
     { do: 'join', node: 50, via: 15 },
     { do: 'stabilize', node: 50 },
@@ -132,8 +132,8 @@ test.each([
   expect(node(50).keys).toMatchObject({ 46: 'new' })
 })
 
-test('a lookup that is lost with a node on its way returns without an answer', () => {
-  // 42 has taken the query over and waits for 51, which is down, when it crashes itself.
+test('a lookup fails without an owner if a node on its path crashes while holding it', () => {
+  // Node 42 has received the query and is waiting for node 51, which is down. Then node 42 crashes too.
   const recording = recordedChord(
     chordScenario(
       [
@@ -157,13 +157,13 @@ test('a lookup that is lost with a node on its way returns without an answer', (
   expect(operations.map(({ result }) => result)).toMatchObject([{ owner: null }, { owner: 56 }])
 })
 
-describe('a node that has crashed and joins again', () => {
+describe('a node that rejoins after a crash', () => {
   const ring = { nodes: [1, 8, 14, 21, 32, 38, 42, 48, 51, 56] }
 
   test.each([
     ['successor', 12],
     ['finger', 4],
-  ])('gets another node for its successor, and stabilize finds the right one (by %s)', (routing, rounds) => {
+  ])('does not become its own successor, and stabilize finds the correct successor (%s routing)', (routing, rounds) => {
     const again = [
       { do: 'crash', node: 32 },
       { do: 'join', node: 32, via: 1 },
@@ -176,10 +176,10 @@ describe('a node that has crashed and joins again', () => {
   })
 })
 
-describe('a part of the ring fails at once (CS162 slide 30)', () => {
+describe('many nodes crash at once (CS162 slide 30)', () => {
   const half = { do: 'failPart', percent: 50, seed: 1 }
 
-  test('one step a node, of which the last one tells; stepping passes over the others', () => {
+  test('each crash is one step, and stepping skips to the last crash, which has the milestone', () => {
     const recording = recordedChord(chordScenario([half]))
     expect(recording.length).toBe(4)
     expect(recording.stopAfter(0)).toBe(4)
@@ -188,7 +188,7 @@ describe('a part of the ring fails at once (CS162 slide 30)', () => {
     expect(recording.frame(4).verdicts.some(({ holds }) => !holds)).toBe(true)
   })
 
-  test('the seed of the action draws the nodes, whatever the scenario’s own is', () => {
+  test("the action's seed selects the nodes, regardless of the scenario's seed", () => {
     const dead = (seed: number, action: Document = half) =>
       chordResult(chordScenario([action], { seed })).nodes.filter(({ alive }) => !alive)
     expect(dead(7)).toEqual(dead(1))

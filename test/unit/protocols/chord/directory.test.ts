@@ -9,23 +9,26 @@ import { LECTURE_NODES } from '../../../support/scenarios.ts'
 const SIZE = 64
 const keys = Array.from({ length: SIZE }, (_, key) => key)
 
-describe('D1 (CS162 slide 8): (key, value) on node key mod M + 1', () => {
-  test('key 14 is on node 7 of 8, on node 6 of 9 and on node 1 of 7', () => {
+describe('D1 (CS162 slide 8): modulo hashing stores a key on node (key mod M) + 1', () => {
+  test('key 14 is on node 7 with 8 nodes, on node 6 with 9 nodes, and on node 1 with 7 nodes', () => {
     expect([8, 9, 7].map((nodes) => moduloNode(14, nodes))).toEqual([7, 6, 1])
   })
 
-  test.each([1, 2, 3, 7, 8, 16])('over whole periods, M = %i: M of M + 1 keys move, both ways', (nodes) => {
-    const period = Array.from({ length: nodes * (nodes + 1) }, (_, key) => key)
-    const direct = period.filter((key) => key % nodes !== key % (nodes + 1))
-    expect(movedByModulo(period, nodes, nodes + 1)).toEqual(direct)
-    expect(movedByModulo(period, nodes + 1, nodes)).toEqual(direct)
-    expect(direct.length).toBe(nodes * nodes)
-  })
+  test.each([1, 2, 3, 7, 8, 16])(
+    'with M = %i, a fraction M / (M + 1) of the keys moves when a node joins or leaves',
+    (nodes) => {
+      const period = Array.from({ length: nodes * (nodes + 1) }, (_, key) => key)
+      const direct = period.filter((key) => key % nodes !== key % (nodes + 1))
+      expect(movedByModulo(period, nodes, nodes + 1)).toEqual(direct)
+      expect(movedByModulo(period, nodes + 1, nodes)).toEqual(direct)
+      expect(direct.length).toBe(nodes * nodes)
+    },
+  )
 })
 
-describe('D2 (CS162 slide 9): (key, value) on the node with the smallest identifier ≥ key, wrapping', () => {
+describe('D2 (CS162 slide 9): consistent hashing stores a key on the first node with identifier ≥ key, wrapping around', () => {
   test.each(keys.filter((id) => !(LECTURE_NODES as readonly number[]).includes(id)))(
-    'node %i takes the keys of its range alone',
+    'when node %i joins, only the keys in its range move',
     (id) => {
       const after = [...LECTURE_NODES, id].sort((a, b) => a - b)
       const before = LECTURE_NODES.filter((node) => node < id).at(-1) ?? 58
@@ -35,7 +38,7 @@ describe('D2 (CS162 slide 9): (key, value) on the node with the smallest identif
     },
   )
 
-  test('beyond the last node the keys wrap to the first', () => {
+  test('keys after the last node wrap around to the first node', () => {
     expect([58, 59, 63, 0, 4, 5].map((key) => ownerOf(key, LECTURE_NODES))).toEqual([58, 4, 4, 4, 4, 8])
   })
 })
@@ -50,20 +53,20 @@ describe('D3 (CS162 slide 10): m = 6, nodes 4, 8, 15, 20, 32, 35, 44, 58', () =>
     [44, [36, 44]],
     [58, [45, 58]],
     [4, [59, 4]],
-  ])('node %i maps %j', (node, range) => {
+  ])('node %i owns the range %j', (node, range) => {
     expect(rangeOf(node, LECTURE_NODES, SIZE)).toEqual(range)
   })
 
-  test('key 14 lives on node 15', () => {
+  test('node 15 owns key 14', () => {
     expect(ownerOf(14, LECTURE_NODES)).toBe(15)
   })
 
-  test('a node that is alone maps every key', () => {
+  test('a single node owns every key', () => {
     expect(rangeOf(15, [15], SIZE)).toEqual([16, 15])
   })
 })
 
-describe('D4 (CS162 slide 11): one directory that every query asks', () => {
+describe('D4 (CS162 slide 11): a central directory that every query contacts', () => {
   function directory() {
     const kernel = new Kernel(centralDirectory, DEFAULT_NETWORK, 1)
     for (const [address, state] of directoryPopulation(LECTURE_NODES)) kernel.addNode(address, state)
@@ -76,18 +79,18 @@ describe('D4 (CS162 slide 11): one directory that every query asks', () => {
     return { kernel, lookup }
   }
 
-  test('it has one entry a node, and answers every key right in two steps and the answer', () => {
+  test('it has one entry per node and answers every query correctly in two hops plus the reply', () => {
     const { kernel, lookup } = directory()
     expect(kernel.state(DIRECTORY)?.entries).toEqual(LECTURE_NODES)
     for (const from of LECTURE_NODES) {
       for (const key of keys) {
-        // The command, at the directory, at the owner, and the answer at the node that was asked.
+        // The four steps: the command, then the messages to the directory, to the owner, and back to the starting node.
         expect(lookup(from, key)).toEqual({ result: { owner: ownerOf(key, LECTURE_NODES) }, steps: 4 })
       }
     }
   })
 
-  test('when it crashes nobody is answered, though all nodes are up', () => {
+  test('when it crashes, no query is answered although all nodes are up', () => {
     const { kernel, lookup } = directory()
     kernel.execute({ do: 'crash', node: DIRECTORY })
     for (const from of LECTURE_NODES) expect(lookup(from, 14).result).toBeUndefined()

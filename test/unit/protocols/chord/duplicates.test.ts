@@ -31,7 +31,7 @@ test.each([
   expect(chordResult(scenario(1))).toMatchObject({ nodes: once.nodes, operations: once.operations })
 })
 
-test('messages that overtake each other are not mistaken for duplicates', () => {
+test('reordered messages are not mistaken for duplicates', () => {
   const lookups = Array.from({ length: 30 }, (_, i) => ({ do: 'lookup', from: 4, key: 30 + i, at_ms: 0 }))
   const scenario = chordScenario(lookups, { network: { latency_ms: REORDERING, duplication: 0.5 } })
   expect(chordResult(scenario).operations.map(({ ok }) => ok)).toEqual(lookups.map(() => true))
@@ -44,7 +44,7 @@ test('a node that rejoins continues its sequence numbers', () => {
   expect(operations.map(({ owner }) => owner)).toEqual([20, 20])
 })
 
-test('a discarded duplicate changes nothing and is explained', () => {
+test('a discarded duplicate changes no state, and the narration explains it', () => {
   const scenario = chordScenario([{ do: 'lookup', from: 4, key: 18 }], { network: { duplication: 1 } })
   const [, original, duplicate] = recordedChord(scenario).steps
   expect([original.node, original.sent.length]).toEqual([8, 2])

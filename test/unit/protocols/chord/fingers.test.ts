@@ -3,12 +3,12 @@ import { type ChordMessage, label } from '../../../../src/protocols/chord/messag
 import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
-/** The ring of Stoica et al. 2003, figures 2 to 5: m = 6. */
+/** The ring of Stoica et al. 2003, figures 2 to 5, with m = 6. */
 const TON = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56]
 const tonRing = (actions: readonly Document[], config: Document = {}) =>
   chordScenario(actions, { config: { nodes: TON, routing: 'finger', ...config } })
 
-/** finger[i] by its definition: the first node at or after n + 2^i. */
+/** By definition, finger[i] is the first node at or after n + 2^i. */
 const tableOf = (n: number, bits: number, nodes: readonly number[]) =>
   Array.from({ length: bits }, (_, i) => ownerOf((n + 2 ** i) % 2 ** bits, nodes))
 
@@ -16,17 +16,17 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
   const nodes = [20, 32, 45, 80, 96, 112]
   const config = { bits: 7, nodes }
 
-  test('node 80: i = 0..4 → 96, i = 5 → 112, i = 6 → 20, because 80 + 64 mod 128 = 16', () => {
+  test('fingers 0 to 4 of node 80 are node 96, finger 5 is node 112, and finger 6 is node 20 because (80 + 64) mod 128 = 16', () => {
     expect(chordResult(chordScenario([], { config })).node(80).fingers).toEqual([96, 96, 96, 96, 96, 112, 20])
   })
 
-  test('a stable ring starts with every table right', () => {
+  test('a stable ring starts with correct finger tables', () => {
     for (const { id, fingers } of chordResult(chordScenario([], { config })).nodes) {
       expect(fingers).toEqual(tableOf(id, 7, nodes))
     }
   })
 
-  test('fixFingers builds the table of node 80 entry by entry, through find_successor', () => {
+  test('fixFingers builds the table of node 80 entry by entry, using find_successor', () => {
     const scenario = chordScenario(
       [
         { do: 'join', node: 80, via: 20 },
@@ -40,7 +40,7 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
     const tables = recording.steps
       .filter(({ node, before, after }) => node === 80 && before?.fingers !== after?.fingers)
       .map(({ after }) => after?.fingers)
-    // 81, 82, 84, 88 and 96 lie before 96, the successor; then 112 and 16 are looked up.
+    // The starts 81, 82, 84, 88 and 96 are at or before the successor, node 96. Only 112 and 16 need a lookup.
     expect(tables).toEqual([
       [96, 96, 96, 96, 96],
       [96, 96, 96, 96, 96, 112],
@@ -53,7 +53,7 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
     expect(label(fingerQueries[0])).toMatchInlineSnapshot(`"find_successor(112)"`)
   })
 
-  test('with "all" every node builds its table, and an entry that is wrong is put right', () => {
+  test('fixFingers on "all" builds every node\'s table and corrects wrong entries', () => {
     const joined = chordScenario(
       [
         { do: 'join', node: 60, via: 20 },
@@ -68,21 +68,24 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
 })
 
 describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m = 6)', () => {
-  test('the fingers of 8 are 14, 14, 14, 21, 32, 42 (figure 4)', () => {
+  test('the fingers of node 8 are 14, 14, 14, 21, 32, 42 (figure 4)', () => {
     expect(chordResult(tonRing([])).node(8).fingers).toEqual([14, 14, 14, 21, 32, 42])
   })
 
-  test.each(['recursive', 'iterative'])('lookup(54) from 8 goes 8 → 42 → 51 and answers 56, %s (figure 4)', (mode) => {
-    const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { mode }))
-    expect(operations).toMatchObject([{ owner: 56, path: [8, 42, 51, 56], hops: 3, ok: true }])
-  })
+  test.each(['recursive', 'iterative'])(
+    'the %s lookup of key 54 goes 8 → 42 → 51 and returns node 56 (figure 4)',
+    (mode) => {
+      const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { mode }))
+      expect(operations).toMatchObject([{ owner: 56, path: [8, 42, 51, 56], hops: 3, ok: true }])
+    },
+  )
 
-  test('the same lookup by successors passes every node between (figure 3)', () => {
+  test('with successors only, the same lookup visits every node in between (figure 3)', () => {
     const { operations } = chordResult(tonRing([{ do: 'lookup', from: 8, key: 54 }], { routing: 'successor' }))
     expect(operations[0]).toMatchObject({ path: [8, 14, 21, 32, 38, 42, 48, 51, 56], hops: 8 })
   })
 
-  test('iterative: 8 asks each node itself', () => {
+  test('in an iterative lookup, node 8 contacts each node itself', () => {
     const { messages } = recordedChord(tonRing([{ do: 'lookup', from: 8, key: 54 }], { mode: 'iterative' }))
     expect(messages).toMatchObject([
       { from: 8, to: 42, message: { kind: 'ask' } },
@@ -97,7 +100,7 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
     )
   })
 
-  test('26 joins between 21 and 32: K24 moves to it, K30 stays (figure 5)', () => {
+  test('when node 26 joins between nodes 21 and 32, key 24 moves to it and key 30 stays (figure 5)', () => {
     const keys = { 24: 'K24', 30: 'K30' }
     const { node, properties } = chordResult(
       tonRing(
@@ -116,17 +119,17 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
   const failures = [14, 21, 32].map((node) => ({ do: 'fail', node }))
   const lookup30 = { do: 'lookup', from: 8, key: 30 }
 
-  test('14, 21 and 32 fail, 8 has no successor list: it answers key 30 with 42, where 38 is right (IV-E.3)', () => {
+  test('without a successor list, after nodes 14, 21 and 32 crash, the lookup of key 30 returns node 42 instead of node 38 (IV-E.3)', () => {
     const { operations } = chordResult(tonRing([...failures, lookup30], { variant: 'paper' }))
     expect(operations).toMatchObject([{ owner: 42, ok: false, timeouts: 3 }])
   })
 
-  test.each(['recursive', 'iterative'])('with a list of 4 successors it finds 38, %s', (mode) => {
+  test.each(['recursive', 'iterative'])('with a list of 4 successors, the %s lookup finds node 38', (mode) => {
     const { operations } = chordResult(tonRing([...failures, lookup30], { variant: 'paper', successors: 4, mode }))
     expect(operations).toMatchObject([{ owner: 38, path: [8, 38], ok: true }])
   })
 
-  test.each(['successor', 'finger'])('every key is found from every node, routing by %s', (routing) => {
+  test.each(['successor', 'finger'])('every key is found from every node with %s routing', (routing) => {
     for (const mode of ['recursive', 'iterative']) {
       const actions = TON.flatMap((from) => Array.from({ length: 64 }, (_, key) => ({ do: 'lookup', from, key })))
       const { operations } = chordResult(tonRing(actions, { routing, mode }))

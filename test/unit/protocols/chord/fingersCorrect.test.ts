@@ -62,7 +62,7 @@ describe('FingersCorrect', () => {
         { config: { ...RING, nodes: [] } },
       ),
     ],
-  ])('follows its definition at every step while %s', (_, scenario) => {
+  ])('matches its definition at every step while %s', (_, scenario) => {
     const recording = recordedChord(scenario)
     const expected = recording.steps.map(({ index }) => {
       const frame = recording.frame(index)
@@ -108,7 +108,7 @@ describe('FingersCorrect', () => {
 describe('the milestones of a repair', () => {
   const lastMilestone = (scenario) => recordedChord(scenario).milestones.at(-1)
 
-  test('an ideal ring with a stale finger is not called repaired, but stored key steps find it', () => {
+  test('an ideal ring with a stale finger is not labeled as repaired, but stored key steps still resolve to that step', () => {
     const recording = recordedChord(afterJoin(2))
     const last = recording.milestones.at(-1)
     expect(last).toMatchObject(JOIN_COMPLETE_WITH_STALE_FINGERS)
@@ -117,7 +117,7 @@ describe('the milestones of a repair', () => {
     expect(resolveKeySteps(recording, stored, false)).toEqual([last.step, last.step])
   })
 
-  test('the ring is called repaired when the last finger is corrected', () => {
+  test('the ring is labeled as repaired when the last finger is corrected', () => {
     const recording = recordedChord(afterJoin(3))
     const { index } = recording.steps.find(({ verdicts }) => verdicts[INDEX].holds)
     expect(recording.milestones.at(-1)).toMatchObject({ ...milestones.fingersRepaired(), step: index })
@@ -126,7 +126,7 @@ describe('the milestones of a repair', () => {
   test.each([
     ['fail', milestones.ringRepaired()],
     ['leave', RING_STABILIZED],
-  ])('only a crash makes the stabilization after it a repair (%s)', (verb, expected) => {
+  ])('stabilization counts as a repair only after a crash (%s)', (verb, expected) => {
     const later = [
       { do: verb, node: 8 },
       { do: 'maintain', rounds: 4 },
@@ -148,7 +148,7 @@ describe('the milestones of a repair', () => {
     expect(lastMilestone(afterJoin(3, { routing }, [{ do: 'fail', node: 8 }])).id).toBe('crash(8)')
   })
 
-  test('a node that recovers after the ring has closed without it makes a repair necessary again', () => {
+  test('a node that recovers after the ring has closed without it makes another repair necessary', () => {
     const later = [
       { do: 'fail', node: 8 },
       { do: 'maintain', rounds: 4 },

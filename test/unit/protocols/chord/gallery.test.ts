@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { chordProperties } from '../../../../src/protocols/chord/properties.ts'
 import { chordResult, chordScenario, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
-/** What the first step without a property was: its kind, its node, and the command or message. */
+/** Returns the kind, node and index of the first step that violates a property. */
 function breaks(scenario: Scenario, property: string) {
   const recording = recordedChord(scenario)
   const index = chordProperties.properties.findIndex(({ name }) => name === property)
@@ -12,40 +12,40 @@ function breaks(scenario: Scenario, property: string) {
   return step && { kind: step.kind, node: step.node, index: step.index }
 }
 
-/** A scenario that goes on after its end. */
+/** Appends actions to a scenario. */
 function continued(scenario: Scenario, ...actions: Scenario['actions']): Scenario {
   return { ...scenario, actions: [...scenario.actions, ...actions] }
 }
 
 const SAFE = ['AtLeastOneRing', 'AtMostOneRing', 'OrderedRing', 'ConnectedAppendages', 'OneLiveSuccessor']
 
-describe('Zave 2012, figure "AtMostOneRing": ideal {25, 60}, r = 2', () => {
+describe('Zave 2012, figure "AtMostOneRing": an ideal ring of nodes 25 and 60 with r = 2', () => {
   const scenario = publicScenario('chord-broken-two-rings')
 
-  test('before the failures, 25 has the list 31, 25: stabilize replaced the head alone', () => {
+  test('before the crashes, node 25 has the list [31, 25], because stabilize replaced only the first entry', () => {
     const failing = scenario.actions.findIndex((action) => action.do === 'fail')
     const { node, properties } = chordResult({ ...scenario, actions: scenario.actions.slice(0, failing) })
     expect([node(25), node(60)]).toMatchObject([{ successors: [31, 25] }, { successors: [19, 60] }])
     expect(properties.AtMostOneRing).toBe('holds')
   })
 
-  test('the ring falls apart when 19, the second of them, fails: step 38', () => {
+  test('the ring splits at step 38, when node 19 is the second node to crash', () => {
     expect(breaks(scenario, 'AtMostOneRing')).toEqual({ kind: 'crash', node: 19, index: 38 })
     expect(breaks(scenario, 'AtLeastOneRing')).toBeUndefined()
   })
 
-  test('after update(25) and update(60) there are two rings of one node', () => {
+  test('after update(25) and update(60), there are two rings of one node each', () => {
     const { node, properties } = chordResult(scenario)
     expect([node(25).successor, node(60).successor]).toEqual([25, 60])
     expect(properties).toMatchObject({ AtMostOneRing: 'violated', AtLeastOneRing: 'holds' })
   })
 
-  test('for ever: no maintenance brings them together', () => {
+  test('50 more rounds of maintenance do not merge the two rings', () => {
     const { properties, node } = chordResult(continued(scenario, { do: 'maintain', rounds: 50 }))
     expect([properties.AtMostOneRing, node(25).successor, node(60).successor]).toEqual(['violated', 25, 60])
   })
 
-  test('for ever: a round of maintenance leaves both where they are, so every later one does', () => {
+  test('the split is permanent, because a round of maintenance no longer changes any pointer', () => {
     const ringsAfter = (rounds: number) => {
       const { nodes } = chordResult(continued(scenario, { do: 'maintain', rounds }))
       return nodes.map(({ id, alive, successor, predecessor }) => ({ id, alive, successor, predecessor }))
@@ -53,7 +53,7 @@ describe('Zave 2012, figure "AtMostOneRing": ideal {25, 60}, r = 2', () => {
     expect(ringsAfter(3)).toEqual(ringsAfter(2))
   })
 
-  test('corrected, from fewer than r + 1 members: the same script stays whole at every step, and becomes ideal', () => {
+  test('the corrected protocol, starting with fewer than r + 1 members, keeps one ring at every step and becomes ideal', () => {
     const corrected = publicScenario('chord-broken-two-rings-corrected')
     expect(corrected.actions).toEqual(scenario.actions)
     for (const property of SAFE) expect([property, breaks(corrected, property)]).toEqual([property, undefined])
@@ -62,33 +62,33 @@ describe('Zave 2012, figure "AtMostOneRing": ideal {25, 60}, r = 2', () => {
   })
 })
 
-describe('Zave 2012, figure "AtLeastOneRing": 12 creates, 6 and 10 join', () => {
+describe('Zave 2012, figure "AtLeastOneRing": node 12 creates a ring, and nodes 6 and 10 join', () => {
   const scenario = publicScenario('chord-broken-no-ring')
 
-  test('before that step, 12 names 10 as its predecessor, and 6 knows 12 alone', () => {
+  test('before step 35, node 12 has predecessor 10, and the successor list of node 6 contains only node 12', () => {
     const frame = recordedChord(scenario).frame(34)
     expect(frame.state(12)?.predecessor).toBe(10)
     expect(new Set([frame.state(6)?.successor, ...(frame.state(6)?.backups ?? [])])).toEqual(new Set([12]))
   })
 
-  test('no ring is left at the step in which 6 adopts the dead 10: step 35', () => {
+  test('no ring remains at step 35, when node 6 adopts the dead node 10', () => {
     const found = breaks(scenario, 'AtLeastOneRing')
     expect(found).toEqual({ kind: 'message', node: 6, index: 35 })
     const step = recordedChord(scenario).step(found?.index as number)
     expect([step?.input, step?.after?.successor]).toMatchObject([{ kind: 'predecessor', predecessor: 10 }, 10])
   })
 
-  test('and none comes back', () => {
+  test('further maintenance does not restore a ring', () => {
     const { properties } = chordResult(continued(scenario, { do: 'maintain', rounds: 50 }))
     expect(properties.AtLeastOneRing).toBe('violated')
   })
 
-  test('without the failure nothing breaks: it is the dead 10 that 6 must not adopt', () => {
+  test('without the crash of node 10, the ring does not break', () => {
     const actions = scenario.actions.filter((action) => action.do !== 'fail')
     expect(breaks({ ...scenario, actions }, 'AtLeastOneRing')).toBeUndefined()
   })
 
-  test('corrected, from fewer than r + 1 members: the same script stays whole at every step', () => {
+  test('the corrected protocol, starting with fewer than r + 1 members, keeps one ring at every step', () => {
     const corrected = publicScenario('chord-broken-no-ring-corrected')
     expect(corrected.actions).toEqual(scenario.actions)
     for (const property of SAFE) expect([property, breaks(corrected, property)]).toEqual([property, undefined])
@@ -97,12 +97,12 @@ describe('Zave 2012, figure "AtLeastOneRing": 12 creates, 6 and 10 join', () => 
   })
 })
 
-describe("Zave's base of r + 1 members, in the corrected scripts", () => {
+describe("Zave's assumption of r + 1 members in the corrected scenarios", () => {
   const index = chordProperties.properties.findIndex(({ name }) => name === 'SufficientPrincipals')
   const property = chordProperties.properties[index] as Property
 
   test.each(['two-rings', 'no-ring'])(
-    '%s: begins with fewer than r + 1 members, outside her assumption, so that nothing of it is a failure',
+    '%s starts with fewer than r + 1 members, which is outside the assumption, so no step counts as a violation',
     (name) => {
       const scenario = publicScenario(`chord-broken-${name}-corrected`)
       const { initialVerdicts, steps } = recordedChord(scenario)
@@ -121,7 +121,7 @@ describe("Zave's base of r + 1 members, in the corrected scripts", () => {
     },
   )
 
-  test('a ring that begins with r + 1 members must keep it: broken at the failure that leaves two', () => {
+  test('a ring that starts with r + 1 members violates the invariant when a crash leaves only two', () => {
     for (const variant of ['corrected', 'paper']) {
       const scenario = chordScenario(
         [
@@ -139,7 +139,7 @@ describe("Zave's base of r + 1 members, in the corrected scripts", () => {
 })
 
 test.each(['two-rings', 'two-rings-corrected', 'no-ring', 'no-ring-corrected'])(
-  'broken-%s says what to watch and names its source, in two lines of narration',
+  'the summary of broken-%s says what to watch and cites its source in two lines',
   (name) => {
     const { summary } = publicScenario(`chord-broken-${name}`)
     expect(summary).toMatchSnapshot()

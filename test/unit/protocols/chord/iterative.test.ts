@@ -9,21 +9,25 @@ const lookup = (config: Document, dead: readonly number[] = [20, 32]) =>
     config: { mode: 'iterative', variant: 'paper', ...config },
   })
 
-describe('an iterative lookup with several dead nodes that one node names (Stoica et al. 2003, section IV-E.3)', () => {
+describe('an iterative lookup in which one node suggests several dead nodes (Stoica et al. 2003, section IV-E.3)', () => {
   test.each([
-    // 15 lists 20 and 32, and goes on at the nearest of its fingers, which is too far: the price of short lists.
+    // The list of node 15 holds only the dead nodes 20 and 32. It falls back to its nearest finger, which overshoots
+    // the owner.
     ['successor', 2, [4, 8, 15, 58], false],
     ['finger', 2, [4, 15, 58], false],
     ['successor', 3, [4, 8, 15, 35, 44], true],
     ['finger', 3, [4, 15, 35, 44], true],
-  ])('20 and 32 are dead, %s, lists of %i: the way is %j, as of a recursive one', (routing, successors, path, ok) => {
-    for (const mode of ['iterative', 'recursive']) {
-      const { operations } = chordResult(lookup({ routing, successors, mode }))
-      expect([mode, operations]).toMatchObject([mode, [{ path, owner: path.at(-1), ok }]])
-    }
-  })
+  ])(
+    'with nodes 20 and 32 dead, %s routing and lists of length %i, the path is %j, as in a recursive lookup',
+    (routing, successors, path, ok) => {
+      for (const mode of ['iterative', 'recursive']) {
+        const { operations } = chordResult(lookup({ routing, successors, mode }))
+        expect([mode, operations]).toMatchObject([mode, [{ path, owner: path.at(-1), ok }]])
+      }
+    },
+  )
 
-  test('15, asked again, is told of both dead nodes, and each is asked once', () => {
+  test('the retries tell node 15 about both dead nodes, and each dead node is contacted only once', () => {
     const { messages } = recordedChord(lookup({ routing: 'successor', successors: 3 }))
     const asked = messages.flatMap(({ to, message }) => {
       const { kind, dead } = message as Document
@@ -40,7 +44,7 @@ describe('an iterative lookup with several dead nodes that one node names (Stoic
     ])
   })
 
-  test('the node that names dead ones dies itself: the lookup begins again and passes over all of them', () => {
+  test('if the node that suggested dead nodes crashes too, the lookup restarts and skips all of them', () => {
     const { steps } = recordedChord(lookup({ routing: 'successor', successors: 4 }))
     const retry = steps.findIndex((step) => step.kind === 'timer')
     const scenario = lookup({ routing: 'successor', successors: 4 })
@@ -49,25 +53,28 @@ describe('an iterative lookup with several dead nodes that one node names (Stoic
     expect(operations).toMatchObject([{ owner: 44, ok: true }])
   })
 
-  test.each(['successor', 'finger'])('half of 64 nodes are dead, %s: each lookup settles', async (routing) => {
-    for (let seed = 1; seed <= 12; seed++) {
-      const nodes = { count: 64, placement: 'random' } as const
-      const config = { nodes, successors: 6, mode: 'iterative', routing: routing as 'finger' } as const
-      const kernel = await populated(config, seed)
-      const ring = new Ring(kernel, seed)
-      await ring.crashSome(32, async () => {})
-      for (let i = 0; i < 8; i++) {
-        ring.ask(ring.someone(), ring.identifier())
-        // A question, its answer, its acknowledgement and its timeout, for each node of the ring twice.
-        for (let steps = 0; steps < 8 * 64 && !kernel.settled; steps++) kernel.step()
-        expect([seed, i, kernel.settled]).toEqual([seed, i, true])
+  test.each(['successor', 'finger'])(
+    'every lookup terminates when half of 64 nodes are dead (%s routing)',
+    async (routing) => {
+      for (let seed = 1; seed <= 12; seed++) {
+        const nodes = { count: 64, placement: 'random' } as const
+        const config = { nodes, successors: 6, mode: 'iterative', routing: routing as 'finger' } as const
+        const kernel = await populated(config, seed)
+        const ring = new Ring(kernel, seed)
+        await ring.crashSome(32, async () => {})
+        for (let i = 0; i < 8; i++) {
+          ring.ask(ring.someone(), ring.identifier())
+          // Allow a request, a reply, an acknowledgment and a timeout, twice for each node in the ring.
+          for (let steps = 0; steps < 8 * 64 && !kernel.settled; steps++) kernel.step()
+          expect([seed, i, kernel.settled]).toEqual([seed, i, true])
+        }
       }
-    }
-  })
+    },
+  )
 })
 
-describe('a node on the way that knows nobody', () => {
-  // 20 has joined at 8 and points to 4, which dies; 20 has no other node.
+describe('a node on the path that has no live node to suggest', () => {
+  // Node 20 has joined after node 8. Its only successor is node 4, which crashes.
   const scenario = chordScenario(
     [
       { do: 'join', node: 20, via: 4 },
@@ -79,7 +86,7 @@ describe('a node on the way that knows nobody', () => {
     { config: { nodes: [4, 8], mode: 'iterative', variant: 'paper' } },
   )
 
-  test('says so, and the lookup fails at once: nobody waits for its answer any more', () => {
+  test('reports the failure, so the lookup fails immediately and no node keeps waiting', () => {
     const { steps, messages } = recordedChord(scenario)
     const last = messages.at(-1)
     expect(last).toMatchObject({ from: 20, to: 8, message: { kind: 'failed' } })
@@ -90,9 +97,9 @@ describe('a node on the way that knows nobody', () => {
   })
 })
 
-describe('a path that is cut after 1,024 nodes', () => {
-  test('keeps the count of its hops when nodes are asked again', { tags: ['slow'] }, () => {
-    // Every third node is dead: the nodes before them are asked twice.
+describe('a path that is truncated after 1,024 nodes', () => {
+  test('keeps the correct hop count when nodes are contacted again', { tags: ['slow'] }, () => {
+    // Every third node is dead, so the node before each of them is contacted twice.
     const nodes = Array.from({ length: 2000 }, (_, i) => 2 * i)
     const dead = nodes.filter((_, i) => i % 3 === 2)
     const way = (mode: string) => {

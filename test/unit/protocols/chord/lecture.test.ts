@@ -15,8 +15,8 @@ import {
 
 const everyId = Array.from({ length: 64 }, (_, id) => id)
 
-describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
-  // [first key, last key] of each node, as the slide's dots go on.
+describe('D2, D3 (CS162 slides 9 and 10): mapping keys to nodes', () => {
+  // The first and last key of each node, continuing the list on the slide.
   const intervals: readonly [node: number, first: number, last: number][] = [
     [4, 59, 4],
     [8, 5, 8],
@@ -28,7 +28,7 @@ describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
     [58, 45, 58],
   ]
 
-  test.each(intervals)('node %i maps [%i, %i]', (node, first, last) => {
+  test.each(intervals)('node %i owns the range [%i, %i]', (node, first, last) => {
     const keys = everyId.filter((key) => ownerOf(key, LECTURE_NODES) === node)
     const expected = everyId.filter((key) =>
       first <= last ? first <= key && key <= last : key >= first || key <= last,
@@ -36,7 +36,7 @@ describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
     expect(keys).toEqual(expected)
   })
 
-  test('a ring that starts with all 64 keys stores each on its node', () => {
+  test('a ring that starts with all 64 keys stores each key on its owner', () => {
     const keys = Object.fromEntries(everyId.map((key) => [key, `V${key}`]))
     const { nodes } = chordResult(chordScenario([], { config: { keys } }))
     expect(nodes.map(({ id }) => id)).toEqual([...LECTURE_NODES])
@@ -45,7 +45,7 @@ describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
     }
   })
 
-  test('key 14 lives on node 15: get(14) from 8 finds V14 there (slide 10)', () => {
+  test('get(14) from node 8 finds V14 on node 15 (slide 10)', () => {
     const { node, operations } = chordResult(publicScenario('chord-key-mapping'))
     expect(node(15).keys).toEqual({ 14: 'V14' })
     expect(operations[0]).toEqual({
@@ -60,7 +60,7 @@ describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
     })
   })
 
-  test('a put to 62 wraps around to node 4, and a get finds it (slide 10: node 4 maps [59, 4])', () => {
+  test('a put of key 62 wraps around to node 4, and a get finds it (slide 10: node 4 owns [59, 4])', () => {
     const { node, operations } = chordResult(publicScenario('chord-key-mapping'))
     expect(node(4).keys).toEqual({ 62: 'V62' })
     expect(operations.slice(1)).toMatchObject([
@@ -69,7 +69,7 @@ describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
     ])
   })
 
-  test('every key looked up from every node is found on its owner', () => {
+  test("a lookup of any key from any node finds the key's owner", () => {
     const actions = LECTURE_NODES.flatMap((from) => everyId.map((key) => ({ do: 'lookup', from, key })))
     const { operations } = chordResult(chordScenario(actions))
     expect(operations).toHaveLength(8 * 64)
@@ -79,7 +79,7 @@ describe('D2, D3 (CS162 slides 9 and 10): keys on nodes', () => {
   })
 })
 
-describe('C1 (CS162 slide 13): lookup(37) by successor pointers', () => {
+describe('C1 (CS162 slide 13): lookup(37) using successor pointers', () => {
   test('goes 4 → 8 → 15 → 20 → 32 → 35 → 44, and node 44 is responsible', () => {
     const { operations } = chordResult(publicScenario('chord-lookup-37'))
     expect(operations).toEqual([
@@ -96,7 +96,7 @@ describe('C1 (CS162 slide 13): lookup(37) by successor pointers', () => {
     ])
   })
 
-  test('each hop is one message to the successor; the last one is the answer to node 4', () => {
+  test('each hop is one message to the successor, and the last message is the reply to node 4', () => {
     const recording = recordedChord(publicScenario('chord-lookup-37'))
     expect(recording.messages.map(({ from, to, message }) => [from, to, (message as ChordMessage).kind])).toEqual([
       [4, 8, 'query'],
@@ -111,12 +111,12 @@ describe('C1 (CS162 slide 13): lookup(37) by successor pointers', () => {
     expect([...new Set(labels)].join('; ')).toMatchInlineSnapshot(`"lookup(37); owner = 44"`)
   })
 
-  test('a node answers for its own keys at once, with no message', () => {
+  test('a node answers a lookup of its own key immediately, without a message', () => {
     const { operations, steps } = chordResult(chordScenario([{ do: 'lookup', from: 44, key: 37 }]))
     expect([steps, operations[0]?.path, operations[0]?.hops]).toEqual([1, [44], 0])
   })
 
-  test('the longest way is once around: from the owner’s successor', () => {
+  test("the longest path starts at the owner's successor and goes once around the ring", () => {
     const { operations } = chordResult(chordScenario([{ do: 'lookup', from: 58, key: 37 }]))
     expect(operations[0]).toMatchObject({ path: [58, 4, 8, 15, 20, 32, 35, 44], hops: 7 })
   })
@@ -131,7 +131,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   }
   const message = (step: number) => label(recording.step(step)?.input as ChordMessage)
 
-  // Slide → the step that ends at it, and the pointers that the slide shows.
+  // For each slide, the step that leads to it and the pointers that it shows.
   const slides: readonly [
     slide: number,
     step: number,
@@ -155,12 +155,15 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     [28, 16, [58, 44], [4, 50], [50, 35]],
   ]
 
-  test.each(slides)('slide %i, after step %i: 50 has %j, 58 has %j, 44 has %j', (_, step, of50, of58, of44) => {
-    const [show50, show58, show44] = [of50, of58, of44].map(([succ, pred]) => ({ succ, pred }))
-    expect(at(step)).toEqual({ 50: show50, 58: show58, 44: show44 })
-  })
+  test.each(slides)(
+    'slide %i, after step %i: node 50 has %j, node 58 has %j, node 44 has %j',
+    (_, step, of50, of58, of44) => {
+      const [show50, show58, show44] = [of50, of58, of44].map(([succ, pred]) => ({ succ, pred }))
+      expect(at(step)).toEqual({ 50: show50, 58: show58, 44: show44 })
+    },
+  )
 
-  test('passes through the slides’ states in order, and through no other', () => {
+  test('the run passes through exactly the states on the slides, in order', () => {
     const seen = Array.from({ length: recording.length }, (_, i) => JSON.stringify(at(i + 1)))
     const distinct = seen.filter((state, i) => state !== seen[i - 1])
     const shown = slides.map(([, step]) => JSON.stringify(at(step)))
@@ -168,7 +171,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     expect(distinct).toHaveLength(5)
   })
 
-  test('before slide 15 there is no node 50, and the ring is that of slide 10', () => {
+  test('before slide 15, node 50 does not exist and the ring matches slide 10', () => {
     const start = recording.frame(0)
     expect(start.state(50)).toBeUndefined()
     LECTURE_NODES.forEach((id, i) => {
@@ -179,7 +182,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     })
   })
 
-  test('slide 16: join(50) goes to 15 and is routed to 44, which returns 58', () => {
+  test('slide 16: join(50) goes to node 15 and is routed to node 44, which returns node 58', () => {
     const route = [1, 2, 3, 4, 5].map((id) => recording.message(id))
     expect(route.map((record) => [record?.from, record?.to])).toEqual([
       [50, 15],
@@ -193,7 +196,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     expect(recording.step(7)).toMatchObject({ node: 50, from: 44, input: { kind: 'joined', successor: 58 } })
   })
 
-  test('slides 17 and 18: 50.stabilize() asks 58; x = 44 is not in (50, 58), so succ stays 58', () => {
+  test('slides 17 and 18: node 50 stabilizes and keeps successor 58, because x = 44 is not in (50, 58)', () => {
     expect(recording.step(8)).toMatchObject({ kind: 'command', node: 50, input: { do: 'stabilize' } })
     expect(recording.step(9)).toMatchObject({ node: 58, input: { kind: 'askPredecessor' } })
     expect(message(9)).toMatchInlineSnapshot(`"pred?"`)
@@ -205,7 +208,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     })
   })
 
-  test('slides 19 to 21: notify(50) goes to 58; 50 is in (44, 58), so pred of 58 is 50', () => {
+  test('slides 19 to 21: node 58 receives notify(50) and sets its predecessor to 50, because 50 is in (44, 58)', () => {
     expect(recording.frame(10).inFlight).toMatchObject([{ from: 50, to: 58, message: { kind: 'notify', node: 50 } }])
     expect(recording.step(11)?.notes.find((note) => note.line === 'notify.if')).toMatchObject({
       value: '50 ∈ (44, 58)',
@@ -213,13 +216,13 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     })
   })
 
-  test('the narration at slide 19 tells the change that the arrival of notify(50) will make', () => {
+  test('the narration at slide 19 explains why node 50 sends notify(50)', () => {
     expect(plain(captionOf(recording.frame(10), chord, ''))).toMatchInlineSnapshot(
       `"Node 50 keeps node 58 as its successor, because node 44 does not lie between them. It sends notify(50) to announce itself to node 58."`,
     )
   })
 
-  test('slides 22 to 24: 44.stabilize() asks 58; x = 50 is in (44, 58), so succ of 44 is 50', () => {
+  test('slides 22 to 24: node 44 stabilizes and sets its successor to 50, because x = 50 is in (44, 58)', () => {
     expect(recording.step(13)).toMatchObject({ kind: 'command', node: 44, input: { do: 'stabilize' } })
     expect(recording.step(15)).toMatchObject({ node: 44, input: { kind: 'predecessor', predecessor: 50 } })
     expect(recording.step(15)?.notes.find((note) => note.line === 'stabilize.if')).toMatchObject({
@@ -228,7 +231,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     })
   })
 
-  test('slides 25 to 27: notify(44) goes to 50, whose pred is nil: it becomes 44', () => {
+  test('slides 25 to 27: node 50 receives notify(44) and changes its predecessor from nil to 44', () => {
     expect(recording.frame(15).inFlight).toMatchObject([{ from: 44, to: 50, message: { kind: 'notify', node: 44 } }])
     expect(recording.step(16)?.notes.find((note) => note.line === 'notify.if')).toMatchObject({
       value: 'pred = nil',
@@ -248,7 +251,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     expect(recording.milestones.at(-1)?.label).toMatchInlineSnapshot(`"Join complete"`)
   })
 
-  test('it is ideal at the end only: while 50 joins, a pointer is missing', () => {
+  test('the ring is not ideal while node 50 joins, and is ideal again at the last step', () => {
     const index = chord.suite.properties.findIndex(({ name }) => name === 'Ideal')
     const ideal = Array.from({ length: 17 }, (_, cursor) => {
       const verdict = recording.frame(cursor).verdicts[index]
@@ -257,7 +260,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     expect(ideal).toEqual([true, ...Array.from({ length: 15 }, () => false), true])
   })
 
-  test('58 hands the keys 46 and 48 to 50, and keeps 53 and 55 (slide 9)', () => {
+  test('node 58 transfers keys 46 and 48 to node 50 and keeps keys 53 and 55 (slide 9)', () => {
     const { node } = chordResult(scenario)
     expect([node(50).keys, node(58).keys]).toEqual([
       { 46: 'V46', 48: 'V48' },
@@ -266,8 +269,8 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 })
 
-describe('a lost notify (slide 19, interrupted)', () => {
-  test('58 keeps pred 44 when notify(50) is dropped; the second stabilize(50) repairs it', () => {
+describe('a lost notify message (slide 19)', () => {
+  test('node 58 keeps predecessor 44 when notify(50) is dropped, and the second stabilize(50) repairs it', () => {
     const recording = recordedChord(publicScenario('chord-lost-notify'))
     const dropped = recording.steps.find((step) => step.kind === 'drop')
     expect(dropped).toMatchObject({ input: { kind: 'notify', node: 50 }, milestone: { kind: 'mark' } })
@@ -279,7 +282,7 @@ describe('a lost notify (slide 19, interrupted)', () => {
     expect(node(58)).toMatchObject({ predecessor: 50, successor: 4 })
   })
 
-  test('without the second try, 44 never learns of 50, and the ring goes on around it', () => {
+  test('without a second stabilize, node 44 never learns about node 50 and the ring bypasses it', () => {
     const { node, properties } = chordResult(
       chordScenario([
         { do: 'join', node: 50, via: 15 },

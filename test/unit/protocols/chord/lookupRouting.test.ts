@@ -5,11 +5,11 @@ import { chord } from '../../../../src/protocols/chord/protocol.ts'
 import { settingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { chordResult, chordScenario, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
-describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on the same ring', () => {
+describe('C4 (CS162 slide 29): looking up key 42 from node 80, with fingers and with successors only', () => {
   const scenario = publicScenario('chord-lookup-42')
   const recording = recordedChord(scenario)
 
-  test('by fingers 80 → 20 → 32 → 45, by successors 80 → 96 → 112 → 20 → 32 → 45', () => {
+  test('the path is 80 → 20 → 32 → 45 with fingers, and 80 → 96 → 112 → 20 → 32 → 45 with successors only', () => {
     const { operations } = chordResult(scenario)
     expect(operations).toMatchObject([
       { routing: 'finger', owner: 45, path: [80, 20, 32, 45], hops: 3, ok: true },
@@ -17,7 +17,7 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
     ])
   })
 
-  test('the milestones name both lookups, their owner and their hops', () => {
+  test('the milestones name both lookups, the owner and the hop counts', () => {
     expect(recording.milestones).toMatchObject([
       { kind: 'mark' },
       { id: 'findOwner(45, 3)' },
@@ -34,7 +34,7 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
     `)
   })
 
-  test('80 tries finger 6 first, and stops there: 20 lies between 80 and 42', () => {
+  test('node 80 checks finger 6 first and stops, because node 20 lies between 80 and 42', () => {
     const notes = recording.step(1)?.notes.filter(({ line }) => line?.startsWith('closest.'))
     expect(notes).toMatchObject([
       { line: 'closest.if', outcome: true, candidate: { node: 20, key: 42, isDead: false } },
@@ -44,7 +44,7 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
     expect(notes?.map(({ value }) => value).join('; ')).toMatchInlineSnapshot(`"20 ∈ (80, 42); i = 6; 20"`)
   })
 
-  test('20 tries 96, 80 and 45 in vain, each once, before it stops at 32', () => {
+  test('node 20 rejects nodes 96, 80 and 45, checking each once, and then chooses node 32', () => {
     const notes = recording.step(2)?.notes.filter(({ line }) => line === 'closest.if')
     expect(notes?.map(({ value, outcome }) => [value, outcome])).toEqual([
       ['96 ∈ (20, 42)', false],
@@ -61,13 +61,13 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
     )
   })
 
-  test('a lookup by successors names the next node beside its line', () => {
+  test('a successor-only lookup shows the next node beside its pseudocode line', () => {
     const note = recording.step(6)?.notes.find(({ line }) => line === 'lookup.successor')
     expect(note?.value).toContain('96')
     expect(note?.value).toMatchInlineSnapshot(`"n′ = 96"`)
   })
 
-  test('the listing has the line that a lookup by successors runs', () => {
+  test('the listing contains every line that a successor-only lookup runs', () => {
     const lines = listing(settingsOf(scenario), usesOf(scenario.actions)).flatMap((one) => one.lines)
     const run = recording.steps.flatMap(({ notes }) => notes.flatMap(({ line }) => (line ? [line] : [])))
     expect(run).toContain('lookup.successor')
@@ -75,7 +75,7 @@ describe('C4 (CS162 slide 29): key 42 from 80, by fingers and by successors on t
   })
 })
 
-test('without a routing of its own a lookup travels as the ring does', () => {
+test("a lookup that specifies no routing uses the ring's routing", () => {
   const [own, other] = chordResult(
     chordScenario([
       { do: 'lookup', from: 4, key: 37 },
@@ -87,7 +87,7 @@ test('without a routing of its own a lookup travels as the ring does', () => {
   expect(other).toMatchObject({ routing: 'finger', hops: 4, path: [4, 20, 32, 35, 44] })
 })
 
-test('an iterative lookup by fingers names how each node on the way came to its answer', () => {
+test('the narration of an iterative lookup with fingers explains how each node chose the next hop', () => {
   const recording = recordedChord(
     chordScenario([{ do: 'lookup', from: 80, key: 42 }], {
       config: { bits: 7, nodes: [20, 32, 45, 80, 96, 112], routing: 'finger', mode: 'iterative' },
@@ -107,7 +107,7 @@ test('an iterative lookup by fingers names how each node on the way came to its 
   expect(recording.step(2)?.notes.some(({ line }) => line === 'closest.if')).toBe(true)
 })
 
-test('after a timeout the finger that did not answer is passed over, and the sentence goes on with "It"', () => {
+test('after a timeout, the lookup skips the finger that did not reply, and the narration continues with "It"', () => {
   const recording = recordedChord(
     chordScenario(
       [
@@ -128,6 +128,6 @@ test('after a timeout the finger that did not answer is passed over, and the sen
   expect(step?.notes.find(({ line }) => line === 'closest.if')?.value).toMatchInlineSnapshot(`"20 is alive"`)
 })
 
-test('a routing that does not exist is a fault of its field', () => {
+test('an unknown routing is a validation error of the routing field', () => {
   expect(() => chordScenario([{ do: 'lookup', from: 4, key: 37, routing: 'telepathy' }])).toThrow(/routing/)
 })

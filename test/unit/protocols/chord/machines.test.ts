@@ -4,7 +4,7 @@ import { idOfName } from '../../../../src/protocols/dht/naming.ts'
 import { chordResult, chordScenario, publicScenario } from '../../../support/scenarios.ts'
 
 describe('virtual nodes (Stoica et al. 2003, section VI-A): the machine of each identifier', () => {
-  test('hashed: those of machine 2 come from the names of machine 2', () => {
+  test('with hashed placement, the identifiers of machine 2 are hashes of its names', () => {
     const scenario = publicScenario('chord-virtual-nodes')
     const machines = machinesOf(scenario)
     expect([...machines.values()].filter((machine) => machine === 2)).toHaveLength(4)
@@ -12,20 +12,23 @@ describe('virtual nodes (Stoica et al. 2003, section VI-A): the machine of each 
     expect(machines.get(idOfName('node 2/3', 10))).toBe(2)
   })
 
-  test.each(['hash', 'even', 'random'])('placed by %s: every node of the ring has its machine', (placement) => {
-    const scenario = chordScenario([], {
-      seed: 9,
-      config: { bits: 12, nodes: { count: 6, placement }, virtualNodes: 5 },
-    })
-    const machines = machinesOf(scenario)
-    const ids = chordResult(scenario).nodes.map(({ id }) => id)
-    expect([...machines.keys()].sort((a, b) => a - b)).toEqual(ids)
-    for (let machine = 0; machine < 6; machine++) {
-      expect([...machines.values()].filter((one) => one === machine)).toHaveLength(5)
-    }
-  })
+  test.each(['hash', 'even', 'random'])(
+    'with %s placement, every node in the ring belongs to a machine',
+    (placement) => {
+      const scenario = chordScenario([], {
+        seed: 9,
+        config: { bits: 12, nodes: { count: 6, placement }, virtualNodes: 5 },
+      })
+      const machines = machinesOf(scenario)
+      const ids = chordResult(scenario).nodes.map(({ id }) => id)
+      expect([...machines.keys()].sort((a, b) => a - b)).toEqual(ids)
+      for (let machine = 0; machine < 6; machine++) {
+        expect([...machines.values()].filter((one) => one === machine)).toHaveLength(5)
+      }
+    },
+  )
 
-  test('where each machine has one identifier there is nothing to tell apart', () => {
+  test('the mapping is empty if each machine has only one identifier', () => {
     expect(machinesOf(chordScenario([])).size).toBe(0)
   })
 })

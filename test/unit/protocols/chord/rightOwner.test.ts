@@ -24,7 +24,7 @@ test('a lookup that skips a live node of a broken ring is not ok', () => {
   expect(operations).toMatchObject([{ owner: 120, ok: false }])
 })
 
-test('a node that is not on the ring yet is the right owner of its keys', () => {
+test('a node that the ring does not point to yet is still the correct owner of its keys', () => {
   const state = { 8: { successors: [20], predecessor: 4 } }
   const { operations } = chordResult(chordScenario([{ do: 'lookup', from: 15, key: 14 }], { config: { state } }))
   expect(operations).toMatchObject([{ owner: 15, ok: true }])

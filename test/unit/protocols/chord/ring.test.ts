@@ -7,7 +7,7 @@ import { emptyState } from '../../../../src/protocols/chord/state.ts'
 import { principals, survey } from '../../../../src/protocols/chord/survey.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
-/** A ring made by hand: each node's successor, predecessor and keys; dead nodes stand in `down`. */
+/** Builds a ring from each node's successor, predecessor and keys. `down` lists the crashed nodes. */
 function world(
   nodes: Readonly<Record<number, readonly [succ: number | null, pred: number | null, keys?: readonly number[]]>>,
   down: readonly number[] = [],
@@ -35,7 +35,7 @@ function world(
   }
 }
 
-/** A ring of live nodes with successor lists, and right predecessors. */
+/** Builds a ring with the given successor lists and correct predecessors. */
 function withLists(lists: Readonly<Record<number, readonly number[]>>, down: readonly number[] = []) {
   const ids = Object.keys(lists).map(Number)
   const live = ids.filter((id) => !down.includes(id))
@@ -47,7 +47,7 @@ function withLists(lists: Readonly<Record<number, readonly number[]>>, down: rea
   return ring
 }
 
-/** The properties that are violated, with where. */
+/** Returns each violated property with the nodes or keys that violate it. */
 function violated(ring: World<ChordState>): Record<string, readonly (number | string)[]> {
   const verdicts = chordProperties.check(ring)
   return Object.fromEntries(
@@ -58,22 +58,22 @@ function violated(ring: World<ChordState>): Record<string, readonly (number | st
   )
 }
 
-/** What stands in the way of one property; undefined when it holds. */
+/** Returns the nodes or keys that violate one property, or undefined if it holds. */
 const where = (name: string, ring: World<ChordState>) => violated(ring)[name]
 
-describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)', () => {
-  test('an ideal ring violates none', () => {
+describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 2002)', () => {
+  test('an ideal ring violates no property', () => {
     expect(violated(world({ 4: [20, 32, [2, 33]], 20: [32, 4, [20, 5]], 32: [4, 20] }))).toEqual({})
   })
 
-  test('neither does a ring of one, with or without itself as predecessor, nor an empty world', () => {
+  test('an empty ring and a one-node ring, with or without a predecessor, violate no property', () => {
     expect(violated(world({ 4: [4, 4, [9]] }))).toEqual({})
     expect(violated(world({ 4: [4, null] }))).toEqual({})
     expect(violated(world({}))).toEqual({})
     expect(violated(world({ 4: [4, 4] }, [4]))).toEqual({})
   })
 
-  test('two rings: AtMostOneRing names the nodes of the second, and each skips the other', () => {
+  test('with two rings, AtMostOneRing reports the nodes of the second ring, and each ring skips the other', () => {
     const two = world({ 4: [32, 32], 32: [4, 4], 20: [58, 58], 58: [20, 20] })
     expect(where('AtMostOneRing', two)).toEqual([20, 58])
     expect(where('ValidSuccessorList', two)).toEqual([4, 20, 32, 58])
@@ -81,14 +81,14 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
     expect(where('Ideal', two)).toEqual([4, 20, 32, 58])
   })
 
-  test('Zave 2017, OrderedRing: no member lies between one and its best successor; 10↔30 and 20↔40 interleave', () => {
+  test('OrderedRing (Zave 2017) is violated by the interleaved rings 10↔30 and 20↔40, whose pointers skip members', () => {
     const interleaved = world({ 10: [30, 30], 30: [10, 10], 20: [40, 40], 40: [20, 20] })
     expect(where('OrderedRing', interleaved)).toEqual([10, 20, 30, 40])
-    // Three different nodes are meant: one that is a ring by itself points past nobody.
+    // The property is about three distinct nodes, so a one-node ring does not skip any node.
     expect(where('OrderedRing', world({ 10: [10, 10], 20: [20, 20] }))).toBeUndefined()
   })
 
-  test('without a live node there is nothing to judge, and without keys none is found', () => {
+  test('all properties are undecided without a live node, and EveryKeyFound is undecided without keys', () => {
     const verdictsOf = (ring: World<ChordState>) => chordProperties.check(ring)
     for (const ring of [world({}), world({ 4: [4, 4] }, [4])]) {
       expect(new Set(verdictsOf(ring).map(outcomeOf))).toEqual(new Set(['undecided']))
@@ -98,11 +98,11 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
     const withoutKeys = verdictsOf(world({ 4: [4, 4] }))[found]
     expect(withoutKeys?.isUndecided).toBe(true)
     expect(withoutKeys?.outside).toMatchInlineSnapshot(`"no keys stored"`)
-    // A key that all nodes took with them is lost, not absent.
+    // A key that exists only on crashed nodes counts as lost.
     expect(where('EveryKeyFound', world({ 4: [4, 4, [2]] }, [4]))).toEqual([2])
   })
 
-  test('a disordered ring passes zero twice: OrderedRing names who points past another', () => {
+  test('in a ring that passes zero twice, OrderedRing reports the nodes that point past another node', () => {
     const disordered = world({ 4: [32, 20], 32: [20, 4], 20: [58, 32], 58: [4, 20] })
     expect(where('OrderedRing', disordered)).toEqual([4, 20, 32])
     expect(where('AtMostOneRing', disordered)).toBeUndefined()
@@ -110,7 +110,7 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
     expect(where('SuccessorsCorrect', disordered)).toEqual([4, 20, 32])
   })
 
-  test('a dead successor breaks the only ring: AtLeastOneRing and ConnectedAppendages name who is left', () => {
+  test('when a dead successor breaks the only ring, AtLeastOneRing and ConnectedAppendages report the remaining nodes', () => {
     const broken = world({ 4: [20, 32], 20: [32, 4], 32: [4, 20] }, [32])
     expect(where('AtLeastOneRing', broken)).toEqual([4, 20])
     expect(where('ConnectedAppendages', broken)).toEqual([4, 20])
@@ -118,7 +118,7 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
     expect(where('PredecessorsCorrect', broken)).toEqual([4])
   })
 
-  test('an appendage leads to the ring: it is no fault, but not ideal', () => {
+  test('an appendage that leads to the ring violates no invariant, but the ring is not ideal', () => {
     const joining = world({ 4: [20, 32], 20: [32, 4], 32: [4, 20], 25: [32, null], 22: [25, null] })
     expect(violated(joining)).toEqual({
       SuccessorsCorrect: [20],
@@ -127,62 +127,62 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
     })
   })
 
-  test('an appendage that leads nowhere: ConnectedAppendages names it and those behind it', () => {
+  test('ConnectedAppendages reports all nodes of an appendage that does not lead to the ring', () => {
     const lost = world({ 4: [20, 20], 20: [4, 4], 25: [30, null], 22: [25, null], 30: [40, null], 40: [4, 20] }, [40])
     expect(where('ConnectedAppendages', lost)).toEqual([22, 25, 30])
     expect(where('AtLeastOneRing', lost)).toBeUndefined()
   })
 
-  test('a node that has asked to join and has no successor yet is no lost appendage', () => {
+  test('a joining node without a successor does not count as a disconnected appendage', () => {
     const asking = world({ 4: [20, 20], 20: [4, 4], 25: [null, null] })
     expect(where('ConnectedAppendages', asking)).toBeUndefined()
     expect(where('Ideal', asking)?.toSorted()).toEqual([20, 25, 4])
   })
 
-  test('a successor that does not exist is as bad as a dead one', () => {
+  test('a successor that does not exist is treated as dead', () => {
     expect(where('AtLeastOneRing', world({ 4: [9, null] }))).toEqual([4])
   })
 
-  test('a skipped member: ValidSuccessorList names who points past it', () => {
-    // 4 → 32 passes 20, which is on the cycle by way of 58 → 20 → 32.
+  test('ValidSuccessorList reports the nodes that skip a member', () => {
+    // The pointer 32 → 4 skips node 58, 4 → 58 skips nodes 20 and 32, and 58 → 20 skips node 4.
     const skipping = world({ 4: [58, 58], 58: [20, 20], 20: [32, 4], 32: [4, 20] })
     expect(where('ValidSuccessorList', skipping)).toEqual([4, 32, 58])
   })
 
-  test('a key on the wrong node: EveryKeyFound names the key', () => {
+  test('EveryKeyFound reports a key that is stored on the wrong node', () => {
     const misplaced = world({ 4: [20, 32, [21]], 20: [32, 4, [15, 40]], 32: [4, 20] })
     expect(violated(misplaced)).toEqual({ EveryKeyFound: [21, 40] })
   })
 
-  test('a key that its owner has too is found, wherever else it lies', () => {
+  test('a key is found if its owner stores it, regardless of other replicas', () => {
     expect(violated(world({ 4: [20, 20, [15]], 20: [4, 4, [15]] }))).toEqual({})
   })
 
-  test('a key at an appendage is found where the ring looks for it, or not', () => {
+  test('a key on an appendage is found only if its owner in the ring stores it', () => {
     const nodes = { 4: [20, 20], 20: [4, 4] } as const
     expect(where('EveryKeyFound', world({ ...nodes, 15: [20, null, [10]] }))).toEqual([10])
     expect(where('EveryKeyFound', world({ ...nodes, 20: [4, 4, [10]], 15: [20, null] }))).toBeUndefined()
   })
 
-  test('a key that only a dead node had is not found; one with another copy is', () => {
+  test('a key that only a dead node stores is not found, but a key with a live replica is', () => {
     const nodes = (keys: readonly number[]) => world({ 4: [20, 20], 20: [4, 4, keys], 15: [20, 4, [10]] }, [15])
     expect(where('EveryKeyFound', nodes([]))).toEqual([10])
     expect(where('EveryKeyFound', nodes([10]))).toBeUndefined()
   })
 
-  test('a wrong predecessor: PredecessorsCorrect and Ideal name it, and nothing else is wrong', () => {
+  test('a wrong predecessor violates only PredecessorsCorrect and Ideal', () => {
     expect(violated(world({ 4: [20, 32], 20: [32, 32], 32: [4, null] }))).toEqual({
       PredecessorsCorrect: [20, 32],
       Ideal: [20, 32],
     })
   })
 
-  test('the survey lists live nodes, the ring and its cycles in order', () => {
+  test('the survey lists the live nodes, the ring and its cycles in order', () => {
     const { live, ring, cycles } = survey(world({ 32: [4, 4], 4: [32, 32], 20: [32, null], 8: [4, 1] }, [8]))
     expect([live, ring, cycles]).toEqual([[4, 20, 32], [4, 32], [[4, 32]]])
   })
 
-  test('every property can fail, and says what it means', () => {
+  test('every property can be violated and has a label and a description', () => {
     const broken = [
       world({ 4: [9, null, [7]] }),
       world({ 4: [32, 32], 32: [4, 4], 20: [58, 58], 58: [20, 20] }),
@@ -198,23 +198,26 @@ describe('properties on rings made by hand (Zave 2017; Liben-Nowell et al. 2002)
   })
 })
 
-describe('the ring at the start', () => {
+describe('the initial ring', () => {
   test('nodes may be given in any order', () => {
     expect(chordResult(chordScenario([], { config: { nodes: [58, 4, 20] } })).properties).toMatchObject({
       Ideal: 'holds',
     })
   })
 
-  test.each(['even', 'random'] as const)('{count, placement: "%s"} gives that many nodes, ideal', (placement) => {
-    for (const count of [0, 1, 2, 7, 64]) {
-      const { nodes, properties } = chordResult(chordScenario([], { config: { nodes: { count, placement } } }))
-      expect([nodes.length, new Set(nodes.map(({ id }) => id)).size]).toEqual([count, count])
-      expect(nodes.every(({ id }) => id >= 0 && id < 64)).toBe(true)
-      expect(properties.Ideal).toBe(count === 0 ? 'undecided' : 'holds')
-    }
-  })
+  test.each(['even', 'random'] as const)(
+    '{count, placement: "%s"} creates an ideal ring with that many nodes',
+    (placement) => {
+      for (const count of [0, 1, 2, 7, 64]) {
+        const { nodes, properties } = chordResult(chordScenario([], { config: { nodes: { count, placement } } }))
+        expect([nodes.length, new Set(nodes.map(({ id }) => id)).size]).toEqual([count, count])
+        expect(nodes.every(({ id }) => id >= 0 && id < 64)).toBe(true)
+        expect(properties.Ideal).toBe(count === 0 ? 'undecided' : 'holds')
+      }
+    },
+  )
 
-  test('even placement spreads the nodes, random placement follows the seed', () => {
+  test('even placement spaces the nodes equally, and random placement depends on the seed', () => {
     const ids = (nodes: object, seed = 1) =>
       chordResult(chordScenario([], { seed, config: { nodes } })).nodes.map(({ id }) => id)
     expect(ids({ count: 4, placement: 'even' })).toEqual([0, 16, 32, 48])
@@ -222,13 +225,13 @@ describe('the ring at the start', () => {
     expect(ids({ count: 10 }, 2)).not.toEqual(ids({ count: 10 }))
   })
 
-  test('{count} of keys gives that many keys, each on its owner', () => {
+  test('a key count creates that many keys, each on its owner', () => {
     const { nodes, properties } = chordResult(chordScenario([], { config: { keys: { count: 40 } } }))
     expect(nodes.flatMap(({ keys }) => Object.keys(keys))).toHaveLength(40)
     expect(properties.EveryKeyFound).toBe('holds')
   })
 
-  test('the workload is the same whatever happens in the network', () => {
+  test('the generated nodes and keys do not depend on the network settings', () => {
     const config = { nodes: { count: 10 }, keys: { count: 10 } }
     const start = (network: object) => {
       const { kernel } = chordRun(chordScenario([], { network, config }))
@@ -238,32 +241,33 @@ describe('the ring at the start', () => {
   })
 })
 
-describe('who comes and goes', () => {
+describe('joins, leaves and crashes', () => {
   const maintain = { do: 'maintain', rounds: 3 }
   const keys = { 46: 'V46', 48: 'V48', 55: 'V55' }
 
-  test('joins one after the other, with maintenance, give an ideal ring with every key in place', () => {
+  test('sequential joins with maintenance give an ideal ring with every key on its owner', () => {
     const joins = [50, 1, 63, 33, 10].flatMap((node) => [{ do: 'join', node, via: 15 }, maintain])
     const { properties, nodes } = chordResult(chordScenario(joins, { config: { keys } }))
     expect(new Set(Object.values(properties))).toEqual(new Set(['holds']))
     expect(nodes.map(({ id }) => id)).toEqual([1, 4, 8, 10, 15, 20, 32, 33, 35, 44, 50, 58, 63])
   })
 
-  test('a node that leaves hands its keys to its successor, and the ring is ideal at once', () => {
+  test('a leaving node transfers its keys to its successor, and the ring is ideal immediately', () => {
     const { node, properties } = chordResult(chordScenario([{ do: 'leave', node: 58 }], { config: { keys } }))
     expect(node(4)).toMatchObject({ predecessor: 44, keys })
     expect([node(44).successor, node(58).alive]).toEqual([4, false])
     expect([properties.Ideal, properties.EveryKeyFound]).toEqual(['holds', 'holds'])
   })
 
-  test('"all" leave, and nobody is left', () => {
+  test('no node is alive after "all" nodes leave', () => {
     const { nodes, properties } = chordResult(chordScenario([{ do: 'leave', node: 'all' }]))
     expect(nodes.some(({ alive }) => alive)).toBe(false)
     expect([properties.AtLeastOneRing, properties.Ideal]).toEqual(['undecided', 'undecided'])
   })
 
-  test('keys of a leaving node whose successor has a closer predecessor by now are not lost', () => {
-    // 50 has joined between 44 and 58, and 58 knows; 44 does not yet, and leaves.
+  test("a leaving node's keys are not lost if its successor already has a closer predecessor", () => {
+    // Node 50 has joined between nodes 44 and 58 and has notified node 58. Node 44 leaves before it learns about node
+    // 50.
     const { node } = chordResult(
       chordScenario(
         [
@@ -278,8 +282,8 @@ describe('who comes and goes', () => {
     expect(node(58).keys).toEqual({ 55: 'V55' })
   })
 
-  test('keys handed to a node that gets a closer predecessor in the meantime move on to it', () => {
-    // The keys that 58 hands to 52 are held up until 50 stands before 52.
+  test('transferred keys are forwarded if the receiver gets a closer predecessor in the meantime', () => {
+    // The transfer from node 58 to node 52 is delayed until node 50 is the predecessor of node 52.
     const actions = [
       { do: 'join', node: 52, via: 15 },
       { do: 'stabilize', node: 52, at_ms: 100 },
@@ -297,7 +301,7 @@ describe('who comes and goes', () => {
     expect(properties.EveryKeyFound).toBe('holds')
   })
 
-  test('create starts a second ring, which AtMostOneRing tells apart', () => {
+  test('create starts a second ring, which violates AtMostOneRing', () => {
     const { properties, node } = chordResult(chordScenario([{ do: 'create', node: 50 }]))
     expect(node(50)).toMatchObject({ successor: 50, predecessor: null })
     expect(properties).toMatchObject({
@@ -307,7 +311,7 @@ describe('who comes and goes', () => {
     })
   })
 
-  test('"all" fail, and all recover', () => {
+  test('properties are undecided while "all" nodes crash, and the ring is ideal after they recover', () => {
     const all = (...verbs: readonly string[]) => chordScenario(verbs.map((verb) => ({ do: verb, node: 'all' })))
     const recording = recordedChord(all('fail', 'recover'))
     const ideal = chordProperties.properties.findIndex(({ name }) => name === 'SuccessorsCorrect')
@@ -319,7 +323,7 @@ describe('who comes and goes', () => {
     expect(chordResult(all('fail', 'recover')).properties.Ideal).toBe('holds')
   })
 
-  test('maintain fills finger tables by either routing: bits 3, ring 0, 1, 3, and 6 joins', () => {
+  test('maintain fills the finger tables with either routing, after node 6 joins the 3-bit ring 0, 1, 3', () => {
     for (const routing of ['successor', 'finger']) {
       const { nodes } = chordResult(
         chordScenario(
@@ -339,7 +343,7 @@ describe('who comes and goes', () => {
     }
   })
 
-  test('an empty ring starts with create, and others join it', () => {
+  test('create starts a ring from no nodes, and other nodes can join it', () => {
     const { properties, nodes } = chordResult(
       chordScenario(
         [
@@ -355,7 +359,7 @@ describe('who comes and goes', () => {
     expect([properties.Ideal, nodes.length]).toEqual(['holds', 3])
   })
 
-  test('lookups through a node that has failed are lost, with no answer', () => {
+  test('a lookup that reaches a crashed node is lost and gets no reply', () => {
     const { operations } = chordResult(
       chordScenario([
         { do: 'fail', node: 15 },
@@ -367,7 +371,7 @@ describe('who comes and goes', () => {
     for (const { owner, hops, ok } of operations) expect([owner, hops, ok]).toEqual([null, null, false])
   })
 
-  test('keys that are handed over are not found while they are on their way; lost ones are nowhere', () => {
+  test('keys are not found while their transfer is in flight, and no longer exist once it is dropped', () => {
     const recording = recordedChord(
       chordScenario(
         [
@@ -386,13 +390,13 @@ describe('who comes and goes', () => {
     expect(recording.frame(12).verdicts[found]?.outside).toMatchInlineSnapshot(`"no keys stored"`)
   })
 
-  test('placement "hash": identifiers are the leading bits of SHA-1 names (Stoica et al. 2003, IV-B)', () => {
+  test('with placement "hash", identifiers are the leading bits of the SHA-1 of the names (Stoica et al. 2003, IV-B)', () => {
     const scenario = chordScenario([], { config: { bits: 16, nodes: { count: 3, placement: 'hash' } } })
-    // sha1sum of node 0, node 1 and node 2 begins with 32e9, 439d and 2112.
+    // The SHA-1 digests of "node 0", "node 1" and "node 2" begin with 32e9, 439d and 2112.
     expect(chordResult(scenario).nodes.map(({ id }) => id)).toEqual([8466, 13033, 17309])
   })
 
-  test('a node that has left may join again, without the keys that it handed over', () => {
+  test('a node that has left can rejoin and gets its keys back from its successor', () => {
     const { node, properties } = chordResult(
       chordScenario(
         [
@@ -407,7 +411,7 @@ describe('who comes and goes', () => {
     expect(properties.Ideal).toBe('holds')
   })
 
-  test('a node that has failed may join again, and maintenance makes the ring ideal', () => {
+  test('a node that has crashed can rejoin, and maintenance makes the ring ideal', () => {
     const rejoin = [
       { do: 'fail', node: 15 },
       { do: 'join', node: 15, via: 4 },
@@ -416,7 +420,7 @@ describe('who comes and goes', () => {
     expect(chordResult(chordScenario([...rejoin, rounds])).properties.Ideal).toBe('holds')
   })
 
-  test('a node that recovers finds its pointers as they were', () => {
+  test('a node that recovers keeps the pointers that it had before the crash', () => {
     const { node, properties } = chordResult(
       chordScenario([
         { do: 'fail', node: 15 },
@@ -426,7 +430,7 @@ describe('who comes and goes', () => {
     expect([node(15).successor, node(15).predecessor, properties.Ideal]).toEqual([20, 8, 'holds'])
   })
 
-  test('only join and create bring a node into being', () => {
+  test('only join and create add a node', () => {
     const byHand = [
       { do: 'lookup', from: 50, key: 1, at_step: 0 },
       { do: 'stabilize', node: 51, at_step: 0 },
@@ -436,7 +440,7 @@ describe('who comes and goes', () => {
     expect(chordResult(chordScenario(byHand))).toMatchObject({ steps: 0, nodes: { length: 8 } })
   })
 
-  test('put and get from any two nodes meet', () => {
+  test('a get from any node returns the latest put from any other node', () => {
     const { operations } = chordResult(
       chordScenario([
         { do: 'put', from: 20, key: 63, value: 'last' },
@@ -453,7 +457,7 @@ describe('who comes and goes', () => {
     ])
   })
 
-  test('an answer that was right when it was given stays right in the result', () => {
+  test('a lookup result that was correct when it returned is still reported as correct after the ring changes', () => {
     const { operations } = chordResult(
       chordScenario([
         { do: 'lookup', from: 8, key: 14 },
@@ -467,7 +471,7 @@ describe('who comes and goes', () => {
     ])
   })
 
-  test('a wrong answer is called wrong: 44 still points past 50 to 58', () => {
+  test('a lookup returns node 58 instead of node 50 until node 44 has stabilized', () => {
     const { operations } = chordResult(
       chordScenario([
         { do: 'join', node: 50, via: 15 },
@@ -482,32 +486,32 @@ describe('who comes and goes', () => {
 })
 
 describe('successor lists (slide 30; Zave 2012 and 2017)', () => {
-  test('an ideal ring of lists violates none', () => {
+  test('an ideal ring with successor lists violates no property', () => {
     expect(violated(withLists({ 4: [20, 32], 20: [32, 50], 32: [50, 4], 50: [4, 20] }))).toEqual({})
   })
 
-  test('the best successor is the first live entry: a dead head breaks no ring', () => {
+  test('the best successor is the first live entry, so a dead first entry does not break the ring', () => {
     const ring = withLists({ 4: [20, 32], 20: [32, 50], 32: [50, 4], 50: [4, 20] }, [20])
     expect(survey(ring).ring).toEqual([4, 32, 50])
     expect(Object.keys(violated(ring))).toEqual(['SuccessorsCorrect', 'Ideal'])
   })
 
-  test('a list without a live entry: OneLiveSuccessor names its node', () => {
+  test('OneLiveSuccessor reports a node whose list has no live entry', () => {
     const ring = withLists({ 4: [20, 32], 20: [32, 50], 32: [50, 4], 50: [4, 20] }, [20, 32])
     expect(where('OneLiveSuccessor', ring)).toEqual([4])
     expect(where('AtLeastOneRing', ring)).toEqual([4, 50])
   })
 
-  test('ValidSuccessorList: a list may not skip a live node that the node before it knows', () => {
-    // 4 knows 20 and 32; the list of 20, its successor, skips 32.
+  test("ValidSuccessorList forbids a list to skip a live node that is in its predecessor's list", () => {
+    // The list of node 4 contains nodes 20 and 32, but the list of node 20 skips node 32.
     const skipping = withLists({ 4: [20, 32], 20: [50, 4], 32: [50, 4], 50: [4, 20] })
     expect(where('ValidSuccessorList', skipping)).toEqual([20])
-    // Nobody right before 20 knows 32, which joins: nothing is wrong yet.
+    // Node 32 is joining and is not in the list of node 4 yet, so there is no violation.
     const joining = withLists({ 4: [20, 50], 20: [50, 4], 32: [50, 4], 50: [4, 20] })
     expect(where('ValidSuccessorList', joining)).toBeUndefined()
   })
 
-  test('principals are the members that no list skips, around zero too', () => {
+  test('the principals are the members that no list skips, also across identifier 0', () => {
     expect(principals(survey(withLists({ 4: [20, 50], 20: [50, 4], 32: [50, 4], 50: [4, 20] })))).toEqual([4, 20, 50])
     expect(principals(survey(withLists({ 2: [20, 50], 20: [50, 60], 50: [60, 20], 60: [20, 50] })))).toEqual([
       20, 50, 60,

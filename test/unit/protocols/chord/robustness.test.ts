@@ -7,7 +7,7 @@ import { chordResult, chordScenario, type Document, LECTURE_NODES, recordedChord
 const withLists = (actions: readonly Document[], config: Document = {}) =>
   chordScenario(actions, { config: { successors: 3, ...config } })
 
-/** The next `count` of `nodes` after `id`. */
+/** Returns the `count` nodes that follow `id` in the ring. */
 function next(id: number, count: number, nodes: readonly number[]): number[] {
   const at = nodes.indexOf(id)
   return Array.from({ length: count }, (_, j) => nodes[(at + 1 + j) % nodes.length] as number)
@@ -23,7 +23,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     }
   })
 
-  test('the reply to stabilize carries k - 1 successors, and the node that asked puts the answerer before them', () => {
+  test('the reply to stabilize carries k - 1 successors, and the requester puts the replying node in front of them', () => {
     const state = { 44: { successors: [58], predecessor: 35 } }
     const recording = recordedChord(withLists([{ do: 'stabilize', node: 44 }], { state }))
     expect(recording.messages[1]).toMatchObject({
@@ -35,7 +35,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     expect([after?.successor, after?.backups]).toEqual([58, [4, 8]])
   })
 
-  test('a dead successor is replaced by the next one of the list, after a timeout', () => {
+  test('after a timeout, a dead successor is replaced by the next node in the list', () => {
     const recording = recordedChord(
       withLists([
         { do: 'fail', node: 15 },
@@ -52,7 +52,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     )
   })
 
-  test('check_predecessor: a dead predecessor becomes nil, a live one stays', () => {
+  test('check_predecessor sets a dead predecessor to nil and keeps a live predecessor', () => {
     const { node } = chordResult(
       withLists([
         { do: 'fail', node: 15 },
@@ -64,7 +64,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
   })
 
   test.each(['lecture', 'paper', 'corrected'])(
-    'after any single failure maintenance makes the ring ideal, %s',
+    'maintenance makes the ring ideal after any single crash (%s)',
     (variant) => {
       for (const failed of LECTURE_NODES) {
         const { properties } = chordResult(
@@ -86,7 +86,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     ['successor', 'iterative'],
     ['finger', 'recursive'],
     ['finger', 'iterative'],
-  ])('half of the ring fails: lookups go on at the next best node (%s, %s)', (routing, mode) => {
+  ])('when half of the nodes crash, lookups continue at the next best node (%s, %s)', (routing, mode) => {
     const dead = [8, 20, 35, 58]
     const live = LECTURE_NODES.filter((id) => !dead.includes(id))
     const actions = [
@@ -95,11 +95,11 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     ]
     const { operations } = chordResult(withLists(actions, { routing, mode, variant: 'paper' }))
     expect(operations).toHaveLength(24)
-    // The ring's own view of its members decides what is right: each list still has a live node.
+    // Every list still has a live node, so the live nodes form a ring that defines the correct owner.
     for (const { key, owner, ok } of operations) expect([owner, ok]).toEqual([ownerOf(key, live), true])
   })
 
-  test('a query that nobody is left for is answered with a failure, and the run ends', () => {
+  test('a query fails when no node is left to try, and the run ends', () => {
     const { operations } = chordResult(
       withLists([
         { do: 'fail', node: 8 },
@@ -112,7 +112,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     expect(operations).toMatchObject([{ owner: null, hops: null, ok: false, path: [4] }])
   })
 
-  test('a node that recovers waits for nothing that it asked before it crashed', () => {
+  test('a recovered node does not wait for replies to requests that it sent before the crash', () => {
     const { properties } = chordResult(
       withLists([
         { do: 'stabilize', node: 8, at_ms: 0 },
@@ -128,28 +128,31 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
 describe('periodic maintenance', () => {
   const maintenance = { stabilize_ms: 100, fixFingers_ms: 50, checkPredecessor_ms: 150 }
 
-  test.each(['lecture', 'paper', 'corrected'])('repairs the ring by itself after joins and failures, %s', (variant) => {
-    const { properties } = chordResult(
-      chordScenario(
-        [
-          { do: 'join', node: 50, via: 15 },
-          { do: 'fail', node: 20, at_ms: 500 },
-          { do: 'fail', node: 44, at_ms: 900 },
-        ],
-        { config: { successors: 3, variant, routing: 'finger', maintenance }, until_ms: 8000 },
-      ),
-    )
-    expect(Object.entries(properties).filter(([, outcome]) => outcome === 'violated')).toEqual([])
-  })
+  test.each(['lecture', 'paper', 'corrected'])(
+    'repairs the ring automatically after joins and crashes (%s)',
+    (variant) => {
+      const { properties } = chordResult(
+        chordScenario(
+          [
+            { do: 'join', node: 50, via: 15 },
+            { do: 'fail', node: 20, at_ms: 500 },
+            { do: 'fail', node: 44, at_ms: 900 },
+          ],
+          { config: { successors: 3, variant, routing: 'finger', maintenance }, until_ms: 8000 },
+        ),
+      )
+      expect(Object.entries(properties).filter(([, outcome]) => outcome === 'violated')).toEqual([])
+    },
+  )
 
-  test('the run ends when nothing is left to do, though timers go on', () => {
+  test('the run ends when no work is left, although the timers keep firing', () => {
     const { steps, time_us } = chordResult(
       chordScenario([{ do: 'lookup', from: 4, key: 37 }], { config: { maintenance } }),
     )
     expect([steps > 8, time_us]).toEqual([true, 70_000])
   })
 
-  test('the interval may be drawn between two bounds', () => {
+  test('the interval can be drawn at random between two bounds', () => {
     const scenario = chordScenario([], {
       config: { nodes: [4, 20], maintenance: { stabilize_ms: { min: 100, max: 200 } } },
       until_ms: 20_000,
@@ -162,7 +165,7 @@ describe('periodic maintenance', () => {
   })
 })
 
-test('slide 13 has no timeouts: a lookup that meets a dead node is lost, and the step says that no answer comes', () => {
+test('without timeouts (slide 13), a lookup sent to a dead node is lost, and the narration says that there is no retry', () => {
   const lost = (successors: number) => {
     const recording = recordedChord(
       chordScenario(
@@ -185,7 +188,7 @@ test('slide 13 has no timeouts: a lookup that meets a dead node is lost, and the
   expect(lost(2)).toMatchInlineSnapshot(`"The message lookup(42) from node 80 is lost, because node 20 is down."`)
 })
 
-test('a node that answers in the place of a dead owner holds a copy, until it knows the key to be its own', () => {
+test('a node that replies for a dead owner is described as a replica holder until it learns that it owns the key', () => {
   const recording = recordedChord(
     withLists(
       [
@@ -212,15 +215,15 @@ test('a node that answers in the place of a dead owner holds a copy, until it kn
   expect(recording.milestones.at(-1)?.id).toBe('read(20, 14)')
 })
 
-describe('a join as in the simulator of Stoica et al. 2003', () => {
+describe('joining as in the simulator of Stoica et al. 2003', () => {
   const config = { successors: 3, variant: 'paper' }
 
-  test('the new node takes over the list of its successor and stabilizes at once', () => {
+  test("the new node copies its successor's list and stabilizes immediately", () => {
     const { node } = chordResult(chordScenario([{ do: 'join', node: 50, via: 15 }], { config }))
     expect([node(50).successors, node(58).predecessor]).toEqual([[58, 4, 8], 50])
   })
 
-  test('it fails where the successor is dead, says so, and can be tried again', () => {
+  test('the join fails with a milestone if the successor is dead, and can be retried', () => {
     const actions = [
       { do: 'fail', node: 58 },
       { do: 'join', node: 50, via: 15, mark: 'first' },

@@ -10,7 +10,7 @@ const lectureNode = chordNode(settingsOf(chordScenario([])))
 
 type Sent = [to: number, message: ChordMessage]
 
-/** Runs one handler of a node by itself. */
+/** Creates a node whose handlers can be called in isolation. */
 function on(self: number, state: Partial<ChordState>) {
   const n: ChordState = { ...emptyState(), ...state }
   const sent: Sent[] = []
@@ -52,11 +52,11 @@ describe('C2 (CS162 slide 14): n.stabilize()', () => {
     expect(on(44, { successor: 58 }).command({ do: 'stabilize' }).sent).toEqual([[58, { kind: 'askPredecessor' }]])
   })
 
-  test('a node without a successor cannot', () => {
+  test('does nothing on a node without a successor', () => {
     expect(on(44, {}).command({ do: 'stabilize' }).sent).toEqual([])
   })
 
-  test('the successor answers with its predecessor, or nil', () => {
+  test('the successor replies with its predecessor, or with nil', () => {
     const ask = { kind: 'askPredecessor' } as const
     expect(on(58, { predecessor: 50 }).message(ask, 44).sent).toEqual([[44, { kind: 'predecessor', predecessor: 50 }]])
     expect(on(58, {}).message(ask, 44).sent).toEqual([[44, { kind: 'predecessor', predecessor: null }]])
@@ -85,7 +85,7 @@ describe('C2 (CS162 slide 14): n.stabilize()', () => {
     expect(after.pred).toBe(1)
   })
 
-  test('an answer that comes when the node has left its ring changes nothing', () => {
+  test('a reply changes nothing if the node has left the ring', () => {
     const after = on(44, {}).message({ kind: 'predecessor', predecessor: 50 }, 58)
     expect([after.succ, after.sent]).toEqual([null, []])
   })
@@ -113,18 +113,18 @@ describe('C2 (CS162 slide 14): n.notify(n′)', () => {
     expect(outcomes(after.notes)).toEqual([[condition, then !== pred]])
   })
 
-  test('a new predecessor gets the keys that are its own now, and no others (slide 9)', () => {
+  test('a new predecessor receives exactly the keys that it now owns (slide 9)', () => {
     const keys = { 45: 'a', 50: 'b', 51: 'c', 58: 'd', 44: 'e' }
     const after = on(58, { successor: 4, predecessor: 44, keys }).message({ kind: 'notify', node: 50 })
     expect(after.keys).toEqual({ 51: 'c', 58: 'd' })
     expect(after.sent).toEqual([[50, { kind: 'transfer', keys: { 44: 'e', 45: 'a', 50: 'b' } }]])
   })
 
-  test('no message goes when there is no key to hand over', () => {
+  test('no message is sent if there are no keys to transfer', () => {
     expect(on(58, { predecessor: 44, keys: { 55: 'x' } }).message({ kind: 'notify', node: 50 }).sent).toEqual([])
   })
 
-  test('a refused candidate gets no keys', () => {
+  test('a rejected candidate receives no keys', () => {
     expect(on(58, { predecessor: 50, keys: { 47: 'x' } }).message({ kind: 'notify', node: 44 })).toMatchObject({
       sent: [],
       keys: { 47: 'x' },
@@ -132,8 +132,8 @@ describe('C2 (CS162 slide 14): n.notify(n′)', () => {
   })
 })
 
-describe('keys that travel', () => {
-  test('keys that arrive are stored beside those that are there', () => {
+describe('key transfer', () => {
+  test('received keys are merged with the stored keys', () => {
     const after = on(50, { keys: { 46: 'old', 50: 'own' } }).message({
       kind: 'transfer',
       keys: { 46: 'new', 48: 'x' },
@@ -141,7 +141,7 @@ describe('keys that travel', () => {
     expect([after.keys, after.sent]).toEqual([{ 46: 'new', 48: 'x', 50: 'own' }, []])
   })
 
-  test('keys that have a closer owner by the time they arrive are sent on to it', () => {
+  test('received keys that now belong to a closer predecessor are forwarded to it', () => {
     const after = on(52, { predecessor: 50 }).message({ kind: 'transfer', keys: { 46: 'a', 51: 'b' } })
     expect(after.keys).toEqual({ 51: 'b' })
     expect(after.sent).toEqual([[50, { kind: 'transfer', keys: { 46: 'a' } }]])
@@ -149,7 +149,7 @@ describe('keys that travel', () => {
 })
 
 describe('join (CS162 slides 15 and 16)', () => {
-  test('the new node forgets its pointers and asks the node that it knows', () => {
+  test('the new node clears its pointers and sends join to its contact node', () => {
     const after = on(50, { successor: 3, predecessor: 4 }).command({ do: 'join', via: 15 })
     expect([after.succ, after.pred, after.sent]).toEqual([null, null, [[15, { kind: 'join', node: 50 }]]])
   })
@@ -161,15 +161,15 @@ describe('join (CS162 slides 15 and 16)', () => {
     [4, 4, 50, { kind: 'joined', successor: 4 }, 'a ring of one'],
   ]
 
-  test.each(routes)('at %i with succ %i, join(50) goes to %i as %j (%s)', (self, successor, to, message) => {
+  test.each(routes)('at node %i with succ %i, join(50) goes to node %i as %j (%s)', (self, successor, to, message) => {
     expect(on(self, { successor }).message({ kind: 'join', node: 50 }).sent).toEqual([[to, message]])
   })
 
-  test('a node that is not in a ring itself drops it', () => {
+  test('a node that is not in a ring drops the join request', () => {
     expect(on(51, {}).message({ kind: 'join', node: 50 }).sent).toEqual([])
   })
 
-  test('the answer is the new node’s successor', () => {
+  test("the reply sets the new node's successor", () => {
     expect(on(50, {}).message({ kind: 'joined', successor: 58 })).toMatchObject({
       succ: 58,
       pred: null,
@@ -196,52 +196,55 @@ describe('lookup (CS162 slide 13)', () => {
     [20, 20, 20, 5, undefined, 'a ring of one owns everything'],
   ]
 
-  test.each(asked)('at %i, between %s and %i, lookup(%i) goes to %j (%s)', (self, predecessor, successor, key, to) => {
-    const after = on(self, { predecessor, successor, keys: { [key]: 'V' } }).command({ do: 'lookup', key })
-    if (to === undefined) {
-      expect([after.sent, after.replies]).toEqual([[], [{ owner: self, path: [self], value: 'V' }]])
-    } else {
-      expect(after.replies).toEqual([])
-      expect(after.sent).toEqual([
-        [
-          to[0],
-          {
-            kind: 'query',
-            owner: to[1],
-            query: { do: 'lookup', key, origin: self, operation: 1, path: [self] },
-          },
-        ],
-      ])
-    }
-  })
+  test.each(asked)(
+    'at node %i with pred %s and succ %i, lookup(%i) goes to %j (%s)',
+    (self, predecessor, successor, key, to) => {
+      const after = on(self, { predecessor, successor, keys: { [key]: 'V' } }).command({ do: 'lookup', key })
+      if (to === undefined) {
+        expect([after.sent, after.replies]).toEqual([[], [{ owner: self, path: [self], value: 'V' }]])
+      } else {
+        expect(after.replies).toEqual([])
+        expect(after.sent).toEqual([
+          [
+            to[0],
+            {
+              kind: 'query',
+              owner: to[1],
+              query: { do: 'lookup', key, origin: self, operation: 1, path: [self] },
+            },
+          ],
+        ])
+      }
+    },
+  )
 
   const query = { do: 'get', key: 14, origin: 4, operation: 1, path: [4, 8] } as const
 
-  test('the node that is told that it owns the key answers, whatever it believes itself', () => {
+  test('a node that the query names as the owner replies, regardless of its own predecessor', () => {
     const after = on(15, { predecessor: 14, successor: 20 }).message({ kind: 'query', query, owner: true })
     expect(after.sent).toEqual([[4, { kind: 'answer', query: { ...query, path: [4, 8, 15] }, owner: 15, value: null }]])
   })
 
-  test('a put is stored where it ends, and a get reads it there', () => {
+  test('a put is stored on the node where it ends, and a get reads it there', () => {
     const put = on(15, {}).message({ kind: 'query', query: { ...query, do: 'put', value: 'V' }, owner: true })
     expect([put.keys, put.sent[0]?.[1]]).toMatchObject([{ 14: 'V' }, { kind: 'answer', value: 'V' }])
     const got = on(15, { keys: { 14: 'V' } }).message({ kind: 'query', query, owner: true })
     expect(got.sent[0]?.[1]).toMatchObject({ kind: 'answer', value: 'V' })
   })
 
-  test('the answer ends the user’s operation', () => {
+  test("the reply completes the user's operation", () => {
     const after = on(4, {}).message({ kind: 'answer', query, owner: 15, value: 'V14' })
     expect(after.replies).toEqual([{ owner: 15, path: [4, 8], value: 'V14' }])
   })
 
-  test('a node that is not in a ring does not answer', () => {
+  test('a node that is not in a ring does not answer a lookup', () => {
     const after = on(50, {}).command({ do: 'lookup', key: 14 })
     expect([after.sent, after.replies]).toEqual([[], []])
   })
 })
 
 describe('leave and create (ToN 2003, section IV-E.4)', () => {
-  test('the leaving node tells both neighbours of each other, and gives its keys to its successor', () => {
+  test('the leaving node tells both neighbors about each other and transfers its keys to its successor', () => {
     const after = on(50, { successor: 58, predecessor: 44, keys: { 46: 'V46' } }).command({ do: 'leave' })
     const leaving = { kind: 'leaving', node: 50, predecessor: 44, successor: 58 }
     expect(after.sent).toEqual([
@@ -251,7 +254,7 @@ describe('leave and create (ToN 2003, section IV-E.4)', () => {
     expect(after.stopped).toBe(true)
   })
 
-  test('one neighbour that is both is told once; a node alone tells nobody', () => {
+  test('a neighbor that is both predecessor and successor gets one message, and a single node sends none', () => {
     expect(on(50, { successor: 4, predecessor: 4 }).command({ do: 'leave' }).sent).toHaveLength(1)
     const alone = on(50, { successor: 50, predecessor: 50 }).command({ do: 'leave' })
     expect([alone.sent, alone.stopped]).toEqual([[], true])
@@ -260,21 +263,21 @@ describe('leave and create (ToN 2003, section IV-E.4)', () => {
 
   const leaving = { kind: 'leaving', node: 50, predecessor: 44, successor: 58, keys: {} } as const
 
-  test('the successor takes over the predecessor and the keys', () => {
+  test("the successor adopts the leaving node's predecessor and keys", () => {
     const after = on(58, { successor: 4, predecessor: 50 }).message({ ...leaving, keys: { 46: 'V46' } })
     expect(after).toMatchObject({ succ: 4, pred: 44, keys: { 46: 'V46' }, sent: [] })
   })
 
-  test('the predecessor takes over the successor', () => {
+  test("the predecessor adopts the leaving node's successor", () => {
     expect(on(44, { successor: 50, predecessor: 35 }).message(leaving)).toMatchObject({ succ: 58, pred: 35 })
   })
 
-  test('of two nodes, the one that stays is alone', () => {
+  test('in a ring of two, the remaining node points to itself', () => {
     const both = { ...leaving, predecessor: 58, successor: 58 }
     expect(on(58, { successor: 50, predecessor: 50 }).message(both)).toMatchObject({ succ: 58, pred: 58 })
   })
 
-  test('a node that does not point to the leaving one keeps its pointers, and loses no key', () => {
+  test('a node that does not point to the leaving node keeps its pointers and loses no key', () => {
     const after = on(58, { successor: 4, predecessor: 55 }).message({
       ...leaving,
       keys: { 46: 'V46', 56: 'V56' },
@@ -285,7 +288,7 @@ describe('leave and create (ToN 2003, section IV-E.4)', () => {
     expect([unaware.keys, unaware.sent]).toEqual([{ 46: 'V46' }, []])
   })
 
-  test('create starts a ring of one', () => {
+  test('create starts a ring of one node', () => {
     expect(on(50, { predecessor: 4 }).command({ do: 'create' })).toMatchObject({
       succ: 50,
       pred: null,

@@ -9,11 +9,11 @@ const holders = ({ nodes }: Result, key = 14) =>
   nodes.filter(({ alive, keys }) => alive && keys[key] !== undefined).map(({ id }) => id)
 
 describe('C6 (CS162 slide 31): tuples are replicated on successor nodes', () => {
-  test('(14, V14) starts on 15, 20 and 32', () => {
+  test('(14, V14) is initially stored on nodes 15, 20 and 32', () => {
     expect(holders(replicated([]))).toEqual([15, 20, 32])
   })
 
-  test('a put stores on the owner and its two successors, and a get finds it', () => {
+  test('a put stores the key on the owner and its two successors, and a get finds it', () => {
     const result = replicated([
       { do: 'put', from: 44, key: 16, value: 'V16' },
       { do: 'get', from: 4, key: 16 },
@@ -21,14 +21,14 @@ describe('C6 (CS162 slide 31): tuples are replicated on successor nodes', () => 
     expect([holders(result, 16), result.operations[1]?.value]).toEqual([[20, 32, 35], 'V16'])
   })
 
-  test('a put of a key that is there changes all its copies', () => {
+  test('a put of an existing key updates all replicas', () => {
     const { nodes } = replicated([{ do: 'put', from: 44, key: 14, value: 'new' }])
     expect(nodes.flatMap(({ keys }) => (keys[14] === undefined ? [] : [keys[14]]))).toEqual(['new', 'new', 'new'])
   })
 })
 
 describe('C7 (CS162 slide 32): node 15 fails', () => {
-  test('no reconfiguration is needed: two replicas stay, and lookups route right', () => {
+  test('without reconfiguration, two replicas remain and lookups reach them', () => {
     const result = replicated([
       { do: 'fail', node: 15 },
       ...[4, 8, 44, 58].map((from) => ({ do: 'get', from, key: 14 })),
@@ -37,7 +37,7 @@ describe('C7 (CS162 slide 32): node 15 fails', () => {
     for (const { owner, value, ok } of result.operations) expect([owner, value, ok]).toEqual([20, 'V14', true])
   })
 
-  test.each(['lecture', 'paper', 'corrected'])('maintenance adds a new replica on 35, %s', (variant) => {
+  test.each(['lecture', 'paper', 'corrected'])('maintenance adds a new replica on node 35 (%s)', (variant) => {
     const result = replicated(
       [
         { do: 'fail', node: 15 },
@@ -49,7 +49,7 @@ describe('C7 (CS162 slide 32): node 15 fails', () => {
     expect(result.properties.EveryKeyFound).toBe('holds')
   })
 
-  test('two of the three holders fail at once: the last copy answers', () => {
+  test('if two of the three replicas crash at once, the last replica answers', () => {
     const result = replicated([
       { do: 'fail', node: 15 },
       { do: 'fail', node: 20 },
@@ -61,8 +61,8 @@ describe('C7 (CS162 slide 32): node 15 fails', () => {
   })
 })
 
-describe('keys change hands', () => {
-  test('at a join the new node gets its keys, and the copy that is one too many goes', () => {
+describe('keys change their owner', () => {
+  test('after a join, the new node receives its keys and the surplus replica is removed', () => {
     const result = replicated([
       { do: 'join', node: 14, via: 44 },
       { do: 'maintain', rounds: 4 },
@@ -71,7 +71,7 @@ describe('keys change hands', () => {
     expect(result.properties.Ideal).toBe('holds')
   })
 
-  test('at a leave the keys go to the successor, which makes new copies', () => {
+  test('after a leave, the successor owns the keys and creates new replicas', () => {
     const result = replicated([
       { do: 'leave', node: 15 },
       { do: 'maintain', rounds: 2 },
@@ -79,7 +79,7 @@ describe('keys change hands', () => {
     expect(holders(result)).toEqual([20, 32, 35])
   })
 
-  test('without replicas a failure loses the key, and the answer is NIL', () => {
+  test('without replication, a crash loses the key and a get returns NIL', () => {
     const { operations } = replicated(
       [
         { do: 'fail', node: 15 },

@@ -15,9 +15,9 @@ const worldOf = (actions: readonly Document[], config: Document) => {
   return { world, ring, settings: settingsOf(scenario) }
 }
 
-describe('walks through the protocol’s own steps', () => {
+describe("computing lookup paths directly with the protocol's routing function", () => {
   test.each(['finger', 'successor'] as const)(
-    'by %s: every lookup of C4 takes the hops that the engine counts',
+    'with %s routing, every lookup in the C4 ring has the same hop count as in the simulation',
     (routing) => {
       const config = { bits: 7, nodes: C4, routing }
       const actions = C4.flatMap((from) => C4.map((key) => ({ do: 'lookup', from, key })))
@@ -28,7 +28,7 @@ describe('walks through the protocol’s own steps', () => {
     },
   )
 
-  test('with half of the nodes down the walks time out where the engine does', () => {
+  test('with half of the nodes down, the computed lookups have the same owners and hop counts as in the simulation', () => {
     const nodes = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56]
     const config = { nodes, routing: 'finger', successors: 4 }
     const fails = [8, 14, 32, 48, 56].map((node) => ({ do: 'fail', node }))
@@ -41,13 +41,14 @@ describe('walks through the protocol’s own steps', () => {
   })
 })
 
-describe('what lookups come to', () => {
-  test('by successors the mean of N = 6 is near ½ N, by fingers it is lower', () => {
+describe('lookup statistics', () => {
+  test('with N = 6, the mean hop count is near ½ N with successors only and lower with fingers', () => {
     const { world, settings } = worldOf([], { bits: 7, nodes: C4 })
     const bySuccessors = reachOf(world, settings)
-    // (N − 1) / 2 from each node to each owner, whatever part of the ring that owns.
+    // The mean is (N − 1) / 2 over all starting nodes, regardless of the size of each owner's range.
     expect(bySuccessors?.meanHops).toBeCloseTo(2.5)
-    // Without the last hop to the owner: none to the node itself and to the next one, then one more for each.
+    // Without the last hop to the owner, the node itself and its successor take 0 hops, and each further node takes one
+    // more.
     expect(bySuccessors?.meanForwardings).toBeCloseTo((0 + 0 + 1 + 2 + 3 + 4) / 6)
     const byFingers = reachOf(world, { ...settings, routing: 'finger' })
     expect(byFingers?.meanHops).toBeLessThan(2)
@@ -55,7 +56,7 @@ describe('what lookups come to', () => {
     expect(byFingers?.complete).toBe(true)
   })
 
-  test('the mean is that of every node looking up every key', () => {
+  test('the mean is taken over all nodes and all keys', () => {
     const { world, ring, settings } = worldOf([], { nodes: [3, 10, 11, 40], routing: 'finger' })
     const ends = [3, 10, 11, 40].flatMap((from) =>
       Array.from({ length: 64 }, (_, key) => walk(ring, from, key, chordRouter(settings))?.hops as number),
@@ -64,7 +65,7 @@ describe('what lookups come to', () => {
     expect(reachOf(world, settings)?.meanHops).toBeCloseTo(mean)
   })
 
-  test('C5 (CS162 slide 30): without lists a failure cuts lookups off, with lists they find the next live node', () => {
+  test('C5 (CS162 slide 30): after crashes, most lookups fail without successor lists, and all succeed with them', () => {
     const fails = [15, 32, 44].map((node) => ({ do: 'fail', node }))
     const alone = worldOf(fails, { successors: 1 })
     expect(reachOf(alone.world, alone.settings)?.found).toBeLessThan(0.5)
@@ -72,7 +73,7 @@ describe('what lookups come to', () => {
     expect(reachOf(lists.world, lists.settings)?.found).toBe(1)
   })
 
-  test('iterative lookups, which tell of the dead, end where the engine says they do', () => {
+  test('recursive and iterative lookups skip dead nodes and reach the same owner', () => {
     const fails = [20, 32].map((node) => ({ do: 'fail', node }))
     for (const mode of ['recursive', 'iterative']) {
       const { ring, settings } = worldOf(fails, { successors: 3, mode, variant: 'paper', routing: 'finger' })
@@ -80,17 +81,17 @@ describe('what lookups come to', () => {
     }
   })
 
-  test('a large ring is measured from a part of its nodes, and says so', () => {
+  test('a large ring is measured on a sample of its nodes, and the result is marked as incomplete', () => {
     const { world, settings } = worldOf([], { bits: 16, nodes: { count: 500 }, routing: 'finger' })
     const reach = reachOf(world, settings)
     expect(reach?.complete).toBe(false)
     expect(reach?.found).toBe(1)
-    // ½ log2 500 = 4.5 forwardings, and the last hop to the owner.
+    // ½ log2 500 = 4.5 forwarding hops, plus the last hop to the owner.
     expect(reach?.meanHops).toBeGreaterThan(4.5)
     expect(reach?.meanHops).toBeLessThan(6.2)
   })
 
-  test('a ring without live members has no lookups', () => {
+  test('a ring without live members has no statistics', () => {
     const { world, settings } = worldOf([], { nodes: [] })
     expect(reachOf(world, settings)).toBeUndefined()
   })

@@ -25,7 +25,7 @@ describe.each([
       { do: 'crash', node: id('zoë') },
     ])
 
-  test('Stoica et al. 2003, section IV-B: a name is the leading bits of its SHA-1, and the run is that of those numbers', () => {
+  test('a name hashes to the leading bits of its SHA-1, and the run equals the run with those identifiers (Stoica et al. 2003, section IV-B)', () => {
     const { names, ...result } = run(sheet())
     expect(result).toEqual(run(sheet(sha1)))
     expect(result.operations[0].value).toBe('red')
@@ -38,19 +38,19 @@ describe.each([
     )
   })
 
-  test('a file that is saved keeps its names, and an editor accepts both forms', async () => {
+  test('a saved file keeps its names, and the JSON Schema accepts both the original and the saved form', async () => {
     const saved = JSON.parse(serializeScenario(read(sheet())))
     expect(read(saved)).toEqual(read(sheet()))
     const schema = await scenarioJsonSchema()
     expect([accepts(schema, sheet()), accepts(schema, saved)]).toEqual([true, true])
   })
 
-  test('with other bits they are hashed anew', () => {
+  test('names are hashed again when the number of bits changes', () => {
     expect(read(withBits(read(sheet()), 12))).toEqual(read(sheet(undefined, 12)))
     expect(read(widened(read(sheet()), 12)).config.nodes).toEqual([sha1('ada', 12), sha1('10.0.0.2', 12), 7 * 16])
   })
 
-  test('an accent counts the same however it is composed', () => {
+  test('composed and decomposed accents hash to the same identifier', () => {
     expect(read(sheet((name) => name.normalize('NFD')))).toEqual(read(sheet()))
   })
 
@@ -74,7 +74,7 @@ describe.each([
       'actions[0]',
     ],
     ['a saved file with other bits', { nodes: [sha1('ada', 6)], names: { nodes: ['ada'] } }, [], 'config.names'],
-  ])('refused: %s', (_, config, actions, path) => {
+  ])('rejects %s', (_, config, actions, path) => {
     expect(faultPaths(document(config, actions))).toEqual([path])
     expect(refusal(document(config, actions))).toMatchSnapshot()
   })

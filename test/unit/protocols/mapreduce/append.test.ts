@@ -26,10 +26,13 @@ import {
 
 const append = (bytes: number, client = 'client') => ({ do: 'append', client, file: 'log', bytes })
 
-/** Blocks of 64 bytes, which cross the network in no time. */
+/** Uses 64-byte blocks and no transfer time. */
 const appends = (actions: readonly Document[]) => hdfs([write('log', 40), ...actions], { block_bytes: 64, costs: {} })
 
-/** What lies in a block behind what was written, on each datanode that has it: `record at offset`, null for padding. */
+/**
+ * Returns the appended parts of a block on each datanode that stores it, as `[record, offset]`. The record is null for
+ * padding.
+ */
 const partsOf = (recording: Recording<MapReduceState>, block: string) =>
   Object.fromEntries(
     Object.keys((recording.stateAt('namenode', 0) as NamenodeState).datanodes).flatMap((name) => {
@@ -39,7 +42,7 @@ const partsOf = (recording: Recording<MapReduceState>, block: string) =>
   )
 
 describe('record append (GFS, SOSP 2003, section 3.3)', () => {
-  test('the primary picks the offset, and the record is there on every replica', () => {
+  test('the primary picks the offset, and every replica stores the record there', () => {
     const scenario = appends([append(16), append(8, 'd5')])
     expect(resultOf(scenario).appends).toMatchObject([{ offset: 40 }, { offset: 56 }])
     const parts = Object.values(partsOf(record(scenario), 'blk_1'))
@@ -52,7 +55,7 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
     }
   })
 
-  test('the data goes along the datanodes, and neither it nor the order goes through the namenode', () => {
+  test('the data is pushed along the datanodes and never reaches the namenode', () => {
     const messages = messagesOf(record(appends([append(16)])))
     const pushes = messages.filter(({ message }) => message.kind === 'push')
     expect(pushes.map(({ from, to }) => [from, to])).toEqual([
@@ -63,7 +66,7 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
     for (const { message } of messages.filter(({ to }) => to === 'namenode')) expect('data' in message).toBe(false)
   })
 
-  test('a record that does not fit pads the block on every replica and goes to the next one', () => {
+  test('a record that does not fit pads the block on every replica and goes into the next block', () => {
     const scenario = appends([append(16), append(16)])
     expect(resultOf(scenario).appends).toMatchObject([{ offset: 40 }, { offset: 64 }])
     const replicas = Object.values(partsOf(record(scenario), 'blk_1'))
@@ -94,7 +97,7 @@ describe('record append (GFS, SOSP 2003, section 3.3)', () => {
     expect(refusal(document(64, 16))).toEqual([])
   })
 
-  test('a replica dies before it has the record: at least once is twice on the others', () => {
+  test('if a replica crashes before it stores the record, the retry leaves a duplicate on the other replicas', () => {
     const recording = record(publicJob('hdfs-append'))
     const parts = Object.values(partsOf(recording, 'blk_2'))
     expect(parts.filter((one) => JSON.stringify(one) === '[[3,0],[4,16],[4,32]]')).toHaveLength(3)
@@ -118,7 +121,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
       message.kind === 'lease' ? [{ to, stamp: message.stamp, sentStep }] : [],
     )
 
-  test('for 60 s the same primary orders without asking again; then it asks anew', () => {
+  test('a primary keeps its lease for 60 s, and needs a new lease after that', () => {
     expect(leases(record(appends([append(8), rest(50), append(8)])))).toHaveLength(1)
     const later = leases(record(appends([append(8), rest(61), append(8)])))
     expect(later.map(({ to, stamp }) => [to, stamp])).toEqual([
@@ -127,7 +130,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
     ])
   })
 
-  test('a primary that dies: nobody else gets the lease before it has ended', () => {
+  test('if the primary crashes, no other replica gets the lease before it expires', () => {
     const ordered = stepWhere(record(appends([append(8), append(8)])), ({ notes }) =>
       notes.some(({ line, value }) => line === 'order.offset' && value === '48'),
     )
@@ -146,7 +149,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
     expect(properties).toMatchObject({ AppendedAtLeastOnce: 'holds', BlocksReplicated: 'holds' })
   })
 
-  test('what a dead datanode has missed makes its copy stale: it is deleted when it comes back', () => {
+  test('a replica that missed an append while its datanode was down is deleted as stale after recovery', () => {
     const actions = [append(8), { do: 'crash', node: 'd3' }, append(8), { do: 'recover', node: 'd3' }]
     const recording = record(appends(actions))
     const reported = stepOnLine(recording, 'report.stale')
@@ -161,7 +164,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
     }
   })
 
-  test('an order to delete an older copy does not touch a newer one', () => {
+  test('a command to delete an older replica does not delete a newer replica', () => {
     const discard = (stamp: number) => {
       const disk = { blocks: { blk_1: { file: 'log', index: 0, data: 'a', stamp: 2 } }, relays: {} }
       discardOn(disk, { kind: 'discard', blocks: ['blk_1'], stamps: { blk_1: stamp } }, {} as MapReduceContext)
@@ -170,7 +173,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
     expect([discard(1), discard(2)]).toEqual([['blk_1'], []])
   })
 
-  test('a block is copied only when its primary has given back the lease: a copy would miss what is appended', () => {
+  test('a block is re-replicated only after its primary returns the lease, so that the new replica misses no append', () => {
     const recording = record(appends([append(8), { do: 'crash', node: 'd3' }]))
     const ended = stepOnLine(recording, 'lease.back')
     expect(stepOnLine(recording, 'repair.copy').index).toBeGreaterThan(ended.index)
@@ -178,7 +181,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
   })
 })
 
-describe('what a read of appended records may return', () => {
+describe('the allowed results of reading appended records', () => {
   const records = [
     { text: 'aaaa', at: 0 },
     { text: 'bb', at: null },
@@ -197,16 +200,16 @@ describe('what a read of appended records may return', () => {
   })
 })
 
-describe('files whose writers are gone (the soft lease limit of HDFS is 60 s)', () => {
-  test('a writer that goes on writes its file', () => {
+describe('write leases (the soft lease limit of HDFS is 60 s)', () => {
+  test('a slow writer that is still alive keeps its lease and finishes its file', () => {
     const { blocks, properties } = resultOf(hdfs([write('log', 2e6, 'd0')], { costs: { net_mb_s: 0.02 } }))
     expect(blocks).toHaveLength(2)
     expect(properties.BlocksReplicated).toBe('holds')
   })
 })
 
-describe('a block without a live copy', () => {
-  test('is told, with whom to recover', () => {
+describe('a block without a live replica', () => {
+  test('is reported together with a datanode to recover', () => {
     const crashes = ['d0', 'd2', 'd3'].map((node) => ({ do: 'crash', node }))
     const { stuck, properties } = resultOf(hdfs([write('log', 10), ...crashes]))
     expect(properties.BlocksReplicated).toBe('violated')
@@ -244,7 +247,7 @@ describe('properties of HDFS', () => {
     )
   }
 
-  test('a read that is too short is wrong', () => {
+  test('a read that returns too few bytes violates ReadsReturnWhatWasWritten', () => {
     const recording = record(hdfs([write('log', 100), { do: 'read', file: 'log', length: 32 }]))
     const reads = (text?: string) => outcomes(recording, recording.length, text).ReadsReturnWhatWasWritten
     const text = 'log     0000000\nlog     0000016\n'
@@ -256,14 +259,14 @@ describe('properties of HDFS', () => {
     ])
   })
 
-  test('whether blocks have their copies is open while they are made', () => {
+  test('BlocksReplicated is undecided during re-replication', () => {
     const recording = record(hdfs([write('log', 1000), { do: 'crash', node: 'd0' }]))
     const crashed = stepWhere(recording, ({ kind }) => kind === 'crash').index
     const copied = (cursor: number) => outcomes(recording, cursor).BlocksReplicated
     expect([copied(crashed - 1), copied(crashed), copied(recording.length)]).toEqual(['holds', 'undecided', 'holds'])
   })
 
-  test('who reads a file that is not there, or not any more, is told so', () => {
+  test('reading a file that does not exist returns an error and violates nothing', () => {
     const read = { do: 'read', file: 'input', length: 9 }
     const scenario = job({}, [], { actions: [read, { do: 'submit' }] })
     const { reads, properties } = resultOf(scenario)

@@ -16,7 +16,10 @@ import {
   workerAt,
 } from './support.ts'
 
-/** Disks of 100 bytes, on which so many blocks of `bytes` bytes have their only copy. */
+/**
+ * Returns a namenode with 100-byte disks. `blocks` gives the number of blocks on each datanode, each with `bytes` bytes
+ * and a single replica.
+ */
 function filled(blocks: Readonly<Record<string, number>>, bytes = 5): NamenodeState {
   const n = namenode()
   for (const [name, count] of Object.entries(blocks)) {
@@ -28,15 +31,16 @@ function filled(blocks: Readonly<Record<string, number>>, bytes = 5): NamenodeSt
 const ways = (n: NamenodeState) => [...new Set(planRound(n, 1).map(({ from, to }) => `${from} to ${to}`))]
 
 describe('the balancer (Hadoop’s Balancer.java)', () => {
-  test('who is within 10 points of the cluster is balanced', () => {
+  test('a datanode within 10 percentage points of the cluster’s mean usage counts as balanced', () => {
     const { mean, datanodes } = groupsOf(filled({ d0: 12, d1: 8, d2: 7, d3: 7, d4: 7, d5: 1 }))
     expect(mean).toBeCloseTo(0.35)
     expect(datanodes.map(({ group }) => group)).toEqual(['over', 'above', 'below', 'below', 'below', 'under'])
   })
 
-  test('pairs are made within a rack first, then across: over to under, over to below, above to under', () => {
+  test('datanodes are paired within a rack first, then across racks: over to under, over to below, above to under', () => {
     expect(ways(filled({ d0: 10, d4: 10 }))[0]).toBe('d0 to d1')
-    // d0 is over, d1 in its rack below; then comes d5, which is under, and to which those above give, too.
+    // d0 is over-utilized and first sends to d1, which is below average in the same rack. Then d0 and the above-average
+    // datanodes send to d5, which is under-utilized.
     expect(ways(filled({ d0: 60, d1: 22, d2: 35, d3: 35, d4: 28, d5: 0 }, 1))).toEqual([
       'd0 to d1',
       'd0 to d5',
@@ -45,7 +49,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
     ])
   })
 
-  test('in a round a datanode gives and takes at most 10 % of its disk, and 10 GB', () => {
+  test('in one round, a datanode sends or receives at most 10% of its disk and at most 10 GB', () => {
     const moves = planRound(filled({ d0: 20 }), 1)
     expect(moves).toHaveLength(2)
     const large = filled({ d0: 20 }, 5e9)
@@ -55,7 +59,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
     expect(planRound(large, 1)).toHaveLength(2)
   })
 
-  test('a block never goes to a datanode that has it, nor onto fewer racks', () => {
+  test('a block never moves to a datanode that already stores it, and never ends up on fewer racks', () => {
     const n = filled({})
     n.files.log = Array.from({ length: 10 }, (_, i) => ({ id: `blk_${i}`, bytes: 5, replicas: ['d0', 'd2'] }))
     const moves = planRound(n, 1)
@@ -67,7 +71,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
     }
   })
 
-  test('a move copies first; the source deletes its replica when the copy is there', () => {
+  test('a move copies the block first, and the source deletes its replica only after the copy has arrived', () => {
     const recording = record(publicJob('hdfs-rebalance'))
     const messages = messagesOf(recording)
     const copy = messages.find(({ message }) => message.kind === 'copy')
@@ -86,7 +90,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
     )
   })
 
-  test('a datanode that came back empty is filled until all are balanced, and no copy is lost', () => {
+  test('a datanode that recovers empty is filled until the cluster is balanced, and no replica is lost', () => {
     const scenario = publicJob('hdfs-rebalance')
     const { rebalances, blocks, properties } = resultOf(scenario)
     expect(rebalances[0]?.moves.map(({ to }) => to)).toEqual(['w5', 'w5', 'w5', 'w5'])
@@ -117,7 +121,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
     expect(moved.time_us - begun.time_us).toBeGreaterThan(1e5)
   })
 
-  test('there is nothing to do: it says so, in the step and in the result', () => {
+  test('a cluster that is already balanced is reported in the narration and in the result', () => {
     const scenario = hdfs([write('log'), { do: 'rebalance' }])
     expect(finalState(scenario, 'namenode').balancing.outcome.kind).toBe('alreadyBalanced')
     expect(narrationOf(milestoneStep(record(scenario), 'nothingToBalance()'))).toMatchInlineSnapshot(
@@ -126,7 +130,7 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
     expect(resultOf(scenario).rebalances).toMatchObject([{ rounds: 0, moves: [] }])
   })
 
-  test('it belongs to HDFS alone', () => {
+  test('rebalancing is rejected in a scenario with a job', () => {
     const config = { workers: 3, input: { text: 'a' } }
     const document = { schema: 'clusterscope/1', lab: 'mapreduce', title: 'a job', config }
     const rebalancing = { ...document, actions: [{ do: 'rebalance' }] }

@@ -13,8 +13,8 @@ const TUTORIAL = {
   },
 }
 
-describe('counters have Hadoop’s names with Hadoop’s numbers', () => {
-  test('TaskCounter: the tutorial’s job with its combiner, as Hadoop prints it', () => {
+describe('counters have the same names and values as in Hadoop', () => {
+  test('TaskCounter: the tutorial’s job with a combiner gives the values that Hadoop prints', () => {
     expect(resultOf(job({ ...TUTORIAL, combiner: true })).counters).toMatchObject({
       MAP_INPUT_RECORDS: 2,
       MAP_OUTPUT_RECORDS: 8,
@@ -29,21 +29,21 @@ describe('counters have Hadoop’s names with Hadoop’s numbers', () => {
     })
   })
 
-  test('IFile.java: a reduce fetches a marked end and a checksum of each map, also where it gets no pair', () => {
+  test('IFile.java: a reducer fetches an end marker and a checksum from every map task, even if it gets no pairs', () => {
     const of = (reducers: number) => resultOf(job({ ...TUTORIAL, combiner: true, reducers })).counters
     expect(of(7).REDUCE_SHUFFLE_BYTES).toBe(85 + 6 * 2 * 6)
   })
 
-  test('Text.java: the length of a key of 128 bytes takes two, of 256 three', () => {
+  test('Text.java: the length prefix takes two bytes for a 128-byte key and three bytes for a 256-byte key', () => {
     const bytes = (length: number) => resultOf(job({ input: { text: 'x'.repeat(length) } })).counters.MAP_OUTPUT_BYTES
     expect([127, 128, 255, 256].map((length) => (bytes(length) ?? 0) - length - 4)).toEqual([1, 2, 2, 3])
   })
 
-  test('SHUFFLED_BYTES, the name of the first release, stays readable: keys and values alone', () => {
+  test('SHUFFLED_BYTES from the first release is still available and counts only keys and values', () => {
     expect(resultOf(job({ ...TUTORIAL, combiner: true })).counters.SHUFFLED_BYTES).toBe(55)
   })
 
-  test('JobCounter.DATA_LOCAL_MAPS counts launched attempts; what dies with its worker was killed, not failed', () => {
+  test('JobCounter.DATA_LOCAL_MAPS counts launched attempts, and an attempt lost in a crash counts as killed, not failed', () => {
     const scenario = job(
       { input: { text: 'to be or not to be\n' }, workers: 2, replication: 2, heartbeat_s: 1, timeout_s: 1 },
       [{ do: 'crash', node: 'w1', at_ms: 500 }],
@@ -54,14 +54,14 @@ describe('counters have Hadoop’s names with Hadoop’s numbers', () => {
   })
 })
 
-describe('FileInputFormat.java: a file is cut while more than 1.1 splits are left', () => {
+describe('FileInputFormat.java: a file is split while more than 1.1 times the split size remains', () => {
   test.each([
     [130, [64, 66]],
     [70, [70]],
     [200, [64, 64, 64, 8]],
     [260, [64, 64, 64, 68]],
     [0, [0]],
-  ])('%i bytes in splits of 64 are %j', (bytes, lengths) => {
+  ])('a file of %i bytes with a split size of 64 gives the splits %j', (bytes, lengths) => {
     expect(splitRanges(bytes, 64).map(({ length }) => length)).toEqual(lengths)
     expect(splitCount(bytes, 64)).toBe(lengths.length)
     const text = 'x\n'.repeat(bytes / 2)
@@ -72,7 +72,7 @@ describe('FileInputFormat.java: a file is cut while more than 1.1 splits are lef
   })
 })
 
-test('LineRecordReader.java: a UTF-8 mark at the start of a file is no part of its first word', () => {
+test('LineRecordReader.java: a UTF-8 byte order mark is not part of the first word', () => {
   const { grouped, properties } = resultOf(job({ input: { text: '\ufeffto be or not to be' } }))
   expect(grouped.to).toEqual([1, 1])
   expect(properties.OutputIsDirectCount).toBe('holds')

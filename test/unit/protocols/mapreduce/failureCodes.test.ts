@@ -5,7 +5,7 @@ import { formatFailure } from '../../../../src/protocols/mapreduce/failures.ts'
 const file = 'a b.txt'
 const stopped = (line, limit) => ({ kind: 'functionStopped', name: 'map', line, limit })
 
-// The codes are those of release c050a76. They enter the hash of a run, so they are never reworded.
+// These codes were released in c050a76. They are part of a run's hash, so they must never be reworded.
 test.each([
   ['the input is not in HDFS', { kind: 'inputMissing' }],
   ['no worker is left', { kind: 'noWorkers' }],
@@ -28,7 +28,7 @@ test.each([
     'reduce, line 2: no worker is left\n{file}',
     { kind: 'functionThrew', name: 'reduce', line: 2, message: 'no worker is left\n{file}' },
   ],
-])('%j is the code of a failure, also as the cause of a failed task', (code, failure) => {
+])('%j round-trips as a failure code, both alone and as the cause of a failed task', (code, failure) => {
   const taskFailed = { kind: 'taskFailed', task: 'm10', times: 4, cause: failure }
   expect(encodeFailure(failure)).toBe(code)
   expect(decodeFailure(code)).toEqual(failure)

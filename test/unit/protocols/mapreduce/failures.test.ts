@@ -26,7 +26,7 @@ const COUNTS = [
   ['to', 2],
 ]
 
-/** The id of the first message of a kind, and the step after which it is in flight. */
+/** Returns the ID of the first message of a kind, and the step that sends it. */
 function firstMessage(scenario: Scenario, kind: string, nth = 0) {
   const found = record(scenario).messages.filter(({ message }) => (message as { kind: string }).kind === kind)[nth]
   if (found === undefined) throw new Error(`No message is a ${kind}`)
@@ -34,7 +34,7 @@ function firstMessage(scenario: Scenario, kind: string, nth = 0) {
 }
 
 describe('fault tolerance (OSDI 2004, section 3.3)', () => {
-  test('a worker that crashes while it maps: the map runs on another worker, and the counts are right', () => {
+  test('if a worker crashes during a map task, the task runs on another worker and the counts are correct', () => {
     const calm = job()
     const scenario = job({}, [{ do: 'crash', node: 'w1', at_ms: Math.ceil(timeOfLine(calm, 'map.map')) + 100 }])
     const result = resultOf(scenario)
@@ -46,14 +46,14 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     ])
   })
 
-  test('a worker that crashes between its map and its combiner: the map runs again, and each word counts once', () => {
+  test('if a worker crashes between map and combine, the task runs again and each word is counted once', () => {
     const emits = stepHandling(record(job()), 'mapped')
     const result = resultOf(job({}, [{ do: 'crash', node: String(emits.node), at_step: emits.index }]))
     expect(outputPairs(result)).toEqual(COUNTS)
     expect(result.attempts.filter(({ task }) => task === 'm0').map(({ state }) => state)).toEqual(['lost', 'done'])
   })
 
-  test('a worker that crashes after every reducer has fetched from it: its map does not run again', () => {
+  test('a map task does not run again if its worker crashes after every reducer has fetched its output', () => {
     const config = { reducers: 2, partitioner: 'firstLetter', costs: { task_start_s: 4 }, replication: 1 }
     const files = [
       { name: 'f1', text: 'a z' },
@@ -72,7 +72,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(masterAt(record(scenario), record(scenario).length).workers[mapper as string]?.alive).toBe(false)
   })
 
-  test('a reduce whose worker crashes after it was written is not run again: its output is in HDFS', () => {
+  test('a finished reduce task does not run again after its worker crashes, because its output is in HDFS', () => {
     const config = { reducers: 2, partitioner: 'firstLetter', heartbeat_s: 0.5, timeout_s: 1, workers: 4 }
     const slow = { costs: { reduce_mb_s: 0.000_01 } }
     const calm = job({ ...config, ...slow, input: { text: 'a z z z z z z\n' } })
@@ -92,7 +92,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     ])
   })
 
-  test('a worker that recovers comes back without tasks, with its blocks, and gets work again', () => {
+  test('a recovered worker keeps its blocks, loses its tasks, and gets work again', () => {
     const config = { workers: 1, replication: 1, heartbeat_s: 1, timeout_s: 3, costs: { task_start_s: 2 } }
     const at_ms = timeOfLine(job(config), 'map.map') + 500
     const scenario = job(config, [
@@ -108,7 +108,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(Object.keys(workerAt(recording, back, 'w1').blocks)).toEqual(['blk_1'])
   })
 
-  test('without a worker left the job fails and says so, and the run ends', () => {
+  test('if no worker is left, the job fails with a reason and the run ends', () => {
     const crashes = ['w1', 'w2', 'w3'].map((node) => ({ do: 'crash', node, at_ms: 200 }))
     const { status, why, properties } = resultOf(job({}, crashes))
     expect([status, failureOf(job({}, crashes))]).toEqual(['failed', { kind: 'noWorkers' }])
@@ -116,7 +116,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(properties.OutputIsDirectCount).toBe('violated')
   })
 
-  test('when every replica of a block is lost the job fails and says so', () => {
+  test('if every replica of a block is lost, the job fails with a reason', () => {
     const at_ms = Math.ceil(timeOfLine(job({ replication: 1 }), 'submit.job'))
     const scenario = job({ replication: 1 }, [{ do: 'crash', node: 'w1', at_ms }])
     const { status, why } = resultOf(scenario)
@@ -125,7 +125,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(why).toMatchInlineSnapshot(`"map task 0 failed 4 times: no live datanode has the 1st block of input"`)
   })
 
-  test('a dead datanode: the reader takes the next replica, and the namenode gives the datanode up', () => {
+  test('if a datanode is dead, the reader tries the next replica and the namenode marks the datanode dead', () => {
     const config = {
       workers: 4,
       replication: 2,
@@ -149,7 +149,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     expect(narrationOf(markedDead)).toMatchInlineSnapshot(`"The namenode marks w2 dead after missed heartbeats."`)
   })
 
-  test('a datanode that is dead before the input is written: the pipeline goes without it', () => {
+  test('the write pipeline skips a datanode that is dead before the input is written', () => {
     const scenario = read(
       jobDocument({ replication: 2 }, [], { actions: [{ do: 'crash', node: 'w2' }, { do: 'submit' }] }),
     )
@@ -167,7 +167,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     if (failure !== null) expect(failureOf(scenario)).toEqual(failure)
   })
 
-  test('a master that comes back aborts its job, as in the paper', () => {
+  test('a recovered master aborts its job, as in the paper', () => {
     const at_ms = timeOfLine(job(), 'map.map')
     const actions = [
       { do: 'crash', node: 'master', at_ms },
@@ -179,7 +179,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
   })
 
   test.each(['allocate', 'write', 'stored', 'complete', 'submit', 'blocks', 'assignMap', 'located', 'mapDone'])(
-    'a lost %s is asked for again, and the counts are right',
+    'a lost %s message is retried, and the counts are correct',
     (kind) => {
       const config = { reducers: 2, block_bytes: 8 }
       const { id, step } = firstMessage(job(config), kind)
@@ -200,7 +200,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     'pong',
     'read',
     'data',
-  ])('a lost %s is made good, and the counts are right', (kind) => {
+  ])('the job recovers from a lost %s message, and the counts are correct', (kind) => {
     const config = {
       reducers: 3,
       block_bytes: 8,
@@ -215,7 +215,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
   })
 
   test.each(['assignMap', 'mapDone', 'assignReduce', 'piece', 'reduceDone', 'complete', 'stored'])(
-    'a doubled %s counts once',
+    'a duplicated %s message takes effect only once',
     (kind) => {
       const { id, step } = firstMessage(job({ reducers: 2 }), kind)
       const result = resultOf(job({ reducers: 2 }, [{ do: 'duplicate', message: id, at_step: step }]))
@@ -224,7 +224,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
     },
   )
 
-  test('a worker that a partition hides is given up, and what it reports later does not count', () => {
+  test('a partitioned worker is marked dead, and its later reports are ignored', () => {
     const config = { heartbeat_s: 0.5, timeout_s: 1, costs: { task_start_s: 3 } }
     const at_ms = timeOfLine(job(config), 'map.map')
     const others = ['client', 'master', 'namenode', 'w2', 'w3']
@@ -240,7 +240,7 @@ describe('fault tolerance (OSDI 2004, section 3.3)', () => {
 })
 
 describe('backup tasks (OSDI 2004, section 3.6)', () => {
-  test('a map that lags gets a backup, the first to finish counts, and the other is stopped', () => {
+  test('a slow map task gets a backup, the first attempt to finish is used, and the other is killed', () => {
     const result = resultOf(publicJob('slow-worker'))
     const m3 = result.attempts.filter(({ task }) => task === 'm3')
     expect(m3.map(({ node, state, backup }) => [node, state, backup])).toEqual([
@@ -250,7 +250,7 @@ describe('backup tasks (OSDI 2004, section 3.6)', () => {
     expect(result.counters.MAP_OUTPUT_RECORDS).toBe(25)
   })
 
-  test('without backups the slow worker holds up the whole job', () => {
+  test('without backup tasks, the slow worker delays the whole job', () => {
     const scenario = publicJob('slow-worker')
     const alone = { ...scenario, config: { ...(scenario.config as object), speculative: false } }
     const makespans = [scenario, alone].map((one) => resultOf(one).makespan_us as number)
@@ -259,22 +259,22 @@ describe('backup tasks (OSDI 2004, section 3.6)', () => {
   })
 })
 
-describe('users read files of HDFS', () => {
+describe('reading HDFS files', () => {
   const at_ms = 60_000
 
-  test('a read of the output gives its bytes, across blocks', () => {
+  test('a read of the output returns the requested bytes across block boundaries', () => {
     const result = resultOf(
       job({ block_bytes: 4 }, [{ do: 'read', file: 'part-r-00000', offset: 3, length: 8, at_ms }]),
     )
     expect(result.reads).toMatchObject([{ file: 'part-r-00000', text: 'be\t2\nnot\t1\nor\t1\nto\t2\n'.slice(3, 11) }])
   })
 
-  test('a read past the end of the file gives what there is', () => {
+  test('a read past the end of the file returns the remaining bytes', () => {
     const result = resultOf(job({}, [{ do: 'read', file: 'input', offset: 16, length: 100, at_ms }]))
     expect(result.reads).toMatchObject([{ text: 'be\n', bytes: 3 }])
   })
 
-  test('the data of a read comes from a datanode, and the other replica answers where one is down', () => {
+  test('the data comes directly from a datanode, and from another replica if that datanode is down', () => {
     const scenario = job({ replication: 2 }, [
       { do: 'crash', node: 'w1', at_ms },
       { do: 'read', file: 'input', offset: 0, length: 5, at_ms: at_ms + 1 },

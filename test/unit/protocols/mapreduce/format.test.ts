@@ -16,8 +16,8 @@ function expectLimit(document, path, numbers) {
   expect(error.text).toMatchSnapshot()
 }
 
-describe('what a scenario may say', () => {
-  test('only input and workers are needed; the rest has defaults', () => {
+describe('scenario validation', () => {
+  test('only input and workers are required, and all other settings have defaults', () => {
     expect(refused({})).toEqual([])
     const { counters, status } = resultOf(job())
     expect([status, counters.COMBINE_INPUT_RECORDS, counters.MAP_INPUT_RECORDS]).toEqual(['done', 0, 1])
@@ -46,7 +46,7 @@ describe('what a scenario may say', () => {
     [{ workers: [{ name: 'w' }, { name: 'w' }] }, 'config.workers[1].name'],
     [{ reducers: 101 }, 'config.reducers'],
     [{ slowstart: 2 }, 'config.slowstart'],
-  ])('%j is refused', (config, path) => {
+  ])('%j is rejected', (config, path) => {
     expect(errorPaths(jobDocument(config))).toEqual([path])
     expect(refused(config)).toMatchSnapshot()
   })
@@ -56,12 +56,12 @@ describe('what a scenario may say', () => {
     [{ do: 'slow', node: 'master', factor: 2 }, 'actions[1].node'],
     [{ do: 'submit' }, 'actions[1].do'],
     [{ do: 'partition', groups: [['w2'], ['w1', 'w1', 'x']] }, 'actions[1].groups[1][1]'],
-  ])('the action %j is refused', (action, path) => {
+  ])('the action %j is rejected', (action, path) => {
     expect(errorPaths(jobDocument({}, [action]))).toContain(path)
     expect(refused({}, [action])).toMatchSnapshot()
   })
 
-  test('faults of the configuration and of the actions are reported at once', () => {
+  test('errors in the configuration and in the actions are reported together', () => {
     const document = jobDocument({ reducers: 0 }, [{ do: 'crash', node: 'w9' }])
     expect(errorPaths(document)).toEqual(['config.reducers', 'actions[1].node'])
     expect(refusal(document)).toMatchInlineSnapshot(`
@@ -78,11 +78,11 @@ describe('what a scenario may say', () => {
     [{ input: { text: 'x'.repeat(1000) }, split_bytes: 1, reducers: 50 }, 'config.reducers', [20000, 50000]],
     [{ input: { text: '漢'.repeat(2_700_000) } }, 'config.input', [8000000, 8100000]],
     [{ input: { file: 'texts/words.txt' }, split_bytes: 500 }, 'config.split_bytes', [2000, 4000]],
-  ])('what would take too long is refused: %#', (config, path, numbers) => {
+  ])('a job that would take too long to simulate is rejected: %#', (config, path, numbers) => {
     expectLimit(jobDocument(config), path, numbers)
   })
 
-  test('work that takes years is refused, because every heartbeat is a step', () => {
+  test('a job that takes years of virtual time is rejected, because every heartbeat is a step', () => {
     const costs = { map_mb_s: 0.000_001 }
     expectLimit(
       jobDocument({ input: { text: 'x '.repeat(500_000) }, workers: 200, costs }),
@@ -94,7 +94,7 @@ describe('what a scenario may say', () => {
   test.each([
     ['timeouts', { timeout_s: 10_000, heartbeat_s: 0.1, workers: 200 }, {}],
     ['delays', { split_bytes: 1, workers: 200 }, { network: { latency_ms: 9000 } }],
-  ])('%s that let heartbeats go on and on are refused', (_, config, more) => {
+  ])('%s that would cause too many heartbeats are rejected', (_, config, more) => {
     const input = { text: 'x '.repeat(900) }
     const document = jobDocument({ input, ...config }, [], more)
     expect(errorPaths(document)).toEqual(['config.heartbeat_s'])
@@ -102,8 +102,8 @@ describe('what a scenario may say', () => {
   })
 })
 
-describe('an action that comes from the page, without what has a default', () => {
-  test('a read without its reader and its first byte reads from the start', () => {
+describe('an action from the page that omits optional fields', () => {
+  test('a read without a client and an offset reads from the start as the default client', () => {
     const scenario = job()
     const action = { do: 'read', file: 'input', length: 5 }
     const world = {} as never

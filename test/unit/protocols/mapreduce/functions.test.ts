@@ -26,22 +26,25 @@ const ready = (id: string, how: MapFunction) => {
   return functionsOf(found, how)
 }
 
-describe('functions of the user’s own', () => {
-  test.each([true, false])('the ready word count is the built-in one, combiner %s', (combiner) => {
-    const config = {
-      input: { text: 'to be or  not to be\n\nÄpfel to\n' },
-      split_bytes: 7,
-      reducers: 2,
-      combiner,
-    }
-    const own = resultOf(job({ ...config, job: ready('wordcount', 'words') }))
-    const builtIn = resultOf(job(config))
-    expect(own.output).toEqual(builtIn.output)
-    expect(own.counters).toEqual(builtIn.counters)
-    expect(own.properties).toEqual(builtIn.properties)
-  })
+describe('custom map and reduce functions', () => {
+  test.each([true, false])(
+    'the example word count gives the same result as the built-in job, with combiner %s',
+    (combiner) => {
+      const config = {
+        input: { text: 'to be or  not to be\n\nÄpfel to\n' },
+        split_bytes: 7,
+        reducers: 2,
+        combiner,
+      }
+      const own = resultOf(job({ ...config, job: ready('wordcount', 'words') }))
+      const builtIn = resultOf(job(config))
+      expect(own.output).toEqual(builtIn.output)
+      expect(own.counters).toEqual(builtIn.counters)
+      expect(own.properties).toEqual(builtIn.properties)
+    },
+  )
 
-  test('an inverted index says in which files a word is', () => {
+  test('an inverted index lists the files that contain each word', () => {
     const files = [
       { name: 'a.txt', text: 'rose is\na rose\n' },
       { name: 'b.txt', text: 'a tulip' },
@@ -57,7 +60,7 @@ describe('functions of the user’s own', () => {
     }
   })
 
-  test('grep finds lines', () => {
+  test('grep finds the matching lines', () => {
     const result = resultOf(job({ input: { text: 'a rose\nno\nA Rose is\n' }, job: ready('grep', 'words') }))
     expect(outputPairs(result)).toEqual([
       ['A Rose is', 1],
@@ -65,14 +68,14 @@ describe('functions of the user’s own', () => {
     ])
   })
 
-  test('an average that hands on sums and counts may be combined', () => {
+  test('an average that passes on sums and counts is correct with a combiner', () => {
     const result = resultOf(job({ input: days, job: ready('average', 'pairs'), combiner: true }))
     expect(outputPairs(result)).toEqual([['mon', 200]])
     expect(result.why).toBeNull()
     expect(result.properties.OutputIsDirectCount).toBe('holds')
   })
 
-  test('an average of averages is found and explained', () => {
+  test('an average of averages is detected and explained', () => {
     const means = { map: '(k, v) => [[k, v]]', combine: mean, reduce: mean }
     const result = resultOf(job({ input: days, job: means, combiner: true }))
     expect(outputPairs(result)).toEqual([['mon', 225]])
@@ -95,7 +98,7 @@ describe('functions of the user’s own', () => {
   })
 
   const stopped = (line, limit) => ({ kind: 'functionStopped', line, limit })
-  // These messages enter the hash of a run, so they are never reworded.
+  // These messages are part of a run's hash, so they must never be reworded.
   const threw = (line, message) => ({ kind: 'functionThrew', line, message })
   const NO_BIGINT = 'a function of a job has numbers, whose arithmetic takes no time'
 
@@ -126,7 +129,7 @@ describe('functions of the user’s own', () => {
     ['function map() {\n  return map()\n}', stopped(2, 'stack')],
   ])('%j is stopped, and the step says why', expectMapFailure)
 
-  test('the clock stops a slow function, even one that catches errors, and changes no result', () => {
+  test('the time limit stops a slow function, even if it catches errors, and does not affect later results', () => {
     const copies = `(file, line) => {
   for (let i = 0; i < 10000; i++) try { JSON.stringify(line) } catch {}
   return [[line, 1]]
@@ -144,7 +147,7 @@ describe('functions of the user’s own', () => {
     expect(resultOf(scenario('  ')).output).toEqual(inTime.output)
   })
 
-  test('a reduce that fails says so, too', () => {
+  test('a failing reduce function is reported with its task and line', () => {
     const functions = { map: '(file, line) => [[line, 1]]', reduce: '(key, values) =>\n  values.x.y' }
     expect(failureOf(job({ job: functions }))).toMatchObject({
       task: 'r0',
@@ -153,7 +156,7 @@ describe('functions of the user’s own', () => {
     })
   })
 
-  test('nothing is left over from one task to the next', () => {
+  test('no state carries over from one task to the next', () => {
     const map = '{ let n = 0; globalThis.map = (file, line) => [[line, ++n]] }'
     const files = [
       { name: 'a', text: 'x\ny\n' },

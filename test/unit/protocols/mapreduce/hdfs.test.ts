@@ -15,7 +15,7 @@ const places = (wanted: Partial<Wanted>, full?: readonly string[]) =>
   )
 
 describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationPolicy)', () => {
-  test('the first copy is with the writer, the second off its rack, the third on the rack of the second', () => {
+  test('the first replica is on the writer’s node, the second in another rack, and the third in the rack of the second', () => {
     expect(places({ count: 1 })).toEqual(['d0'])
     expect(places({ count: 2 })).toEqual(['d0', 'd2'])
     expect(places({ count: 3 })).toEqual(['d0', 'd2', 'd3'])
@@ -23,7 +23,7 @@ describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationP
     expect(racks.filter((rack) => rack === 'r1')).toHaveLength(1)
   })
 
-  test('who is full is passed over: first its neighbour, then its rack', () => {
+  test('a full datanode is replaced by a neighbor in its rack, and a full rack is skipped', () => {
     expect(places({}, ['d0'])[0]).toBe('d1')
     expect(places({}, ['d0', 'd1']).map(rackOf)).not.toContain('r1')
     expect(places({ count: 6 }, ['d0', 'd1'])).toHaveLength(4)
@@ -35,25 +35,25 @@ describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationP
     ['d0', ['d0', 'd1'], 4, ['r2', 'r3']],
     ['d0', ['d0', 'd2'], 3, ['r1']],
     ['d2', ['d0', 'd2'], 3, ['r2']],
-  ])('a copy more from %s of a block on %j, up to %i, goes to %j', (source, has, count, racks) => {
+  ])('re-replication from %s of a block on %j, up to %i replicas, uses the racks %j', (source, has, count, racks) => {
     const more = places({ source, has, count })
     expect(more).toHaveLength(count - has.length)
     for (const datanode of more) expect(racks).toContain(rackOf(datanode))
   })
 
-  test.each([2, 3, 4, 5, 6])('of %i copies at most (r − 1) / racks + 2 are in a rack', (count) => {
+  test.each([2, 3, 4, 5, 6])('with %i replicas, a rack holds at most (r − 1) / racks + 2 of them', (count) => {
     const racks = places({ count }).map(rackOf)
     const most = Math.floor((count - 1) / 3) + 2
     for (const rack of racks) expect(racks.filter((other) => other === rack).length).toBeLessThanOrEqual(most)
     expect(places({ count: 9 })).toHaveLength(6)
   })
 
-  test('a pipeline goes on to the nearest datanode that is left', () => {
+  test('a pipeline continues with the nearest remaining datanode', () => {
     const racks = places({ count: 6 }).map(rackOf)
     expect(racks.filter((rack, i) => rack !== racks[i - 1])).toEqual(['r1', 'r2', 'r3'])
   })
 
-  test('the step says why each datanode was chosen', () => {
+  test('the narration explains why each datanode was chosen', () => {
     const step = stepOnLine(record(hdfs([write('log.txt', 1e6, 'd0')])), 'allocate.return')
     expect(step.node).toBe('namenode')
     expect(placesFor(namenode(), { source: 'd0', has: [], count: 3, bytes: 1, excluded: [] })).toEqual([
@@ -68,7 +68,7 @@ describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationP
 })
 
 describe('the write pipeline (Hadoop’s DFSOutputStream)', () => {
-  test('a megabyte at 1 MB/s is on three datanodes after about 1 s, not 3', () => {
+  test('writing 1 MB to three datanodes at 1 MB/s takes about 1 s, not 3 s', () => {
     for (const client of ['client', 'd0']) {
       const { time_us, blocks } = resultOf(hdfs([write('log.txt', 1e6, client)]))
       expect(blocks[0]?.replicas).toHaveLength(3)
@@ -77,7 +77,7 @@ describe('the write pipeline (Hadoop’s DFSOutputStream)', () => {
     }
   })
 
-  test('what crosses racks takes longer', () => {
+  test('a transfer between racks takes longer', () => {
     const time = (rack: string) => {
       const workers = WORKERS.map((worker) => (rack === '' ? worker : { ...worker, rack }))
       return resultOf(hdfs([write('log.txt', 1000, 'd0')], { workers })).time_us
@@ -85,19 +85,22 @@ describe('the write pipeline (Hadoop’s DFSOutputStream)', () => {
     expect(time('')).toBeGreaterThan(time('r1'))
   })
 
-  test.each(['d0', 'd2', 'd3'])('%s is lost in mid-block: the survivors go on', (lost) => {
-    const scenario = hdfs([write('log.txt'), { do: 'crash', node: lost, at_ms: 500 }])
-    const recording = record(scenario)
-    const closing = messagesOf(recording).find(({ message }) => message.kind === 'complete')
-    const [info] = closing?.message.kind === 'complete' ? closing.message.blocks : []
-    expect([...(info?.replicas ?? [])].sort()).toEqual(['d0', 'd2', 'd3'].filter((name) => name !== lost))
-    const { blocks, properties } = resultOf(scenario)
-    expect(blocks[0]?.replicas).toHaveLength(3)
-    expect(properties.BlocksReplicated).toBe('holds')
-  })
+  test.each(['d0', 'd2', 'd3'])(
+    'if %s crashes in the middle of a block, the surviving datanodes finish the write',
+    (lost) => {
+      const scenario = hdfs([write('log.txt'), { do: 'crash', node: lost, at_ms: 500 }])
+      const recording = record(scenario)
+      const closing = messagesOf(recording).find(({ message }) => message.kind === 'complete')
+      const [info] = closing?.message.kind === 'complete' ? closing.message.blocks : []
+      expect([...(info?.replicas ?? [])].sort()).toEqual(['d0', 'd2', 'd3'].filter((name) => name !== lost))
+      const { blocks, properties } = resultOf(scenario)
+      expect(blocks[0]?.replicas).toHaveLength(3)
+      expect(properties.BlocksReplicated).toBe('holds')
+    },
+  )
 })
 
-describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () => {
+describe('re-replication (H3; Hadoop’s LowRedundancyBlocks)', () => {
   test.each([
     [1, 3, 0],
     [2, 3, 2],
@@ -106,11 +109,11 @@ describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () 
     [5, 6, 2],
     [6, 6, 3],
     [0, 3, 4],
-  ])('%i of %i copies: queue %i', (live, wanted, queue) => {
+  ])('a block with %i of %i replicas goes into priority queue %i', (live, wanted, queue) => {
     expect(queueOf(live, wanted)).toBe(queue)
   })
 
-  test('within the timeout and a heartbeat each block is being copied, those with one copy left first', () => {
+  test('all blocks are re-replicated soon after the timeout, starting with those that have one replica left', () => {
     const files = ['a', 'b', 'c', 'd', 'e', 'f'].map((file) => write(file, 1000))
     const crashes = ['d2', 'd3'].map((node) => ({ do: 'crash', node }))
     const recording = record(hdfs([...files, ...crashes]))
@@ -130,7 +133,7 @@ describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () 
     }
   })
 
-  test('a round orders two copies for each live datanode, and a datanode sends two at once, four of the last copy', () => {
+  test('a round schedules two transfers per live datanode, and a datanode sends two at once, or four for last replicas', () => {
     const ordered = (live: number) => {
       const n = namenode()
       n.lacking = []
@@ -154,14 +157,14 @@ describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () 
     expect(ordered(4)).toEqual(['d0', 'd0', 'd0', 'd0'])
   })
 
-  test('the data of a copy goes from datanode to datanode, the namenode only orders it', () => {
+  test('the data goes directly from datanode to datanode, and the namenode only sends the command', () => {
     const recording = record(hdfs([write('log.txt'), { do: 'crash', node: 'd0' }]))
     const data = messagesOf(recording).filter(({ message }) => 'data' in message)
     expect(data.length).toBeGreaterThan(3)
     for (const { from, to } of data) expect([from, to]).not.toContain('namenode')
   })
 
-  test('a datanode that comes back: 4, 3, 2 and 0.5 MB free on {0,1,2,5}: 5 goes first, then 1', () => {
+  test('with 4, 3, 2 and 0.5 MB free on d0, d1, d2 and d5, the surplus replicas are removed from d5 and then d1', () => {
     const free = { d0: 4, d1: 3, d2: 2, d5: 0.5 } as Record<string, number>
     const surplus = surplusOf(namenode(), ['d0', 'd1', 'd2', 'd5'], 2, (name) => free[name] as number)
     expect(surplus.map(({ datanode }) => datanode)).toEqual(['d5', 'd1'])
@@ -171,7 +174,7 @@ describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () 
     expect(surplusOf(late, ['d0', 'd1', 'd2', 'd5'], 3, () => 1)[0]?.datanode).toBe('d0')
   })
 
-  test('surplus copies are deleted after a recovery, and every block still has its three', () => {
+  test('surplus replicas are deleted after a recovery, and every block keeps three replicas', () => {
     const files = ['a', 'b', 'c', 'd'].map((file) => write(file, 1000))
     const scenario = hdfs([...files, { do: 'crash', node: 'd2' }, rest(30), { do: 'recover', node: 'd2' }])
     const recording = record(scenario)
@@ -189,8 +192,8 @@ describe('lost copies are made up for (H3; Hadoop’s LowRedundancyBlocks)', () 
   })
 })
 
-describe('users of HDFS (H1, H2)', () => {
-  test('a scenario needs no input; what was read stands in the result', () => {
+describe('HDFS file operations (H1, H2)', () => {
+  test('a scenario needs no job input, and the result contains the data that was read', () => {
     const { reads, properties, blocks } = resultOf(
       hdfs([write('log.txt', 2_500_000), { do: 'read', file: 'log.txt', offset: 999_984, length: 32 }]),
     )
@@ -199,7 +202,7 @@ describe('users of HDFS (H1, H2)', () => {
     expect(properties).toMatchObject({ NoDataThroughNamenode: 'holds', ReadsReturnWhatWasWritten: 'holds' })
   })
 
-  test('a name is taken once', () => {
+  test('a file name cannot be used twice', () => {
     const recording = record(hdfs([write('log.txt', 10), write('log.txt', 20)]))
     const rejected = stepWhere(recording, ({ input }) => Object(input).kind === 'refused')
     expect(recording.stateAt('client', rejected.index).writes['write 2'].why).toEqual({
@@ -209,7 +212,7 @@ describe('users of HDFS (H1, H2)', () => {
     expect(narrationOf(rejected)).toMatchInlineSnapshot(`"The client cannot write log.txt: log.txt already exists."`)
   })
 
-  test('a deleted file is gone at once, its blocks with the next heartbeats (GFS 4.4)', () => {
+  test('a deleted file disappears immediately, and its blocks are removed with the next heartbeats (GFS 4.4)', () => {
     const recording = record(hdfs([write('log.txt', 1000), { do: 'delete', file: 'log.txt' }]))
     const forgotten = stepOnLine(recording, 'delete.name')
     const held = (cursor: number) =>
@@ -218,14 +221,14 @@ describe('users of HDFS (H1, H2)', () => {
     expect(held(recording.steps.length)).toEqual([])
   })
 
-  test('a disk that is full takes no block', () => {
+  test('a full disk receives no block', () => {
     const workers = WORKERS.map((worker) => (worker.name === 'd2' ? { ...worker, disk_mb: 0.5 } : worker))
     const { blocks } = resultOf(hdfs([write('log.txt', 1e6, 'd0')], { workers }))
     expect(blocks[0]?.replicas).not.toContain('d2')
     expect(freeOn(namenode(), 'd1')).toBe(100)
   })
 
-  test('a job needs an input, a user is the client or a worker', () => {
+  test('submit requires an input, and a file operation requires the client or a worker', () => {
     const document = (actions: Document[]) => ({
       schema: 'clusterscope/1',
       lab: 'mapreduce',

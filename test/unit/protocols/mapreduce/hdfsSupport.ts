@@ -6,7 +6,7 @@ export const NAMES = ['d0', 'd1', 'd2', 'd3', 'd4', 'd5']
 export const rackOf = (name: string) => `r${Math.floor(Number(name.slice(1)) / 2) + 1}`
 export const WORKERS = NAMES.map((name) => ({ name, rack: rackOf(name) }))
 
-/** HDFS alone: no input, no job. Sizes are in MB, a megabyte crosses the network in a second. */
+/** Creates an HDFS scenario without a job. Blocks have 1 MB, and the network transfers 1 MB per second. */
 export const hdfs = (actions: readonly Document[], config: Document = {}) =>
   read({
     schema: 'clusterscope/1',
@@ -20,7 +20,7 @@ export const hdfs = (actions: readonly Document[], config: Document = {}) =>
 export const write = (file: string, bytes = 1e6, client = 'client') => ({ do: 'write', client, file, bytes })
 export const rest = (seconds: number) => ({ do: 'advance', seconds })
 
-/** A namenode that knows no file yet; the disks of `full` have no room. */
+/** Returns a namenode without files. The datanodes in `full` have no free space. */
 export function namenode(full: readonly string[] = []): NamenodeState {
   const datanodes = NAMES.map((name) => {
     return [name, { rack: rackOf(name), alive: true, heard: 0, disk: full.includes(name) ? 0 : 100 }]

@@ -17,7 +17,7 @@ import {
   workerAt,
 } from './support.ts'
 
-describe('MapReduce as the lecture has it', () => {
+describe('MapReduce as taught in the lecture', () => {
   test('R1: map emits pairs, shuffle and sort bring the values of a key together', () => {
     const { grouped, counters } = resultOf(publicJob('pairs'))
     expect(grouped).toEqual({ a: [1, 5], b: [2, 7], c: [2, 3, 6, 8] })
@@ -25,7 +25,7 @@ describe('MapReduce as the lecture has it', () => {
     expect(counters.COMBINE_INPUT_RECORDS).toBe(0)
   })
 
-  test('R2: with combine and partition after each mapper, c 3 and c 6 become c 9', () => {
+  test('R2: with a combiner after each mapper, (c, 3) and (c, 6) become (c, 9)', () => {
     const scenario = publicJob('pairs-combined')
     expect(resultOf(scenario).grouped).toEqual({ a: [1, 5], b: [2, 7], c: [2, 8, 9] })
     const recording = record(scenario)
@@ -34,7 +34,7 @@ describe('MapReduce as the lecture has it', () => {
     expect(emitted).toEqual([['c', 9]])
   })
 
-  test('R2 and R3: one step emits (w, 1) for each word, the next combines, partitions and writes', () => {
+  test('R2 and R3: one step emits (w, 1) for each word, and the next step combines, partitions and writes', () => {
     const recording = record(publicJob('word-count'))
     const emits = stepHandling(recording, 'mapped', 'w1')
     expect(narrationOf(emits)).toContain('("a", 1), ("rose", 1), ("is", 1)')
@@ -78,7 +78,7 @@ describe('MapReduce as the lecture has it', () => {
     `)
   })
 
-  test('R3: the word count of the Hadoop tutorial: 8 map outputs, combined to 6, 5 groups', () => {
+  test('R3: the word count of the Hadoop tutorial emits 8 pairs, combines them into 6, and reduces 5 groups', () => {
     const scenario = publicJob('hello-world')
     const result = resultOf(scenario)
     expect(result.output).toEqual([
@@ -121,7 +121,7 @@ describe('MapReduce as the lecture has it', () => {
   })
 
   test.each(['word-count', 'block-boundary', 'text-file', 'worker-fails', 'slow-worker'])(
-    'R3: the counts of %s are those of a direct count of the text',
+    'R3: the counts in %s match a direct count of the text',
     (name) => {
       const scenario = publicJob(name)
       const { input } = scenario.config as {
@@ -135,7 +135,7 @@ describe('MapReduce as the lecture has it', () => {
     },
   )
 
-  test('R4: the runtime moves processes to data: every map runs where its split is', () => {
+  test('R4: the runtime moves processes to data, so every map task runs where its split is stored', () => {
     const { attempts, blocks, counters } = resultOf(publicJob('word-count'))
     expect(counters.DATA_LOCAL_MAPS).toBe(4)
     for (const { task, node } of attempts.filter(({ locality }) => locality !== null)) {
@@ -143,7 +143,7 @@ describe('MapReduce as the lecture has it', () => {
     }
   })
 
-  test('R4: the runtime detects a worker failure and restarts: m2 runs again although it was done', () => {
+  test('R4: the runtime detects a worker failure and re-executes m2, although it had finished', () => {
     const { attempts, status, counters } = resultOf(publicJob('worker-fails'))
     expect(status).toBe('done')
     const m2 = attempts.filter(({ task }) => task === 'm2')
@@ -155,7 +155,7 @@ describe('MapReduce as the lecture has it', () => {
     expect(attempts.filter(({ attempt }) => attempt > 0)).toHaveLength(1)
   })
 
-  test('R5: a barrier: no reduce starts before the last map is done', () => {
+  test('R5: the barrier keeps every reduce task from starting before the last map task is done', () => {
     const { attempts } = resultOf(publicJob('word-count'))
     const maps = attempts.filter(({ locality }) => locality !== null)
     const reduces = attempts.filter(({ locality }) => locality === null)
@@ -163,7 +163,7 @@ describe('MapReduce as the lecture has it', () => {
     expect(Math.min(...reduces.map(({ started_us }) => started_us))).toBe(lastMap)
   })
 
-  test('R5: intermediate data can be copied early: reduces copy while maps run, and none sorts before all are done', () => {
+  test('R5: reducers can copy intermediate data while map tasks run, but none sorts before all map tasks are done', () => {
     const recording = record(publicJob('text-file'))
     const messages = messagesOf(recording)
     const lastMap = Math.max(
@@ -192,7 +192,7 @@ describe('MapReduce as the lecture has it', () => {
     ])
   })
 
-  test('R6: the order of the execution overview: submit, schedule, read, local write, remote read, write', () => {
+  test('R6: the steps follow the execution overview: submit, schedule, read, local write, remote read, write', () => {
     const recording = record(publicJob('word-count'))
     const firstOf = (line: string) => recording.steps.findIndex(({ notes }) => notes.some((note) => note.line === line))
     const phases = [
@@ -204,7 +204,7 @@ describe('MapReduce as the lecture has it', () => {
       'reduce.fetch',
       'reduce.emit',
     ].map(firstOf)
-    // The client has written the input long before.
+    // Ignore the client, which wrote the input much earlier.
     const written = recording.steps.findIndex(
       ({ node, notes }) => node !== 'client' && notes.some(({ line }) => line === 'write.complete'),
     )
@@ -222,14 +222,14 @@ describe('MapReduce as the lecture has it', () => {
     ])
   })
 
-  test('R6: as many output files as reducers, named part-r-00000 and so on, in HDFS', () => {
+  test('R6: each reducer writes one output file to HDFS, named part-r-00000 and so on', () => {
     const { blocks } = resultOf(publicJob('word-count'))
     const parts = blocks.filter(({ file }) => file.startsWith('part-'))
     expect(parts.map(({ file }) => file).sort()).toEqual(['part-r-00000', 'part-r-00001', 'part-r-00002'])
     expect(parts.every(({ replicas }) => replicas.length === 2)).toBe(true)
   })
 
-  test('K7: divide and conquer: the work is cut into parts, workers give partial results, which are combined', () => {
+  test('K7: divide and conquer splits the work, and the workers’ partial results are combined', () => {
     const recording = record(publicJob('word-count'))
     const { job } = masterAt(recording, recording.length)
     expect(job?.maps.map(({ report }) => report?.outputRecords)).toEqual([8, 6, 6, 6])
@@ -244,10 +244,10 @@ describe('MapReduce as the lecture has it', () => {
   })
 })
 
-describe('HDFS below it', () => {
+describe('HDFS under a MapReduce job', () => {
   const touchesNamenode = ({ from, to }: { from: unknown; to: unknown }) => from === 'namenode' || to === 'namenode'
 
-  test('H2: reading: (file name, block id) to the namenode, (block id, location) back, then a datanode gives the data', () => {
+  test('H2: a reader asks the namenode for a block’s location, then gets the data from a datanode', () => {
     const recording = record(publicJob('block-boundary'))
     const kinds = messagesOf(recording).filter(({ message }) =>
       ['locate', 'located', 'read', 'data'].includes(message.kind),
@@ -256,7 +256,7 @@ describe('HDFS below it', () => {
     expect(ofMap.map(({ message, from, to }) => [message.kind, from, to])).toEqual([
       ['locate', 'w1', 'namenode'],
       ['located', 'namenode', 'w1'],
-      // The first block is on its own disk; the end of its last line is not.
+      // The first block is on the worker's own disk, but the end of the split's last line is not.
       ['locate', 'w1', 'namenode'],
       ['located', 'namenode', 'w1'],
       ['read', 'w1', 'w2'],
@@ -264,7 +264,7 @@ describe('HDFS below it', () => {
     ])
   })
 
-  test('H2: no data goes through the namenode: what it sends and gets carries none', () => {
+  test('H2: no message to or from the namenode carries file data', () => {
     for (const name of ['word-count', 'block-boundary', 'worker-fails']) {
       const messages = messagesOf(record(publicJob(name)))
       const bytes = (list: readonly { message: MapReduceMessage }[]) =>
@@ -274,7 +274,7 @@ describe('HDFS below it', () => {
     }
   })
 
-  test('H4: namenode, jobtracker on a node of its own, and on each slave a tasktracker and a datanode', () => {
+  test('H4: the namenode and the jobtracker have their own nodes, and each worker is both a tasktracker and a datanode', () => {
     const recording = record(publicJob('word-count'))
     const { addresses } = recording.frame(0)
     expect(addresses).toEqual(['client', 'master', 'namenode', 'w1', 'w2', 'w3', 'w4', 'w5', 'w6'])
@@ -284,7 +284,7 @@ describe('HDFS below it', () => {
     expect(Object.keys(w2.reduces)).toEqual(['r1.0'])
   })
 
-  test('H4: a block goes along a pipeline of datanodes, and the acknowledgement back', () => {
+  test('H4: a block passes along a pipeline of datanodes, and the acknowledgment returns along it', () => {
     const messages = messagesOf(record(publicJob('word-count')))
     const first = messages.filter(
       ({ message }) => (message.kind === 'write' || message.kind === 'stored') && message.block === 'blk_1',

@@ -10,7 +10,7 @@ import { job, outputPairs, resultOf } from './support.ts'
 const TEXT = 'a b\r\nb\rc a\n\r\n\r\ra\n\rb b\r'
 const LINES = ['a b', 'b', 'c a', '', '', '', 'a', '', 'b b']
 
-/** The lines of each split, read one byte at a time past its end. */
+/** Returns the lines of each split, reading past the split's end one byte at a time. */
 function linesBySplit(text: string, splitBytes: number): string[][] {
   return splitRanges(text.length, splitBytes).map((range) => {
     const split = { ...range, fileBytes: text.length }
@@ -72,30 +72,33 @@ describe('a line ends at CR, LF or CRLF', () => {
     ])
   })
 
-  test.each(['asTheyStand', 'plain'] as const)('counting in pieces agrees with the splits: %s', async (words) => {
-    const texts = fc.string({
-      unit: fc.constantFrom('a', 'b', ' ', '\r', '\n'),
-      minLength: 1,
-      maxLength: 40,
-      size: 'max',
-    })
-    const sizes = fc.integer({ min: 1, max: 12 })
-    await fc.assert(
-      fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
-        const splits = linesBySplit(text, splitBytes)
-        const thread = countHere({ splitBytes, splits: splits.length, words })
-        const table = await countPieces(sourceOf(text), [thread], undefined, pieceBytes)
-        const distinctWords = splits.flatMap((lines) => [...new Set(lines.join(' ').match(/\S+/g))])
-        expect(table?.counters(splits.length, 1)).toMatchObject({
-          MAP_INPUT_RECORDS: splits.flat().length,
-          COMBINE_OUTPUT_RECORDS: distinctWords.length,
-        })
-      }),
-      { numRuns: 40 },
-    )
-  })
+  test.each(['asTheyStand', 'plain'] as const)(
+    'counting in chunks gives the same counters as counting by split: %s',
+    async (words) => {
+      const texts = fc.string({
+        unit: fc.constantFrom('a', 'b', ' ', '\r', '\n'),
+        minLength: 1,
+        maxLength: 40,
+        size: 'max',
+      })
+      const sizes = fc.integer({ min: 1, max: 12 })
+      await fc.assert(
+        fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
+          const splits = linesBySplit(text, splitBytes)
+          const thread = countHere({ splitBytes, splits: splits.length, words })
+          const table = await countPieces(sourceOf(text), [thread], undefined, pieceBytes)
+          const distinctWords = splits.flatMap((lines) => [...new Set(lines.join(' ').match(/\S+/g))])
+          expect(table?.counters(splits.length, 1)).toMatchObject({
+            MAP_INPUT_RECORDS: splits.flat().length,
+            COMBINE_OUTPUT_RECORDS: distinctWords.length,
+          })
+        }),
+        { numRuns: 40 },
+      )
+    },
+  )
 
-  test.each([2, 3, 4, 100])('a search in pieces of %i bytes numbers the lines', async (pieceBytes) => {
+  test.each([2, 3, 4, 100])('a search in chunks of %i bytes reports the right line numbers', async (pieceBytes) => {
     const find = finder({ word: 'a', mode: 'asTheyStand', borders: [0], size: TEXT.length, countsAll: false })
     const thread = async (task) => ({ ...task, ...find(task.piece) })
     const found = await findWord(sourceOf(TEXT), [thread], 1, () => true, pieceBytes)

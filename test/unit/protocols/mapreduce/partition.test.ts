@@ -9,24 +9,24 @@ describe('partitioners (R2: partition = hash(k′) mod n)', () => {
     ['Bye', 67278, 97069],
     ['Hadoop', -2140997563, -1253493882],
     ['Goodbye', 1871675633, -680481328],
-  ])('%s: String.hashCode of Java is %i, that of Hadoop Text %i', (word, asString, asText) => {
+  ])('for %s, Java’s String.hashCode is %i and Hadoop’s Text.hashCode is %i', (word, asString, asText) => {
     expect(stringHash(word)).toBe(asString)
     expect(textHash(toBytes(word))).toBe(asText)
   })
 
-  test('a negative hash is masked with 0x7fffffff, as Hadoop does, and not made positive otherwise', () => {
+  test('a negative hash is masked with 0x7fffffff as in Hadoop, instead of using its absolute value', () => {
     expect(partitionOf('Hadoop', 'hash', 10)).toBe((-2140997563 & 0x7fffffff) % 10)
     expect(partitionOf('Hadoop', 'hash', 10)).not.toBe(2140997563 % 10)
     expect(partitionOf('Goodbye', 'text', 7)).toBe((-680481328 & 0x7fffffff) % 7)
   })
 
-  test('beyond ASCII, String hashes UTF-16 units and Text the signed bytes of UTF-8', () => {
+  test('for non-ASCII keys, String hashes UTF-16 code units and Text hashes signed UTF-8 bytes', () => {
     expect(stringHash('é')).toBe(233)
     expect(textHash(toBytes('é'))).toBe((31 + (0xc3 - 256)) * 31 + (0xa9 - 256))
     expect(partitionOf(toBytes('é'), 'hash', 100)).toBe(33)
   })
 
-  test('firstLetter: three reducers get a to i, j to q, r to z, whatever the case; other keys go to the first', () => {
+  test('firstLetter: three reducers get a to i, j to q and r to z in either case, and other keys go to the first reducer', () => {
     expect([0, 1, 2].map((reducer) => lettersOf(reducer, 3, '-'))).toEqual(['a-i', 'j-q', 'r-z'])
     expect(lettersOf(0, 3)).toMatchInlineSnapshot(`"a to i"`)
     const parts = 'aijqrzAIJQRZ'.split('').map((letter) => partitionOf(letter, 'firstLetter', 3))
@@ -34,7 +34,7 @@ describe('partitioners (R2: partition = hash(k′) mod n)', () => {
     expect(['7', '_', '{', '@', toBytes('é')].map((key) => partitionOf(key, 'firstLetter', 3))).toEqual([0, 0, 0, 0, 0])
   })
 
-  test('firstLetter: every letter has one reducer, also when there are more reducers than letters', () => {
+  test('firstLetter: every letter has exactly one reducer, even if there are more reducers than letters', () => {
     for (const reducers of [1, 2, 5, 26, 40, 100]) {
       const parts = 'abcdefghijklmnopqrstuvwxyz'.split('').map((key) => partitionOf(key, 'firstLetter', reducers))
       expect(parts).toEqual([...parts].sort((a, b) => a - b))

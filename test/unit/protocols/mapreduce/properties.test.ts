@@ -8,7 +8,7 @@ import { publicJob, record } from './support.ts'
 
 const recording = record(publicJob('word-count'))
 
-/** A copy of the last world, with its states changed before anybody looks at them. */
+/** Returns a copy of the final state of a run, modified by `change`. */
 function worldWith(
   change: (state: (address: Address) => MapReduceState) => void,
   down: readonly Address[] = [],
@@ -30,7 +30,7 @@ function worldWith(
   }
 }
 
-/** Names of the properties that do not hold. */
+/** Returns the names of the properties that do not hold. */
 function violated(world: World<MapReduceState>): string[] {
   const verdicts = mapReduceProperties.check(world)
   return mapReduceProperties.properties.filter((_, i) => !verdicts[i]?.holds).map(({ name }) => name)
@@ -38,7 +38,7 @@ function violated(world: World<MapReduceState>): string[] {
 
 const worker = (state: (address: Address) => MapReduceState, name: string) => state(name) as WorkerState
 
-/** Replaces text in a block, wherever it is stored. */
+/** Replaces text in every replica of the output files. */
 function rewrite(state: (address: Address) => MapReduceState, from: string, to: string): void {
   for (const name of ['w1', 'w2', 'w3', 'w4', 'w5', 'w6']) {
     const { blocks } = worker(state, name)
@@ -49,23 +49,23 @@ function rewrite(state: (address: Address) => MapReduceState, from: string, to: 
   }
 }
 
-describe('properties see what is wrong', () => {
-  test('all hold at the end of the word count', () => {
+describe('the invariants detect corrupted states', () => {
+  test('all invariants hold at the end of the word count', () => {
     expect(violated(worldWith(() => {}))).toEqual([])
   })
 
-  test('a reduce that took the output of a map twice', () => {
+  test('a reducer that fetched a map task’s output twice is detected', () => {
     const world = worldWith((state) => worker(state, 'w1').reduces['r0.0']?.copied.push(2))
     expect(violated(world)).toEqual(['EachSplitCountedOnce'])
   })
 
-  test('a word that is counted once too often', () => {
+  test('a count that is too high by one is detected', () => {
     const world = worldWith((state) => rewrite(state, 'rose\t4', 'rose\t5'))
     expect(violated(world)).toEqual(['CountsAddUp', 'OutputIsDirectCount'])
     expect(mapReduceProperties.check(world)[2]).toEqual({ holds: false, where: ['rose'] })
   })
 
-  test('counts that add up and are wrong all the same', () => {
+  test('wrong counts are detected even if their total is right', () => {
     const world = worldWith((state) => {
       rewrite(state, 'rose\t4', 'rose\t3')
       rewrite(state, 'to\t2', 'to\t3')
@@ -73,18 +73,18 @@ describe('properties see what is wrong', () => {
     expect(violated(world)).toEqual(['OutputIsDirectCount'])
   })
 
-  test('a word that is missing, and one that is there twice', () => {
+  test('a missing word and a duplicated word are detected', () => {
     expect(violated(worldWith((state) => rewrite(state, 'name\t1\n', '')))).toContain('OutputIsDirectCount')
     const twice = worldWith((state) => rewrite(state, 'to\t2\n', 'rose\t4\n'))
     expect(violated(twice)).toContain('OutputIsDirectCount')
   })
 
-  test('an output file that is not there yet', () => {
+  test('a missing output file is detected', () => {
     const world = worldWith((state) => delete (state('namenode') as NamenodeState).files['part-r-00001'])
     expect(violated(world)).toEqual(['CountsAddUp', 'OutputIsDirectCount'])
   })
 
-  test('a datanode that is down, with a replica of some blocks; and one that is back', () => {
+  test('a crashed datanode violates BlocksReplicated only if it stores a replica', () => {
     const change = () => {}
     expect(violated(worldWith(change, ['w3']))).toEqual(['BlocksReplicated'])
     expect(violated(worldWith(change, ['w6']))).toEqual([])
@@ -92,7 +92,7 @@ describe('properties see what is wrong', () => {
 
   const appended = record(publicJob('hdfs-append'))
 
-  test('data that goes to the namenode, by whatever message', () => {
+  test('file data in any message to the namenode is detected', () => {
     const world = worldWith(() => {}, [], appended)
     const replica = { kind: 'replica', file: 'log.txt', index: 0, block: 'blk_1', data: 'text' }
     const between = (...ends: Address[]): World<MapReduceState> => ({
@@ -103,7 +103,7 @@ describe('properties see what is wrong', () => {
     expect(violated(between('w1', 'namenode'))).toContain('NoDataThroughNamenode')
   })
 
-  test('a frame knows whose messages are on their way', () => {
+  test('a frame lists the messages in flight from or to a node', () => {
     const sent = appended.messages.find(({ message }) => (message as { kind: string }).kind === 'write')
     const frame = appended.frame(sent?.sentStep ?? 0)
     const kinds = (node: Address) => frame.messagesInFlight(node).map((one) => (one as { kind: string }).kind)
@@ -112,7 +112,7 @@ describe('properties see what is wrong', () => {
     expect(kinds('namenode')).not.toContain('write')
   })
 
-  test('a read that returns something else than was written', () => {
+  test('a read that returns different data than was written is detected', () => {
     const world = worldWith(() => {}, [], appended)
     const operations = world.operations.map((one) =>
       (one.description as { do: string }).do === 'read' ? { ...one, result: { text: 'something else' } } : one,
@@ -121,7 +121,7 @@ describe('properties see what is wrong', () => {
     expect(violated({ ...world, operations })).toContain('ReadsReturnWhatWasWritten')
   })
 
-  test('a replica without a record whose append was confirmed', () => {
+  test('a replica that lacks a confirmed append is detected', () => {
     const world = worldWith(
       (state) => {
         const { blocks } = worker(state, 'w1')

@@ -37,7 +37,7 @@ describe('re-replication in a scenario with a job', () => {
     expect([1, 20].map(copiesDuringJob)).toEqual([false, true])
   })
 
-  test('counts on a recovered datanode again and removes the surplus replicas', () => {
+  test('uses a recovered datanode again and removes the surplus replicas', () => {
     const actions = [crash('w1', 30_000), { do: 'recover', node: 'w1', at_ms: 60_000 }]
     const recording = record(job(CONFIG, actions, { until_ms: 80_000 }))
     const { files, datanodes } = recording.frame(recording.length).state('namenode')
@@ -62,14 +62,14 @@ describe('re-replication in a scenario with a job', () => {
   })
 })
 
-test('a run ends if no live datanode has room for a lost replica', () => {
+test('a run ends if no live datanode has space for a lost replica', () => {
   const workers = [{ name: 'd0' }, { name: 'd1' }, { name: 'd2', disk_mb: 0.000_001 }]
   const scenario = hdfs([write('log', 100), { do: 'crash', node: 'd0' }], { workers, replication: 2 })
   expect(new Run(mapreduce, scenario).toEnd(5000)).toBe(true)
   expect(resultOf(scenario).properties.BlocksReplicated).toBe('violated')
 })
 
-test('a run ends if the only possible copy needs a link that is down', { tags: ['slow'] }, () => {
+test('a run ends if the only possible transfer needs a link that is down', { tags: ['slow'] }, () => {
   const workers = ['d0', 'd1', 'd2'].map((name) => ({ name }))
   const linkDown = {
     do: 'partition',

@@ -35,7 +35,7 @@ describe('the limits of the sandbox', () => {
     ['nesting', 'let a = []\nfor (let i = 0; i < 5000; i++) a = [a]\nJSON.stringify(a)', 4],
     ['stack', 'const f = () => [1].map(f)\nf()', 2],
     ['output', 'return [["k", "\\u0001".repeat(7e5)]]', null],
-  ])('%s stops %j, and the next task is unaffected', (limit, body, line) => {
+  ])('the %s limit stops %j, and the next task is unaffected', (limit, body, line) => {
     expect(mapFailure(`() => {\n${body}\n}`)).toEqual(stopped(limit, line))
     expect(applyEach('map', WORDS, [['input', 'a']])).toEqual([[['a', 1]]])
   })
@@ -122,9 +122,12 @@ describe('the limits of the sandbox', () => {
     expect(failure.message.length).toBeLessThanOrEqual(1000)
   })
 
-  test.each(['work', 'memory', 'nesting', 'output'])('the limit %s survives its encoding', (limit) => {
-    expect(decodeFailure(encodeFailure(stopped(limit, 2)))).toEqual(stopped(limit, 2))
-  })
+  test.each(['work', 'memory', 'nesting', 'output'])(
+    'a failure with the limit %s can be encoded and decoded',
+    (limit) => {
+      expect(decodeFailure(encodeFailure(stopped(limit, 2)))).toEqual(stopped(limit, 2))
+    },
+  )
 
   test('the budget grows with the input: 1.5 MB of words are counted', { tags: ['slow'] }, () => {
     const text = 'the wind came over the hill and the sheep lay down by a wall\n'.repeat(25_000)
@@ -153,7 +156,7 @@ describe('the limits of the sandbox', () => {
     expect(resultOf(job({ ...config, job: { map: WORDS, reduce }, reducers: 1 })).status).toBe('done')
   })
 
-  test('the output is not judged when only the direct count exceeds a limit', () => {
+  test('the output checks are undecided when only the direct count exceeds a limit', () => {
     const map = 'const kept = []; (file, line) => { kept.push(new ArrayBuffer(3e7)); return [[line, 1]] }'
     const result = resultOf(job({ input: { text: 'a\nb\nc\nd\n' }, job: { map, reduce: SUM }, split_bytes: 2 }))
     expect(result.status).toBe('done')

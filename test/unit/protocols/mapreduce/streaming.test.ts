@@ -109,7 +109,7 @@ describe('pipe.sh prints the output of the run', () => {
 describe('the mapper', () => {
   const lines = job({ job: { map: '(file, line) => [[line.length + "", 1]]', reduce: sum } })
 
-  test('ends lines at CR, LF and CRLF, also where a CRLF straddles two chunks', () => {
+  test('ends lines at CR, LF and CRLF, even if a CRLF spans two chunks', () => {
     const { stdout } = withExportedJob(lines, ({ write, run }) => {
       write('text', `${'x'.repeat(65_535)}\r\na\rbb\n\r\nccc`)
       return run('node mapper.cjs < text')
@@ -152,7 +152,7 @@ describe('a job that is unpacked over another job', () => {
     })
   })
 
-  /** Stands in for HDFS with the local folder `dfs`. */
+  /** A fake `hdfs` command that stores files in the local folder `dfs`. */
   const hdfs = `#!/bin/sh
 command=$2; shift 2
 case $command in
@@ -160,7 +160,7 @@ case $command in
   -put) for last; do :; done; while [ $# -gt 1 ]; do cp "$1" "dfs/$last"; shift; done ;;
   -cat) cat dfs/$1 ;;
 esac`
-  /** Stands in for Hadoop Streaming: runs the commands in a folder that has links to the shipped files only. */
+  /** A fake Hadoop Streaming. It runs the commands in a folder that contains only links to the shipped files. */
   const hadoop = `#!/bin/sh
 set -e
 combiner=cat; shift 2

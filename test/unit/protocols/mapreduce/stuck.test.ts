@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { failureOf, job, outputPairs, record, resultOf, timeOfLine } from './support.ts'
 
-/** What the end of a run says and proposes, and the run in which that is done. */
+/** Returns the diagnosis at the end of a run, and the scenario with the suggested remedy appended. */
 function helped(scenario: Scenario): { says: string; next: Scenario } {
   const [first] = resultOf(scenario).stuck
   if (first === undefined) throw new Error('Nothing is stuck')
@@ -12,10 +12,10 @@ function helped(scenario: Scenario): { says: string; next: Scenario } {
   return { says: first.says, next }
 }
 
-describe('a job that stops says what it waits for, and how it goes on', () => {
+describe('a stuck job reports what it is waiting for and suggests a remedy', () => {
   const mapping = () => Math.ceil(timeOfLine(job(), 'map.map')) + 1
 
-  test('its master is down: it comes back, the job is aborted as in the paper, and runs again', () => {
+  test('if the master is down, the remedy recovers it, and the job is aborted as in the paper and runs again', () => {
     const aborted = helped(job({}, [{ do: 'crash', node: 'master', at_ms: mapping() }]))
     expect(aborted.says).toMatchInlineSnapshot(`"The job cannot finish, because the master is down"`)
     const { status, stuck, attempts } = resultOf(aborted.next)
@@ -65,13 +65,13 @@ describe('a job that stops says what it waits for, and how it goes on', () => {
     ])
   })
 
-  test('a client that was down when its job ended asks how it stands', () => {
+  test('a client that was down when its job ended asks for the job’s status after recovery', () => {
     const { says, next } = helped(job({}, [{ do: 'crash', node: 'client', at_ms: mapping() }]))
     expect(says).toMatchInlineSnapshot(`"The job cannot finish, because the client is down"`)
     expect(record(next).stateAt('client', record(next).length)).toMatchObject({ phase: 'done' })
   })
 
-  test('a client that was down when it was to submit the job runs it once it is back', () => {
+  test('a client that was down when it should have submitted the job runs it after recovery', () => {
     const submit = job()
     const down = { ...submit, actions: [{ do: 'crash', node: 'client' }, ...submit.actions] }
     const { says, next } = helped(down)
@@ -79,7 +79,7 @@ describe('a job that stops says what it waits for, and how it goes on', () => {
     expect([resultOf(next).status, resultOf(next).stuck]).toEqual(['done', []])
   })
 
-  test('a job that is done, and one that nobody has submitted yet, wait for nothing', () => {
+  test('a finished job and a job that has not been submitted yet are not stuck', () => {
     expect(resultOf(job()).stuck).toEqual([])
     expect(resultOf({ ...job(), actions: [] }).stuck).toEqual([])
     const later = { ...job(), actions: [{ do: 'submit', at_ms: 1000 }], until_ms: 500 }

@@ -12,7 +12,9 @@ import type { MapReduceState, MasterState, WorkerState } from '../../../../src/p
 import { formats } from '../../../../src/protocols/registry.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
-/** A document of MapReduce that is right; `config` adds to a small cluster with a short text. */
+/**
+ * Returns a valid MapReduce scenario document for a small cluster with a short text. `config` overrides these settings.
+ */
 export function jobDocument(config: Document = {}, actions: readonly Document[] = [], more: Document = {}): Document {
   return {
     schema: 'clusterscope/1',
@@ -24,13 +26,13 @@ export function jobDocument(config: Document = {}, actions: readonly Document[] 
   }
 }
 
-/** A scenario that submits its job first. */
+/** Returns a scenario whose first action submits its job. */
 export const job = (...arguments_: Parameters<typeof jobDocument>): Scenario => read(jobDocument(...arguments_))
 
-/** A scenario that comes with the page, with the texts that it names. */
+/** Returns a built-in scenario, with the text files that it refers to. */
 export const publicJob = (name: string): Scenario => publicScenario(`mapreduce-${name}`)
 
-/** The parts of the lab's result. */
+/** The fields of the MapReduce lab's result. */
 export interface JobResult {
   readonly status: string
   readonly why: string | null
@@ -72,7 +74,7 @@ export function resultOf(scenario: Scenario) {
   return { ...result, ...(result as unknown as JobResult) }
 }
 
-/** All pairs of an output, sorted by their keys. */
+/** Returns all output pairs, sorted by key. */
 export const outputPairs = ({ output }: JobResult) =>
   output.flatMap(({ pairs }) => pairs).sort((a, b) => (a[0] < b[0] ? -1 : 1))
 
@@ -101,7 +103,7 @@ export const stepHandling = (recording: Recording<MapReduceState>, kind: string,
 export const milestoneStep = (recording: Recording<MapReduceState>, id: string) =>
   stepWhere(recording, ({ milestone }) => milestone?.id === id)
 
-/** The time in milliseconds at which a line of the listing runs first. */
+/** Returns the time in milliseconds at which a line of the listing first runs. */
 export const timeOfLine = (scenario: Scenario, line: string) => stepOnLine(record(scenario), line).time_us / 1000
 
 export const narrationOf = (step: JobStep) => narratePlainly(step, mapreduce)
@@ -113,10 +115,10 @@ export function finalState(scenario: Scenario, node: string) {
   return run.kernel.state(node)
 }
 
-/** The reason why the job failed, as its client knows it. */
+/** Returns the reason for the job's failure, as reported to the client. */
 export const failureOf = (scenario: Scenario) => decodeFailure(finalState(scenario, 'client').why)
 
-/** The paths of the fields for which a document is rejected. */
+/** Returns the paths of a document's validation errors. */
 export function errorPaths(document: Document): string[] {
   const result = checkScenario(document, formats)
   return result.ok ? [] : result.faults.map(({ path }) => path)

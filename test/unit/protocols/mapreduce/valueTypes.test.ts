@@ -15,7 +15,7 @@ const dances = {
 
 const violated = ({ properties }) => Object.keys(properties).filter((name) => properties[name] === 'violated')
 
-test('a rounded average stays a string, and the output file has no type marks', () => {
+test('a rounded average stays a string, and the output file has no type markers', () => {
   const result = resultOf(job(dances, [{ do: 'read', file: 'part-r-00000', length: 22, at_ms: 60_000 }]))
   expect(outputPairs(result)).toEqual([
     ['tango', '5.50'],
@@ -25,7 +25,7 @@ test('a rounded average stays a string, and the output file has no type marks', 
   expect(result.reads[0].text).toBe('tango\t5.50\nwaltz\t3.67\n')
 })
 
-test('the figure does not round a string, from the step at which its file exists', () => {
+test('the figure never rounds a string value in an output file', () => {
   const recording = record(job({ job: { map: '() => [["pi", 1]]', reduce: '() => "3.14159"' } }))
   const shown = recording.steps.flatMap(({ index }) => outputPictures(recording.frame(index), [false], true)[0].pairs)
   expect(new Set(shown.map(([, value]) => value))).toEqual(new Set(['3.14159']))
@@ -33,7 +33,7 @@ test('the figure does not round a string, from the step at which its file exists
 
 const values = ['007', '3.10', '7', '-1.5', '1e+21', 'NaN', 'Infinity', '', '[1]', '{}', '[x', '%20', 7, 0.5, [1], {}]
 
-test.each([false, true])('every value reaches reduce as map emitted it, combiner %s', (combiner) => {
+test.each([false, true])('every value reaches reduce exactly as map emitted it, with combiner %s', (combiner) => {
   const map = `() => ${JSON.stringify(values.map((value, i) => [`k${10 + i}`, value]))}`
   const run = (reduce) => resultOf(job({ job: { map, combine: '(k, [v]) => v', reduce }, combiner, reducers: 2 }))
   const received = run('(key, [value]) => [value]')

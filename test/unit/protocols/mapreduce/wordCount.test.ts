@@ -14,17 +14,17 @@ describe('records of a split', () => {
   const records = (offset: number, length: number, end = fileBytes) =>
     recordsIn({ offset, length, fileBytes }, data.slice(offset, end))
 
-  test('a line belongs to the split in which it begins, although it ends in the next', () => {
+  test('a line belongs to the split in which it starts, even if it ends in the next split', () => {
     expect(records(0, 6)).toEqual(['one', 'two'])
     expect(records(6, 8)).toEqual(['three'])
   })
 
-  test('a line that begins exactly at the boundary is read by the split before it, and once', () => {
+  test('a line that starts exactly at a boundary is read only by the previous split', () => {
     expect(records(0, 4)).toEqual(['one', 'two'])
     expect(records(4, 10)).toEqual(['three'])
   })
 
-  test('the text that a map reads is that of its records, wherever the borders are', () => {
+  test('the byte range that a map task reads matches its records, for any split boundaries', () => {
     const words = fc.constantFrom('a', 'rose\n', '\n', ' is ', '\xef\xbb\xbf')
     const texts = fc.array(words, { minLength: 1 }).map((all) => all.join(''))
     fc.assert(
@@ -44,40 +44,43 @@ describe('records of a split', () => {
     expect(endsWithinRecord({ offset: 9, length: 3, fileBytes }, data.slice(9, 12))).toBe(false)
   })
 
-  test('the reader asks for more until the line ends or the file does', () => {
+  test('the reader requests more data until the line or the file ends', () => {
     const split = { offset: 0, length: 6, fileBytes }
     expect(endsWithinRecord(split, data.slice(0, 6))).toBe(true)
     expect(endsWithinRecord(split, data.slice(0, 8))).toBe(false)
     expect(endsWithinRecord({ offset: 0, length: 3, fileBytes: 3 }, 'one')).toBe(false)
   })
 
-  test('the last line needs no line break, and a break at the end is no line', () => {
+  test('the last line needs no line break, and a trailing line break adds no line', () => {
     expect(recordsIn({ offset: 0, length: 3, fileBytes: 3 }, 'a\nb')).toEqual(['a', 'b'])
     expect(recordsIn({ offset: 0, length: 2, fileBytes: 2 }, 'a\n')).toEqual(['a'])
     expect(recordsIn({ offset: 0, length: 2, fileBytes: 2 }, '\n\n')).toEqual(['', ''])
     expect(recordsIn({ offset: 0, length: 0, fileBytes: 0 }, '')).toEqual([])
   })
 
-  test.each([1, 2, 3, 4])('the first line is read without the mark of UTF-8, in splits of %s bytes too', (length) => {
-    const marked = toBytes('\uFEFFone\ntwo')
-    const split = { offset: 0, length, fileBytes: marked.length }
-    expect(endsWithinRecord(split, marked.slice(0, length))).toBe(true)
-    expect(recordsIn(split, marked)).toEqual(['one'])
-    expect(recordsIn({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
-  })
+  test.each([1, 2, 3, 4])(
+    'the first line is read without the UTF-8 byte order mark, even with splits of %s bytes',
+    (length) => {
+      const marked = toBytes('\uFEFFone\ntwo')
+      const split = { offset: 0, length, fileBytes: marked.length }
+      expect(endsWithinRecord(split, marked.slice(0, length))).toBe(true)
+      expect(recordsIn(split, marked)).toEqual(['one'])
+      expect(recordsIn({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
+    },
+  )
 })
 
 describe('map, combine, sort, reduce', () => {
-  test('words are runs of bytes that are not space, tab, line feed, carriage return or form feed', () => {
+  test('words are separated by space, tab, line feed, carriage return or form feed', () => {
     expect(map(' a\tb\fc\rd  e,f\u000bg ', 'words').map(([word]) => word)).toEqual(['a', 'b', 'c', 'd', 'e,f\u000bg'])
   })
 
-  test('a no-break space and other spaces of Unicode separate no words: only bytes count', () => {
+  test('a no-break space and other Unicode spaces do not separate words', () => {
     const line = toBytes('a\u00a0b\u3000c')
     expect(map(line, 'words').map(([word]) => toText(word))).toEqual(['a\u00a0b\u3000c'])
   })
 
-  test('a combiner leaves one pair a key; without it every pair is written', () => {
+  test('a combiner leaves one pair per key, and without a combiner every pair is written', () => {
     const lines = ['b a', 'a']
     expect(pairsIn(runMap(lines, shape).output[0]?.data ?? '')).toEqual([
       ['a', 2],
@@ -92,12 +95,12 @@ describe('map, combine, sort, reduce', () => {
     expect(plain.report).toMatchObject({ outputRecords: 3, combineInputRecords: 0, combineOutputRecords: 0 })
   })
 
-  test('bytes of a pair are those of its key in UTF-8, and four of its value', () => {
+  test('the size of a pair is the UTF-8 length of its key plus four bytes for its value', () => {
     const { output, report } = runMap([toBytes('é é')], shape)
     expect([output[0]?.bytes, report.pairBytes]).toEqual([6, 12])
   })
 
-  test('keys are sorted by their bytes, values ascending, whichever piece came first', () => {
+  test('keys are sorted by their bytes and values in ascending order, regardless of the order of arrival', () => {
     const pieces = [{ data: 'b\t2\né\t1\n' }, { data: 'Z\t4\nb\t10\nb\t1\n' }].map(({ data }) => ({
       data: toBytes(data),
     }))
@@ -120,7 +123,7 @@ describe('map, combine, sort, reduce', () => {
     })
   })
 
-  test('text and bytes are inverse, and a byte is a character 0 to 255', () => {
+  test('toBytes and toText are inverses, and each byte is a character from 0 to 255', () => {
     const text = `\uFEFFnaïve 漢字 👍${'x'.repeat(20_000)}é`
     const bytes = toBytes(text)
     expect(bytes.split('').every((byte) => byte.charCodeAt(0) < 256)).toBe(true)

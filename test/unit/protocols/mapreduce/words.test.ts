@@ -19,27 +19,30 @@ const NAMES = [
   'text-file',
 ]
 
-/** What a role says; the kernel finds words of its own for crashes and losses. */
+/** Only the roles' narration is tested. The kernel narrates crashes and lost messages itself. */
 const KERNELS_OWN = ['lost', 'crash']
 
-describe('every step of the scenarios that come with the page', () => {
-  test.each(NAMES)('%s: says what happens, in a sentence of reasonable length, on a line of the listing', (name) => {
-    const lines = new Set(LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
-    const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNELS_OWN.includes(kind))
-    for (const step of steps) {
-      const words = narratePlainly(step, mapreduce)
-      expect(
-        step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
-        words,
-      ).toBe(true)
-      expect(words).toMatch(/^[\p{L}\d][^!]*\.$/u)
-      for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
-    }
-    const long = steps.map((step) => narratePlainly(step, mapreduce)).filter((words) => words.length > 150)
-    expect(long.length / steps.length).toBeLessThan(0.03)
-  })
+describe('narration of the built-in scenarios', () => {
+  test.each(NAMES)(
+    '%s: every step has a sentence of reasonable length and refers only to lines of the listing',
+    (name) => {
+      const lines = new Set(LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+      const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNELS_OWN.includes(kind))
+      for (const step of steps) {
+        const words = narratePlainly(step, mapreduce)
+        expect(
+          step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
+          words,
+        ).toBe(true)
+        expect(words).toMatch(/^[\p{L}\d][^!]*\.$/u)
+        for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
+      }
+      const long = steps.map((step) => narratePlainly(step, mapreduce)).filter((words) => words.length > 150)
+      expect(long.length / steps.length).toBeLessThan(0.03)
+    },
+  )
 
-  test('a word count has about a hundred steps to look at; heartbeats are passed over', () => {
+  test('a word count has about a hundred visible steps, and heartbeats are skipped', () => {
     const { steps } = record(publicJob('word-count'))
     const shown = steps.filter(({ notes }) => !notes.some(({ routine }) => routine))
     expect(shown.length).toBeGreaterThan(60)
@@ -49,27 +52,27 @@ describe('every step of the scenarios that come with the page', () => {
     expect(shown.filter((step) => step.kind === 'message' && isHeartbeat(step))).toEqual([])
   })
 
-  test('a line of the listing has at most 38 characters, and its name is its own', () => {
+  test('every line of the listing has at most 38 characters and a unique ID', () => {
     const lines = LISTING.flatMap((procedure) => procedure.lines)
     expect(lines.filter(({ text }) => text.length > 38)).toEqual([])
     expect(new Set(lines.map(({ id }) => id)).size).toBe(lines.length)
   })
 })
 
-describe('words', () => {
+describe('labels and messages', () => {
   test('a shuffle message in flight shows its pairs', () => {
     const pieces = messagesOf(record(publicJob('word-count'))).filter(({ message }) => message.kind === 'piece')
     expect(pieces.map(({ message }) => label(message))).toContain('("be", 2), ("it", 2)')
   })
 
-  test('long lists of pairs are cut', () => {
+  test('long lists of pairs are truncated', () => {
     const text = pairsText({ data: 'a\t1\nb\t2\nc\t3\nd\t4\n', records: 4 })
     expect(numbersIn(text)).toEqual([1, 2, 3, 1])
     expect(text).toMatchInlineSnapshot(`"("a", 1), ("b", 2), ("c", 3) and 1 more"`)
     expect(pairsText({ data: '', records: 0 })).toMatchInlineSnapshot(`"no pairs"`)
   })
 
-  test('what cannot be done now is refused with a reason', () => {
+  test('an action whose precondition fails is rejected with a reason', () => {
     const recording = record(job({}, [{ do: 'crash', node: 'w1', at_ms: 5000 }]))
     const at = (cursor: number) => recording.frame(cursor)
     const texts = (action: Parameters<typeof objections>[0], cursor: number) =>

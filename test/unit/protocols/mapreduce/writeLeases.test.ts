@@ -76,7 +76,7 @@ describe('an open file', () => {
     expect(why).toEqual({ kind: 'fileLeased', file: 'diary', node: 'client' })
   })
 
-  test('can be deleted, which fails its writer and frees its name', () => {
+  test('can be deleted, which makes its write fail and frees its name', () => {
     const remove = at(2000, { do: 'delete', client: 'd2', file: 'diary' })
     const result = resultOf(cluster([START, remove, at(2100, write('diary', 30, 'd3'))]))
     expect(outcomesOf(result)).toEqual([

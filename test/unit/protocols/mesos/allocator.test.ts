@@ -5,17 +5,18 @@ import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
 import { MASTER } from '../../../../src/protocols/mesos/state.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 
-// The test cases of Apache Mesos' allocator (sorter_tests.cpp, hierarchical_allocator_tests.cpp), each by messages
-// through the master. Its megabytes are thousandths of a gigabyte here. An offer that nobody answers stays charged.
+// These are the test cases of the Apache Mesos allocator (sorter_tests.cpp, hierarchical_allocator_tests.cpp), run
+// through the master by messages. One megabyte there is a thousandth of a gigabyte here. An unanswered offer keeps
+// counting toward its framework's share.
 
 const agent = (name, cpus, mb) => ({ name, cpus, mem_gb: mb / 1000 })
 const add = (name, cpus, mb) => ({ do: 'addAgent', agent: agent(name, cpus, mb) })
-/** Answers by hand: it keeps what it is offered. */
+/** A framework that never answers by itself, so it holds on to its offers. */
 const holder = (name, role) => ({ name, role, policy: 'manual' })
 const join = (name, role) => ({ do: 'addFramework', framework: holder(name, role) })
 const wait = { do: 'advance', seconds: 1.5 }
 
-/** Who was offered what, in order, as [framework, {agent: [CPU, MB]}]. */
+/** Returns the offers in order, as [framework, {agent: [CPU, MB]}]. */
 function offersOf(config, actions) {
   const { offers } = run(mesosScenario({ agents: [], ...config }, actions, { until_ms: 200_000 }))
   return offers.map(({ framework, resources }) => [
@@ -28,7 +29,7 @@ function offersOf(config, actions) {
 const takers = (config, actions) => offersOf(config, actions).map(([framework]) => framework)
 
 describe('the order of frameworks (sorter_tests.cpp)', () => {
-  /** A framework whose tasks, which never end, hold so much of a cluster of 100 CPU and 100 GB. */
+  /** A framework whose endless task holds the given share of a cluster with 100 CPU and 100 GB. */
   const holding = (name, [cpus, mem_gb], more = {}) => ({
     name,
     role: name,
@@ -46,12 +47,12 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
   }
   const [a, b, c, d] = [holding('a', [5, 5]), holding('b', [6, 6]), holding('c', [1, 1]), holding('d', [3, 1])]
 
-  test('DRF: a 5/5, b 6/6 → a b; with c 1/1 and d 3/1 → c d a b', () => {
+  test('DRF: a 5/5 and b 6/6 give the order a b, and adding c 1/1 and d 3/1 gives c d a b', () => {
     expect(orderOf([a, b])).toEqual(['a', 'b'])
     expect(orderOf([a, b, c, d])).toEqual(['c', 'd', 'a', 'b'])
   })
 
-  test('DRF: without a, and with b fallen to 2/2 → c b d; with e 1/5 in half the CPUs → c b e d', () => {
+  test('DRF: removing a and shrinking b to 2/2 gives c b d, and adding e 1/5 with half the CPUs gives c b e d', () => {
     const shrunk = {
       ...b,
       tasks: [
@@ -71,7 +72,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
     ])
   })
 
-  test('WDRF: b 6/6 with weight 2 comes before a 5/5; then c 4/4, d 10/20 with weight 10, without b d c a, e 1/1 with weight 0.1', () => {
+  test('WDRF: shares are divided by their weights, so b 6/6 with weight 2 comes before a 5/5', () => {
     const heavy = { ...b, weight: 2 }
     const more = [holding('c', [4, 4]), holding('d', [10, 20], { weight: 10 })]
     expect(orderOf([a, heavy])).toEqual(['b', 'a'])
@@ -85,7 +86,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
     expect(orderOf([a, heavy, ...more], [...grown, light])).toEqual(['c', 'd', 'a', 'e'])
   })
 
-  test('HierarchicalAllocation: a role’s share is that of all below it', () => {
+  test('HierarchicalAllocation: a role’s share includes the shares of all its subroles', () => {
     const in_ = (role, amount) => holding(role.replaceAll('/', '-'), [amount, amount], { role })
     const [none, bc, bd] = [in_('a', 0), in_('b/c', 0), in_('b/d', 0)]
     expect(orderOf([none, bc, bd])).toEqual(['a', 'b-c', 'b-d'])
@@ -101,7 +102,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
   })
 })
 
-describe('who is offered an agent (hierarchical_allocator_tests.cpp)', () => {
+describe('which framework is offered an agent (hierarchical_allocator_tests.cpp)', () => {
   test('UnreservedDRF: frameworks of one role divide that role’s share', () => {
     const first = { frameworks: [holder('f1', 'role1')] }
     const actions = [
@@ -117,7 +118,7 @@ describe('who is offered an agent (hierarchical_allocator_tests.cpp)', () => {
     expect(takers(first, actions)).toEqual(['f1', 'f2', 'f2', 'f3', 'f2'])
   })
 
-  test('NestedRoleDRF: so do the roles within a role', () => {
+  test('NestedRoleDRF: subroles divide the share of their parent role', () => {
     const first = { frameworks: [holder('f1', 'a/b')] }
     const actions = [
       add('S1', 2, 1024),
@@ -130,7 +131,7 @@ describe('who is offered an agent (hierarchical_allocator_tests.cpp)', () => {
     expect(takers(first, actions)).toEqual(['f1', 'f3', 'f4'])
   })
 
-  test('UpdateWeight: six equal agents go 3 and 3, with weights 1 and 2 go 2 and 4, with 1, 2, 3 go 1, 2 and 3', () => {
+  test('UpdateWeight: six equal agents are divided 3:3 with equal weights, 2:4 with weights 1:2, and 1:2:3 with weights 1:2:3', () => {
     const agents = Array.from({ length: 6 }, (_, i) => add(`S${i + 1}`, 2, 1024))
     const shares = (weights) => {
       const frameworks = weights.map((_, i) => holder(`f${i + 1}`, `role${i + 1}`))
@@ -159,20 +160,20 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
   ]
   const exactly = (cpus, mb) => quota(cpus, mb, { cpus, mem_gb: mb / 1000 })
 
-  test('QuotaProvidesGuarantee: what f1 refuses is kept for it', () => {
+  test('QuotaProvidesGuarantee: resources that f1 declines stay reserved for f1', () => {
     const decline = { do: 'decline', framework: 'f1', agents: ['S2'], refuse_s: 2 }
     const actions = [add('S1', 1, 512), add('S2', 1, 512), decline, { do: 'advance', seconds: 4 }]
     expect(takers({ frameworks, quota: quota(2, 1024) }, actions)).toEqual(['f1', 'f1', 'f1'])
   })
 
-  test('a refusal holds for what a quota leaves of an agent, though more of it is free', () => {
+  test('a refusal applies to the part of an agent that a quota leaves over, even though more of the agent is free', () => {
     const silent = { do: 'suppress', framework: 'f1' }
     const decline = { do: 'decline', framework: 'f2', agents: ['S1'], refuse_s: 500 }
     const actions = [silent, add('S1', 2, 1024), decline, { do: 'advance', seconds: 4 }]
     expect(offersOf({ frameworks, quota: quota(1, 512) }, actions)).toEqual([['f2', { S1: [1, 512] }]])
   })
 
-  test('QuotaProvidesLimit: a role with the limit 0 gets nothing; with half of an agent, half of it', () => {
+  test('QuotaProvidesLimit: a role with a limit of 0 gets nothing, and a role limited to half an agent gets that half', () => {
     const none = quota(0, 0, { cpus: 0, mem_gb: 0 })
     expect(offersOf({ frameworks, quota: none }, [add('S1', 2, 1024)])).toEqual([['f2', { S1: [2, 1024] }]])
     const half = quota(0, 0, { cpus: 1, mem_gb: 0.512 })
@@ -182,7 +183,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     ])
   })
 
-  test('MultipleFrameworksInRoleWithQuota: the frameworks of the role divide the quota, a quarter and three', () => {
+  test('MultipleFrameworksInRoleWithQuota: the role’s frameworks divide the quota into one quarter and three quarters', () => {
     const first = {
       frameworks: [holder('1a', 'role1')].map((one) => ({ ...one, name: 'f1a' })),
       quota: quota(4, 2048),
@@ -200,7 +201,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     expect(shares).toMatchObject({ f1a: { dominant: 0.25 }, f1b: { dominant: 0.75 } })
   })
 
-  test('QuotaAllocationGranularity: an agent is cut to the quota; the rest goes to who joins', () => {
+  test('QuotaAllocationGranularity: an offer is trimmed to the quota, and the rest goes to a framework that joins later', () => {
     const first = { frameworks: [holder('f1', 'role1')], quota: exactly(0.5, 200) }
     expect(offersOf(first, [add('S1', 1, 512), join('f2', 'role2')])).toEqual([
       ['f1', { S1: [0.5, 200] }],
@@ -208,7 +209,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     ])
   })
 
-  test('DRFWithQuota: what a met quota leaves goes to the others', () => {
+  test('DRFWithQuota: resources beyond a satisfied quota go to the other frameworks', () => {
     const config = { frameworks, quota: exactly(0.25, 128) }
     expect(offersOf(config, [add('S1', 1, 512), add('S2', 1, 512)])).toEqual([
       ['f1', { S1: [0.25, 128] }],
@@ -217,7 +218,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     ])
   })
 
-  test('QuotaAgainstStarvation: who declines and asks again keeps getting the agent, until a quota', () => {
+  test('QuotaAgainstStarvation: a framework that keeps declining is offered the agent again until another role gets a quota', () => {
     const refuse = { do: 'decline', framework: 'f2', agents: ['S2'], refuse_s: 0 }
     const setQuota = { do: 'setQuota', ...quota(2, 1024)[0] }
     const actions = [add('S1', 1, 512), add('S2', 1, 512), refuse, wait, refuse, wait, refuse, setQuota, wait]
@@ -252,7 +253,7 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     )
   })
 
-  test('a new master with quotas offers nothing before 80 % of the agents are back, or given up after 10 min (hierarchical.cpp, recover)', () => {
+  test('a new master with quotas makes no offer until 80% of the agents have re-registered or 10 min have passed (hierarchical.cpp, recover)', () => {
     const agents = { count: 5, cpus: 1, mem_gb: 1 }
     const late = (count) => Array.from({ length: count }, (_, i) => ({ do: 'crash', node: `S${i + 1}` }))
     const firstOffer_s = (quotas, missing) => {
@@ -266,12 +267,12 @@ describe('quota (hierarchical_allocator_tests.cpp)', () => {
     expect(firstOffer_s(quota(1, 1024), 2)).toBeGreaterThanOrEqual(600)
   })
 
-  test('QuotaAbsentFrameworkWholeAgent: of two agents one is kept for a role without a framework', () => {
+  test('QuotaAbsentFrameworkWholeAgent: one of two agents is reserved for a role without a framework', () => {
     const config = { frameworks: [holder('f2', 'role2')], quota: quota(2, 1024) }
     expect(takers(config, [add('S1', 2, 1024), add('S2', 2, 1024)])).toEqual(['f2'])
   })
 
-  test('MultiQuotaAbsentFrameworks: a role with a framework gets its quota before one without', () => {
+  test('MultiQuotaAbsentFrameworks: a role with a framework gets its quota before a role without a framework', () => {
     const config = {
       frameworks: [holder('f2', 'role2')],
       quota: [...quota(1, 1024), { role: 'role2', cpus: 2, mem_gb: 2.048 }],

@@ -20,7 +20,7 @@ const one = (more: Document = {}, policy: Document = {}) => ({
   ...more,
 })
 
-/** Drops the first message of a kind, as a user does by hand. */
+/** Returns a scenario in which the user drops the first message of a kind. */
 function withoutFirst(kind: string, config: Document) {
   const { messages } = recorded(mesos, mesosScenario(config))
   const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
@@ -31,7 +31,7 @@ function withoutFirst(kind: string, config: Document) {
 describe('an agent fails', () => {
   const crash = { at_ms: 5000, do: 'crash', node: 'S1' }
 
-  test('after five missing reports the master gives it up, and the framework runs the task elsewhere', () => {
+  test('after five missed reports the master marks the agent dead, and the framework runs the task elsewhere', () => {
     const scenario = mesosScenario(one(), [crash])
     const { placed, agents, properties } = run(scenario)
     expect(placed).toEqual([['Hadoop', 'task 1', 'S2', 'finished']])
@@ -44,21 +44,21 @@ describe('an agent fails', () => {
     )
   })
 
-  test('its resources stay allocated until then: nothing is given twice', () => {
+  test('its resources stay allocated until it is marked dead, so that nothing is allocated twice', () => {
     const { step } = findStep(mesosScenario(one(), [crash]), hasMilestone('markDead(S1)'))
     expect(step.before.agents.S1.allocated).toEqual({ cpus: 4, mem_gb: 4 })
     expect(step.time_us).toBeGreaterThan(9_000_000)
     expect(step.time_us).toBeLessThan(12_000_000)
   })
 
-  test('one that is back before it is missed has lost its tasks, too, and joins as a new session', () => {
+  test('an agent that recovers before it is marked dead has still lost its tasks, and registers with a new session', () => {
     const { placed } = run(mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(placed[0]?.[3]).toBe('finished')
     const recording = recorded(mesos, mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(recording.frame(recording.length).state('S1')).toMatchObject({ session: 2, registered: true })
   })
 
-  test('a partitioned agent is told to begin anew when the network is whole, and kills what it still runs', () => {
+  test('a partitioned agent is told to shut down when the partition heals, and kills its remaining tasks', () => {
     const scenario = mesosScenario(one(), [
       { at_ms: 3000, do: 'partition', groups: [['master', 'S2', 'Hadoop'], ['S1']] },
       { at_ms: 12_000, do: 'heal' },
@@ -75,13 +75,13 @@ describe('an agent fails', () => {
 })
 
 describe('a message is lost', () => {
-  test('runTask: the reports show that nothing runs, and the master sends it again', () => {
+  test('a lost runTask is sent again when the agent’s reports show that the task is not running', () => {
     const { placed, properties } = run(withoutFirst('runTask', one()))
     expect(placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
     expect(properties.BooksAgree).toBe('holds')
   })
 
-  test('a status update: the next report repeats it', () => {
+  test('a lost status update is repeated in the next report', () => {
     const { messages } = recorded(mesos, mesosScenario(one()))
     const last = messages.findLast(
       ({ message, to }) => (message as { kind: string }).kind === 'statusUpdate' && to === 'master',
@@ -92,18 +92,18 @@ describe('a message is lost', () => {
     expect(free.S1).toEqual([4, 4])
   })
 
-  test('a registration: it is tried again', () => {
+  test('a lost registration is retried', () => {
     expect(run(withoutFirst('registerAgent', one())).placed[0]?.[3]).toBe('finished')
     expect(run(withoutFirst('registerFramework', one())).placed[0]?.[3]).toBe('finished')
   })
 
-  test('an offer: the next heartbeat says it again, and it is accepted', () => {
+  test('a lost offer is repeated in the next heartbeat and is accepted', () => {
     const { offers, placed } = run(withoutFirst('offer', one()))
     expect(offers.map(({ outcome }) => outcome)).toEqual(['accepted'])
     expect(placed[0]?.[3]).toBe('finished')
   })
 
-  test('an answer: the next heartbeat asks for it, and it is sent again', () => {
+  test('a lost response to an offer is sent again when the next heartbeat asks for it', () => {
     expect(run(withoutFirst('accept', one())).placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
     const late = one({}, { policy: 'delay', wait_s: 30 })
     const elsewhere = late.frameworks.map((framework) => ({
@@ -121,17 +121,20 @@ describe('a message is lost', () => {
     expect(placed[0]?.[3]).toBe('finished')
   })
 
-  test.each(['suppress', 'revive'])('%s: the answer to the next heartbeat says what the framework wants', (kind) => {
-    const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
-    const submit = { at_ms: 2000, do: 'submit', framework: 'Hadoop', task }
-    const { messages } = recorded(mesos, mesosScenario(one(), [submit]))
-    const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
-    const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
-    const { placed } = run(mesosScenario(one(), [submit, drop]))
-    expect(placed.map((row) => row[3])).toEqual(['finished', 'finished'])
-  })
+  test.each(['suppress', 'revive'])(
+    'after a lost %s, the reply to the next heartbeat says whether the framework wants offers',
+    (kind) => {
+      const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
+      const submit = { at_ms: 2000, do: 'submit', framework: 'Hadoop', task }
+      const { messages } = recorded(mesos, mesosScenario(one(), [submit]))
+      const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
+      const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
+      const { placed } = run(mesosScenario(one(), [submit, drop]))
+      expect(placed.map((row) => row[3])).toEqual(['finished', 'finished'])
+    },
+  )
 
-  test('revive, of a framework that has declined: the answer to the next heartbeat says so, too', () => {
+  test('after a lost revive, the reply to the next heartbeat also clears the framework’s refusals', () => {
     const config = one({}, { policy: 'manual' })
     const actions = [
       { at_ms: 1000, do: 'decline', framework: 'Hadoop', refuse_s: 1000 },
@@ -144,13 +147,13 @@ describe('a message is lost', () => {
     expect(offers.map(({ outcome }) => outcome)).toEqual(['declined', 'open'])
   })
 
-  test('an offer that times out before that is rescinded and made again', () => {
+  test('a lost offer that times out before the next heartbeat is rescinded and made again', () => {
     const { offers, placed } = run(withoutFirst('offer', one({ offer_timeout_s: 2, report_interval_s: 10 })))
     expect(offers.map(({ outcome }) => outcome)).toEqual(['rescinded', 'accepted'])
     expect(placed[0]?.[3]).toBe('finished')
   })
 
-  test('an answer that always comes too late: the task is given up, and the step says why', () => {
+  test('if the response always arrives too late, the task is abandoned and the narration explains why', () => {
     const slow = mesosScenario({ ...one(), offer_timeout_s: 1 }, [], { network: { latency_ms: 600 } })
     expect(run(slow).placed[0]?.[3]).toBe('failed')
     const { step, narration } = findStep(
@@ -163,20 +166,20 @@ describe('a message is lost', () => {
     )
   })
 
-  test('an offer that is taken back interrupts who thinks about it: a run in which thinking takes longer ends', () => {
+  test('rescinding an offer interrupts the framework’s decision, so a run with slow decisions still ends', () => {
     const { placed, time_us } = run(mesosScenario({ ...one(), offer_timeout_s: 2, decision_s: 5 }))
     expect(placed[0]?.[3]).toBe('waiting')
     expect(time_us).toBeLessThan(60_000_000)
   })
 
-  test('an answer: the offer is rescinded, and what was launched on it is queued again', () => {
+  test('after a lost accept, the offer is rescinded and its tasks are queued again', () => {
     const { offers, placed } = run(withoutFirst('accept', one({ offer_timeout_s: 2, report_interval_s: 10 })))
     expect(offers.map(({ outcome }) => outcome)).toEqual(['rescinded', 'accepted'])
     expect(placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
   })
 })
 
-describe('a crash in a cluster of two frameworks does not keep MPI from its task', () => {
+describe('a crash in a cluster of two frameworks does not prevent MPI’s task from finishing', () => {
   const task = { name: 'task 1', cpus: 4, mem_gb: 2, duration_s: 6 }
   const two = {
     frameworks: [
@@ -187,11 +190,11 @@ describe('a crash in a cluster of two frameworks does not keep MPI from its task
   const ofMpi = (actions: Document[]) =>
     run(mesosScenario(two, actions)).placed.find(([framework]) => framework === 'MPI')?.[3]
 
-  test('Hadoop crashes while it holds an offer: after three heartbeats without an answer MPI gets it', () => {
+  test('if Hadoop crashes while it holds an offer, MPI gets the resources after three unanswered heartbeats', () => {
     expect(ofMpi([{ do: 'crash', node: 'Hadoop' }])).toBe('finished')
   })
 
-  test('the master crashes and comes back, with its memory gone: everybody registers again', () => {
+  test('if the master crashes and recovers without its state, all nodes register again', () => {
     const actions = [
       { at_ms: 500, do: 'crash', node: 'master' },
       { at_ms: 3000, do: 'recover', node: 'master' },
@@ -201,11 +204,11 @@ describe('a crash in a cluster of two frameworks does not keep MPI from its task
   })
 })
 
-describe('a master fails, and another one leads', () => {
+describe('master failover', () => {
   const config = one({ masters: 3 })
   const fail = { at_ms: 5000, do: 'failMaster' }
 
-  test('after a ZooKeeper session of 10 s the next in line leads; running tasks go on, and are in its book', () => {
+  test('the next master takes over after the 10 s ZooKeeper session, and running tasks continue and are accounted for', () => {
     const scenario = mesosScenario(config, [fail])
     const { placed, properties, agents } = run(scenario)
     expect(placed).toEqual([['Hadoop', 'task 1', 'S1', 'finished']])
@@ -218,7 +221,7 @@ describe('a master fails, and another one leads', () => {
     )
   })
 
-  test('the one that comes back stands by; when the second fails, too, the third or the first leads', () => {
+  test('a recovered master becomes a standby, and the cluster survives a second failover', () => {
     const { placed } = run(
       mesosScenario(config, [
         fail,
@@ -230,7 +233,7 @@ describe('a master fails, and another one leads', () => {
     expect(placed.map((row) => row[3])).toEqual(['finished', 'finished'])
   })
 
-  test('weights, quotas and removed agents survive; offers and filters do not', () => {
+  test('weights, quotas and removed agents survive a failover, but offers and filters do not', () => {
     const recording = recorded(
       mesos,
       mesosScenario(config, [
@@ -248,7 +251,7 @@ describe('a master fails, and another one leads', () => {
   })
 })
 
-test('a new master with a quota waits for no agent that the one before had given up', () => {
+test('a new master with a quota does not wait for agents that the previous master had marked dead', () => {
   const names = ['S1', 'S2', 'S3', 'S4', 'S5']
   const config = {
     agents: names.map((name) => ({ name, cpus: 4, mem_gb: 4 })),
@@ -267,8 +270,8 @@ test('a new master with a quota waits for no agent that the one before had given
   expect(tasks[0]?.started_us).toBeLessThan(152_000_000)
 })
 
-describe('frameworks come, go and fail', () => {
-  test('with failover_timeout_s its tasks are killed when it stays away for longer', () => {
+describe('frameworks that join, leave and fail', () => {
+  test('a framework’s tasks are killed if it stays down for longer than failover_timeout_s', () => {
     const crash = { at_ms: 2000, do: 'crash', node: 'Hadoop' }
     const endless = { name: 'server', cpus: 1, mem_gb: 1 }
     const config = one({}, { failover_timeout_s: 8 })
@@ -279,25 +282,28 @@ describe('frameworks come, go and fail', () => {
     expect(run(mesosScenario({ ...config, frameworks }, [crash, soon])).free.S1).toEqual([3, 3])
   })
 
-  test.each([1, 3])('the next of %i masters hears of it from agents, and gives it as long anew', (masters) => {
-    const endless = { name: 'server', cpus: 1, mem_gb: 1 }
-    const config = one({ masters }, { failover_timeout_s: 30 })
-    const frameworks = config.frameworks.map((framework) => ({ ...framework, tasks: [endless] }))
-    const freeAfter = (seconds: number) =>
-      run(
-        mesosScenario({ ...config, frameworks }, [
-          { at_ms: 2000, do: 'crash', node: 'Hadoop' },
-          { at_ms: 9000, do: 'failMaster' },
-          { at_ms: 25_000, do: 'recover', node: 'master' },
-          { do: 'advance', seconds },
-          { do: 'recover', node: 'Hadoop' },
-        ]),
-      ).free.S1
-    expect(freeAfter(15)).toEqual([3, 3])
-    expect(freeAfter(40)).toEqual([4, 4])
-  })
+  test.each([1, 3])(
+    'with %i masters, a new leader learns of an absent framework from the agents and restarts its failover timeout',
+    (masters) => {
+      const endless = { name: 'server', cpus: 1, mem_gb: 1 }
+      const config = one({ masters }, { failover_timeout_s: 30 })
+      const frameworks = config.frameworks.map((framework) => ({ ...framework, tasks: [endless] }))
+      const freeAfter = (seconds: number) =>
+        run(
+          mesosScenario({ ...config, frameworks }, [
+            { at_ms: 2000, do: 'crash', node: 'Hadoop' },
+            { at_ms: 9000, do: 'failMaster' },
+            { at_ms: 25_000, do: 'recover', node: 'master' },
+            { do: 'advance', seconds },
+            { do: 'recover', node: 'Hadoop' },
+          ]),
+        ).free.S1
+      expect(freeAfter(15)).toEqual([3, 3])
+      expect(freeAfter(40)).toEqual([4, 4])
+    },
+  )
 
-  test('a scheduler that fails and comes back finds its task running, and hears how it ends', () => {
+  test('a recovered scheduler finds its task still running, and is notified when it finishes', () => {
     const { placed } = run(
       mesosScenario(one(), [
         { at_ms: 5000, do: 'crash', node: 'Hadoop' },
@@ -311,7 +317,7 @@ describe('frameworks come, go and fail', () => {
     { do: 'crash', node: 'Hadoop' },
     { do: 'partition', groups: [['master', 'S1', 'S2', 'S3'], ['Hadoop']] },
   ])(
-    'one that keeps an offer is named by who asks for another, and heartbeats that it misses are no stops: $do',
+    'a manual allocation round names the framework that holds an offer, and missed heartbeats are routine steps: $do',
     (away) => {
       const frameworks = [{ name: 'Hadoop', policy: 'manual' }]
       const actions = [away, { do: 'allocate' }, { do: 'advance', seconds: 35 }]
@@ -323,7 +329,7 @@ describe('frameworks come, go and fail', () => {
     },
   )
 
-  test('one that was cut off for longer than three heartbeats is offered resources again when the cut is healed', () => {
+  test('a framework that was partitioned for more than three heartbeats gets offers again after the partition heals', () => {
     const scenario = mesosScenario(one(), [
       { at_ms: 3000, do: 'partition', groups: [['master', 'S1', 'S2'], ['Hadoop']] },
       { at_ms: 12_000, do: 'heal' },
@@ -333,7 +339,7 @@ describe('frameworks come, go and fail', () => {
   })
 
   test.each([1, 3])(
-    'one that is removed while it is cut off stops when the cut is healed, with %i masters',
+    'a framework that is removed while it is partitioned stops after the partition heals, with %i masters',
     (masters) => {
       const cut = [...['master', 'master 2', 'master 3'].slice(0, masters), 'S1', 'S2']
       const scenario = mesosScenario(one({ masters }, { failover_timeout_s: 3 }), [
@@ -358,13 +364,13 @@ describe('frameworks come, go and fail', () => {
     expect(agents[0]?.executors).toEqual([])
   })
 
-  test('a removed agent loses its task to another, and is gone', () => {
+  test('the task of a removed agent runs on another agent, and the agent is down', () => {
     const { placed, agents } = run(mesosScenario(one(), [{ at_ms: 5000, do: 'removeAgent', agent: 'S1' }]))
     expect(placed).toEqual([['Hadoop', 'task 1', 'S2', 'finished']])
     expect(agents[0]?.state).toBe('down')
   })
 
-  test('one that is added later, and tasks that are submitted later, run', () => {
+  test('frameworks and tasks that are added later also run', () => {
     const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
     const { placed } = run(
       mesosScenario(one(), [
@@ -382,8 +388,8 @@ describe('frameworks come, go and fail', () => {
   })
 })
 
-describe('declined, filtered, suppressed', () => {
-  test('resources are not offered again to who declined them, for refuse_s; to others at once', () => {
+describe('declining, filtering and suppressing offers', () => {
+  test('declined resources are withheld from that framework for refuse_s, but offered to other frameworks immediately', () => {
     const large = [{ cpus: 9, mem_gb: 9 }]
     const { offers } = run(
       mesosScenario(
@@ -400,7 +406,7 @@ describe('declined, filtered, suppressed', () => {
     expect((ofA[1]?.time_us ?? 0) - (ofA[0]?.time_us ?? 0)).toBeGreaterThan(7_000_000)
   })
 
-  test('who asks after an idle time is offered at once, and then again on the beat of the master', () => {
+  test('a framework that revives after being idle gets an offer immediately, and then at the master’s allocation interval', () => {
     const task = { cpus: 1, mem_gb: 1, duration_s: 1, count: 2 }
     const submit = { at_ms: 23_500, do: 'submit', framework: 'Hadoop', task }
     const { offers } = run(mesosScenario(one({}, { tasksPerOffer: 1 }), [submit]))
@@ -415,7 +421,7 @@ describe('declined, filtered, suppressed', () => {
     expect(properties.EveryTaskRuns).toBe('violated')
   })
 
-  test('a part of an offer can be declined by hand; the rest stays open', () => {
+  test('the user can decline part of an offer, and the rest stays open', () => {
     const config = one({}, { policy: 'manual' })
     const decline = { do: 'decline', framework: 'Hadoop', agents: ['S1'] }
     const { offers, agents } = run(mesosScenario(config, [{ do: 'allocate' }, decline], { until_ms: 3000 }))
@@ -423,7 +429,7 @@ describe('declined, filtered, suppressed', () => {
     expect(agents.map(({ offered }) => offered.cpus)).toEqual([0, 4])
   })
 
-  test('who comes first in turn but wants no offers is the reason for the offer to the next', () => {
+  test('the narration explains that the first framework is skipped because it suppresses offers', () => {
     const config = { frameworks: [{ name: 'Idle' }, { name: 'MPI', tasks: [{ cpus: 1, mem_gb: 1 }] }] }
     const { master, narration } = findStep(mesosScenario(config), hasMilestone('offer(MPI)'))
     expect(master.ledger.at(-1)).toMatchObject({
@@ -435,7 +441,7 @@ describe('declined, filtered, suppressed', () => {
     )
   })
 
-  test('who comes first in turn but has declined what is free is the reason for the offer to the next', () => {
+  test('the narration explains that the first framework is skipped because it has declined the free resources', () => {
     const config = {
       frameworks: [
         { name: 'Large', tasks: [{ cpus: 64, mem_gb: 1 }] },
@@ -453,7 +459,7 @@ describe('declined, filtered, suppressed', () => {
     )
   })
 
-  test('suppress stops offers, revive brings them back', () => {
+  test('suppress stops offers, and revive resumes them', () => {
     const config = one({}, { policy: 'manual' })
     const of = (verb: string) => ({
       do: verb,
@@ -467,7 +473,7 @@ describe('declined, filtered, suppressed', () => {
     expect(outcomes('suppress', 'decline', 'revive')).toEqual(['declined', 'open'])
   })
 
-  test('finish ends a task that would run for ever', () => {
+  test('finish ends a task that would otherwise run forever', () => {
     const tasks = [{ name: 'server', cpus: 1, mem_gb: 1 }]
     const { placed, utilization } = run(
       mesosScenario(one({ frameworks: [{ name: 'A', tasks }] }), [
@@ -481,7 +487,7 @@ describe('declined, filtered, suppressed', () => {
 })
 
 describe('utilization', () => {
-  test('is what the tasks held over what the agents had, over the whole run', () => {
+  test('is the tasks’ resources divided by the agents’ resources, averaged over the whole run', () => {
     const agents = [{ name: 'S1', cpus: 4, mem_gb: 8 }]
     const tasks = [{ cpus: 4, mem_gb: 2, duration_s: 10 }]
     const { utilization, time_us } = run(mesosScenario({ agents, frameworks: [{ name: 'A', tasks }] }))

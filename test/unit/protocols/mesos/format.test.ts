@@ -11,7 +11,7 @@ const refused = (config: Document, actions: readonly Document[] = []) =>
   refusal(mesosDocument({ frameworks: [hadoop], ...config }, actions))
 const pathOf = (line: string) => line.split(':')[0]
 
-describe('what a scenario of Mesos is refused for', () => {
+describe('invalid Mesos scenarios are rejected', () => {
   test.each<[string, Document, string]>([
     ['names that are taken', { frameworks: [hadoop, { name: 'S1' }] }, 'config.frameworks[1].name'],
     ['the name of the master', { agents: [{ name: 'master', cpus: 1, mem_gb: 1 }] }, 'config.agents[0].name'],
@@ -77,13 +77,13 @@ describe('what a scenario of Mesos is refused for', () => {
     expect(refused({}, [action])[0]).toMatchSnapshot()
   })
 
-  test('an action that does not exist', () => {
+  test('an unknown action', () => {
     const [line] = refused({}, [{ do: 'fly' }])
     expect(pathOf(line)).toBe('actions[0].do')
     expect(line).toContain('"addAgent"')
   })
 
-  test('what an action takes away is not there for the next one', () => {
+  test('an action on a node that an earlier action removed', () => {
     const actions = [
       { do: 'removeAgent', agent: 'S1' },
       { do: 'crash', node: 'S1' },
@@ -94,7 +94,7 @@ describe('what a scenario of Mesos is refused for', () => {
     )
   })
 
-  test('a run with so many reports that they would drown everything else', () => {
+  test('a run with so many agent reports that they would dominate all other steps', () => {
     const agents = { count: 200, cpus: 1, mem_gb: 1 }
     const faults = refused({ agents, report_interval_s: 1 }, [{ do: 'advance', seconds: 100_000 }])
     expect(faults.map(pathOf)).toEqual(['config.report_interval_s'])
@@ -105,12 +105,12 @@ describe('what a scenario of Mesos is refused for', () => {
     expect(refused({ agents, report_interval_s: 40 }, [{ do: 'advance', seconds: 100_000 }])).toEqual([])
   })
 
-  test('all faults are reported at once', () => {
+  test('all validation errors are reported together', () => {
     const frameworks = [{ name: 'A', tasks: [{ cpus: -1, mem_gb: 1 }] }, { name: 'S1' }]
     expect(refused({ frameworks, allocator: 'random' })).toHaveLength(3)
   })
 
-  test('names that every object has', () => {
+  test('names of built-in object properties', () => {
     const [line] = refused({ frameworks: [{ name: 'constructor' }] })
     expect(pathOf(line)).toBe('config.frameworks[0].name')
     expect(line).toMatchInlineSnapshot(
@@ -119,7 +119,7 @@ describe('what a scenario of Mesos is refused for', () => {
   })
 })
 
-describe('why an action by hand cannot be done now', () => {
+describe('precondition errors for user actions', () => {
   const scenario = publicScenario('mesos-answer-yourself')
   const start = new Run(mesos, scenario).kernel
   const run = new Run(mesos, scenario)
@@ -144,7 +144,7 @@ describe('why an action by hand cannot be done now', () => {
     expect(words({ do: 'decline', framework: 'Hadoop' })).toEqual([])
   })
 
-  test('a launch that the offer does not hold', () => {
+  test('a launch that does not fit into the offer', () => {
     expect(words(accept({ task: 'task 1', agent: 'S1' }))).toEqual([])
     expect(onlyObjection(accept({ task: 'task 9', agent: 'S1' }))).toMatchInlineSnapshot(
       `"“task 9” is a new task, so you must specify its CPUs and memory."`,
@@ -154,7 +154,7 @@ describe('why an action by hand cannot be done now', () => {
     )
   })
 
-  test('names that are taken, nodes that are not there, tasks that do not run', () => {
+  test('duplicate names, unknown nodes and tasks that are not running', () => {
     expect(onlyObjection({ do: 'addAgent', agent: { name: 'MPI', cpus: 1, mem_gb: 1 } })).toMatchInlineSnapshot(
       `"The name MPI is already in use. Choose another name."`,
     )
@@ -172,7 +172,7 @@ describe('why an action by hand cannot be done now', () => {
     ).toMatchInlineSnapshot(`"Hadoop already has a task named “task 1”. Choose another name."`)
   })
 
-  test('an action that leaves out what may be left out is judged and done as one from a file', () => {
+  test('an action that omits optional fields is checked and executed like the same action from a file', () => {
     const task = { cpus: 1, mem_gb: 1 }
     const submit = { do: 'submit', framework: 'Hadoop', task }
     const addFramework = { do: 'addFramework', framework: { name: 'Spark', tasks: [task] } }
@@ -186,7 +186,7 @@ describe('why an action by hand cannot be done now', () => {
     }
   })
 
-  test('an action that is none raises no objection: the format says what is wrong with it', () => {
+  test('a malformed action gives no precondition error, because schema validation reports it', () => {
     expect(words({ do: 'addAgent', agent: { name: '1 agent', cpus: -1 } })).toEqual([])
   })
 })

@@ -13,10 +13,10 @@ import {
   stopsOf,
 } from './support.ts'
 
-describe('M7 (CS162 slides 58 and 60): resource offers, by messages', () => {
+describe('M7 (CS162 slides 58 and 60): resource offers as messages', () => {
   const scenario = publicScenario('mesos-two-frameworks')
 
-  test('the agents report <8,8>, <8,16> and <16,16>, and the master has them in its book', () => {
+  test('the agents report <8,8>, <8,16> and <16,16>, and the master records these resources', () => {
     const { agents } = findStep(scenario, hasMilestone('offer(Hadoop)')).master
     expect(Object.entries(agents).map(([name, { total }]) => [name, pair(total)])).toEqual([
       ['S1', [8, 8]],
@@ -25,14 +25,14 @@ describe('M7 (CS162 slides 58 and 60): resource offers, by messages', () => {
     ])
   })
 
-  test('Hadoop is offered everything; what it leaves, S1 <6,4>, S2 <4,12>, S3 <16,16>, is offered to MPI', () => {
+  test('Hadoop is offered everything, and the remaining S1 <6,4>, S2 <4,12> and S3 <16,16> are offered to MPI', () => {
     expect(run(scenario).offered).toEqual([
       ['Hadoop', { S1: [8, 8], S2: [8, 16], S3: [16, 16] }, 'accepted'],
       ['MPI', { S1: [6, 4], S2: [4, 12], S3: [16, 16] }, 'accepted'],
     ])
   })
 
-  test('Hadoop launches task 1 on S1 and task 2 on S2, MPI its task 1 on S1, which has <2,2> left', () => {
+  test('Hadoop launches task 1 on S1 and task 2 on S2, and MPI launches its task 1 on S1, which leaves <2,2> there', () => {
     const { agents } = findStep(scenario, receives('accept', { from: 'MPI' })).master
     const held = Object.entries(agents).flatMap(([agent, { tasks }]) =>
       tasks.map((task) => [agent, task.framework, task.task, pair(task)]),
@@ -45,7 +45,7 @@ describe('M7 (CS162 slides 58 and 60): resource offers, by messages', () => {
     expect(pair(agents.S1?.free as never)).toEqual([2, 2])
   })
 
-  test('offers, answers, launches and status updates are messages, in this order', () => {
+  test('offers, responses, launches and status updates are sent as messages in this order', () => {
     const noise = [
       'registerAgent',
       'agentRegistered',
@@ -107,21 +107,21 @@ describe('M7 (CS162 slides 58 and 60): resource offers, by messages', () => {
     })
   })
 
-  test('every task ends, and all that it held is free again', () => {
+  test('every task finishes, and its resources are free again', () => {
     const { placed, free, properties } = run(scenario)
     expect(placed.map((row) => row[3])).toEqual(['finished', 'finished', 'finished'])
     expect(free).toEqual({ S1: [8, 8], S2: [8, 16], S3: [16, 16] })
     expect(Object.values(properties)).toEqual(['holds', 'holds', 'holds', 'holds'])
   })
 
-  test('the lecture is about 25 steps that are worth a stop, none of them longer than two lines', () => {
+  test('the lecture’s run has about 25 non-routine steps, each narrated in at most two lines', () => {
     const story = stopsOf(scenario).map(narrationOf)
     expect(story.length).toBeGreaterThanOrEqual(18)
     expect(story.length).toBeLessThanOrEqual(30)
     for (const line of story) expect(line.length, line).toBeLessThanOrEqual(150)
   })
 
-  test('the same by hand: two schedulers that the user plays', () => {
+  test('the user can reproduce the run by acting as both schedulers', () => {
     const { offered, free, placed } = run(
       mesosScenario(
         {
@@ -212,7 +212,7 @@ describe('M8 (CS162 slide 61): a framework waits for an offer that fits', () => 
     ])
   })
 
-  test('in one offer of all three it takes S2 and S3 and leaves S1', () => {
+  test('given one offer of all three agents, Hadoop takes S2 and S3 and leaves S1', () => {
     const tasks = ['S2', 'S3'].map((agent, i) => ({
       name: `task ${i + 1}`,
       cpus: 8,
@@ -227,7 +227,7 @@ describe('M8 (CS162 slide 61): a framework waits for an offer that fits', () => 
     expect(free.S1).toEqual([8, 8])
   })
 
-  test('it waits for no longer than wait_s, then takes any agent (delay scheduling)', () => {
+  test('a framework waits at most wait_s and then takes any agent (delay scheduling)', () => {
     const tasks = [{ name: 'task 1', cpus: 9, mem_gb: 9, duration_s: 1, prefers: ['S1'] }]
     const { tasks: rows } = run(
       mesosScenario({ frameworks: [{ name: 'Hadoop', policy: 'delay', wait_s: 3, refuse_s: 60, tasks }] }),
@@ -241,13 +241,13 @@ describe('M8 (CS162 slide 61): a framework waits for an offer that fits', () => 
 describe('DRF (Ghodsi et al., NSDI 2011, section 4.1): 9 CPU and 18 GB', () => {
   const scenario = publicScenario('mesos-drf')
 
-  test('A <1,4> runs three tasks and B <3,1> two, each one task an offer, in the order A B A B A', () => {
+  test('with one task per offer, A <1,4> runs three tasks and B <3,1> runs two, in the order A B A B A', () => {
     const { offers, tasks } = run(scenario)
     expect(offers.map(({ framework }) => framework)).toEqual(['A', 'B', 'A', 'B', 'A'])
     expect(tasks.map(({ framework }) => framework)).toEqual(['A', 'A', 'A', 'B', 'B'])
   })
 
-  test('both then have two thirds of what they need most: A of the memory, B of the CPUs', () => {
+  test('both end up with two thirds of their dominant resource: memory for A and CPUs for B', () => {
     const {
       master: { frameworks },
       narration,
@@ -266,7 +266,7 @@ describe('DRF (Ghodsi et al., NSDI 2011, section 4.1): 9 CPU and 18 GB', () => {
     expect(shares.B).toEqual({ dominant: 6 / 9, resource: 'cpus' })
   })
 
-  test('frameworks that take offers whole end with four and one, and the run says why', () => {
+  test('a framework that fills a whole offer gets four tasks, more than its fair share, and the narration explains why', () => {
     const greedy = structuredClone(scenario)
     for (const framework of greedy.config.frameworks) {
       delete framework.tasksPerOffer
@@ -280,7 +280,7 @@ describe('DRF (Ghodsi et al., NSDI 2011, section 4.1): 9 CPU and 18 GB', () => {
   })
 })
 
-describe('the remainder: an agent of <4,4>', () => {
+describe('the remaining resources of an agent with <4,4>', () => {
   test('tasks of <2,1> and <1,2> leave <1,1>, which is offered to the other framework', () => {
     expect(run(publicScenario('mesos-remainder')).offered).toEqual([
       ['Hadoop', { S1: [4, 4] }, 'accepted'],
@@ -289,8 +289,8 @@ describe('the remainder: an agent of <4,4>', () => {
   })
 })
 
-describe('M10 (CS162 slide 53): reliability in the face of failures', () => {
-  test('tasks go on while a master fails, and the next one gives out what is left', () => {
+describe('M10 (CS162 slide 53): reliability despite failures', () => {
+  test('tasks keep running during a master failure, and the new master offers the remaining resources', () => {
     const { placed, agents, time_us } = run(publicScenario('mesos-three-masters'))
     expect(placed.map(([framework, task, , state]) => [framework, task, state])).toEqual([
       ['Hadoop', 'task 1', 'finished'],
@@ -299,13 +299,13 @@ describe('M10 (CS162 slide 53): reliability in the face of failures', () => {
       ['MPI', 'task 2', 'finished'],
     ])
     expect(agents.map(({ state }) => state)).toEqual(['active', 'active', 'active'])
-    // As long as Hadoop's tasks of 30 s take, and no longer.
+    // The run is not much longer than Hadoop's 30 s tasks.
     expect(time_us).toBeLessThan(45_000_000)
   })
 })
 
-describe('answering an offer oneself', () => {
-  test('the run stops at an open offer, and goes on with the answer', () => {
+describe('answering an offer manually', () => {
+  test('the run stops at an open offer and continues after the user’s response', () => {
     const scenario = publicScenario('mesos-answer-yourself')
     expect(run(scenario).offered).toEqual([['Hadoop', { S1: [8, 8], S2: [8, 16], S3: [16, 16] }, 'open']])
     const answer = { do: 'accept', framework: 'Hadoop', launches: [{ task: 'task 2', agent: 'S2' }] }

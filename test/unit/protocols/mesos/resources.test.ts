@@ -8,7 +8,7 @@ const GPU_AGENTS = [
 ]
 const task = { cpus: 1, mem_gb: 1, gpus: 1 }
 
-test('DRF (NSDI 2011, section 4.1) over four kinds: each framework ends with half of what it needs most', () => {
+test('DRF (NSDI 2011, section 4.1) with four resource types gives each framework half of its dominant resource', () => {
   const { shares } = run({ ...publicScenario('mesos-gpus'), until_ms: 6000 })
   expect(shares).toEqual({
     Torch: { dominant: 0.5, resource: 'gpus' },
@@ -17,7 +17,7 @@ test('DRF (NSDI 2011, section 4.1) over four kinds: each framework ends with hal
   })
 })
 
-test('a task that needs a GPU runs only where one is left', () => {
+test('a task that needs a GPU runs only on an agent with a free GPU', () => {
   const tasks = [{ ...task, count: 3 }]
   const { placed, agents } = run(
     mesosScenario({ agents: GPU_AGENTS, frameworks: [{ name: 'A', tasks }] }, [], { until_ms: 3000 }),
@@ -31,14 +31,14 @@ test('a task that needs a GPU runs only where one is left', () => {
   expect(agents[0]?.free).toEqual({ cpus: 8, mem_gb: 16 })
 })
 
-test('a quota keeps GPUs for a role that has no framework yet', () => {
+test('a quota reserves GPUs for a role that has no framework yet', () => {
   const frameworks = [{ name: 'A', role: 'a', tasks: [{ ...task, count: 2 }] }]
   const config = { agents: GPU_AGENTS, frameworks, quota: [{ role: 'b', gpus: 1 }] }
   const { tasks } = run(mesosScenario(config, [], { until_ms: 3000 }))
   expect(tasks.map(({ state }) => state)).toEqual(['running', 'waiting'])
 })
 
-test('a new task by hand says what it takes of each kind', () => {
+test('a task that the user launches can specify every resource type', () => {
   const launches = [{ task: 'mine', agent: 'S2', ...task, duration_s: 1 }]
   const config = { agents: GPU_AGENTS, frameworks: [{ name: 'A', policy: 'manual' }] }
   const { tasks, utilization } = run(mesosScenario(config, [{ do: 'accept', framework: 'A', launches, at_ms: 1000 }]))

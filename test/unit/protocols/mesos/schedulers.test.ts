@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { lengthOf, shortestOrder } from '../../../../src/protocols/mesos/schedulers/plan.ts'
 import { mesosScenario, run } from './support.ts'
 
-/** Messages take no time here, so that waits are those of the schedulers alone. */
+/** Messages take no time here, so all waiting is caused by the schedulers. */
 const decide = (config: object, actions: Parameters<typeof mesosScenario>[1] = []) =>
   run(mesosScenario({ ...config }, actions, { network: { latency_ms: 0 } }))
 
@@ -15,12 +15,12 @@ const submit = (at_s: number, framework: string, task: object) => ({
   task,
 })
 
-/** When the tasks of a run started, in seconds, as [framework, task, s]. */
+/** Returns the start times of a run's tasks, as [framework, task, seconds]. */
 const starts = (result: ReturnType<typeof run>) =>
   result.tasks.map(({ framework, task, started_us }) => [framework, task, (started_us as number) / 1e6])
 
-describe('static partition', () => {
-  test('a framework never runs on the agents of another, even when these stand idle', () => {
+describe('static partitioning', () => {
+  test('a framework never runs on another framework’s agents, even when they are idle', () => {
     const frameworks = [{ name: 'Hadoop', tasks: [tasks(4, 5)] }, { name: 'MPI' }]
     const result = decide({ ...agents(4), frameworks, scheduler: 'static' })
     expect(starts(result).map(([, , at]) => at)).toEqual([0, 0, 5, 5])
@@ -29,8 +29,9 @@ describe('static partition', () => {
 })
 
 describe('global scheduler', () => {
-  // google/cluster-scheduler-simulator, `testStats`: jobs come at 1, 2, 3 and 4 s and take 2, 3, 4 and 5 s of thinking.
-  test('it thinks about one job after the other: they wait 0, 1, 3 and 6 s for it', () => {
+  // From `testStats` in google/cluster-scheduler-simulator: jobs arrive at 1, 2, 3 and 4 s, and scheduling them takes
+  // 2, 3, 4 and 5 s.
+  test('schedules one job at a time, so the jobs wait 0, 1, 3 and 6 s for the scheduler', () => {
     const jobs = [1, 2, 3, 4].map((n) => submit(n, 'Hadoop', { ...tasks(n, 1), job: `job ${n}` }))
     const config = { frameworks: [{ name: 'Hadoop' }], scheduler: 'global', decision_s: 1, per_task_s: 1 }
     const result = decide({ ...agents(10), ...config }, jobs)
@@ -39,7 +40,7 @@ describe('global scheduler', () => {
     expect(waits).toEqual([0, 1, 3, 6])
   })
 
-  test('it knows that a long task comes, and keeps to the order that ends first', () => {
+  test('knows a long task in advance and picks the order with the shortest makespan', () => {
     const foreseen = (key: string, duration_us: number) => ({
       key,
       duration_us,
@@ -64,20 +65,20 @@ describe('shared state', () => {
     { name: 'MPI', tasks: [tasks(1, 5)], decision_s: 2 },
   ]
 
-  test('both see the same agent; the second to commit has a conflict and tries again when it is free', () => {
+  test('both frameworks see the same agent, so the second commit conflicts and is retried when the agent is free', () => {
     const result = decide({ ...agents(1), frameworks, scheduler: 'sharedState' })
     expect(result.offers.slice(0, 2).map(({ framework, outcome }) => [framework, outcome])).toEqual([
       ['Hadoop', 'accepted'],
       ['MPI', 'conflict'],
     ])
-    // Hadoop commits at 1 s and runs to 6 s; MPI is shown the agent then and thinks for 2 s.
+    // Hadoop commits at 1 s and runs until 6 s. MPI then sees the free agent and takes 2 s to decide.
     expect(starts(result)).toEqual([
       ['Hadoop', 'task 1', 1],
       ['MPI', 'task 1', 8],
     ])
   })
 
-  test('with offers there is no conflict: MPI is offered nothing while Hadoop thinks', () => {
+  test('offers cause no conflict, because MPI is offered nothing while Hadoop decides', () => {
     const result = decide({ ...agents(1), frameworks })
     expect(result.offers.map(({ outcome }) => outcome)).toEqual(['accepted', 'accepted'])
   })

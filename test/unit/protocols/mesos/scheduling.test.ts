@@ -16,7 +16,7 @@ const claim = (framework: string, cpus: number, mem_gb: number, weight = 1, rank
 })
 
 describe('resources', () => {
-  test('tenths do not drift: 0.1 + 0.2 is 0.3, and 0.3 - 0.1 leaves 0.2', () => {
+  test('decimal amounts have no rounding errors: 0.1 + 0.2 is 0.3, and 0.3 - 0.1 is 0.2', () => {
     const tenth = { cpus: 0.1, mem_gb: 0.1 }
     const fifth = { cpus: 0.2, mem_gb: 0.2 }
     expect(plus(tenth, fifth)).toEqual({ cpus: 0.3, mem_gb: 0.3 })
@@ -24,12 +24,12 @@ describe('resources', () => {
     expect(sum(Array.from({ length: 10 }, () => tenth))).toEqual({ cpus: 1, mem_gb: 1 })
   })
 
-  test('a demand fits when no kind of it is larger', () => {
+  test('a demand fits if none of its resource types exceeds the supply', () => {
     expect(fits({ cpus: 4, mem_gb: 4 }, { cpus: 4, mem_gb: 4 })).toBe(true)
     expect(fits({ cpus: 1, mem_gb: 5 }, { cpus: 8, mem_gb: 4 })).toBe(false)
   })
 
-  test('are written as on the tickets', () => {
+  test('are formatted as in the figure', () => {
     expect(words({ cpus: 0.5, mem_gb: 16 })).toMatchInlineSnapshot(`"<0.5 CPU, 16 GB>"`)
   })
 })
@@ -40,30 +40,30 @@ describe('allocation modules', () => {
     ...new Sorter(allocators[name], claims, () => 1, total).order(),
   ]
 
-  test('the dominant share is the largest one: <1,4> of <9,18> is 22% of the memory, <3,1> a third of the CPUs', () => {
+  test('the dominant share is the largest share: in <9,18>, <1,4> is 22% of the memory and <3,1> is a third of the CPUs', () => {
     expect(dominantShare({ cpus: 1, mem_gb: 4 }, total)).toEqual({ dominant: 4 / 18, resource: 'mem_gb' })
     expect(dominantShare({ cpus: 3, mem_gb: 1 }, total)).toEqual({ dominant: 1 / 3, resource: 'cpus' })
   })
 
-  test('drf: the smallest dominant share is next; equal ones go by name', () => {
+  test('drf: the smallest dominant share is next, and ties are broken by name', () => {
     expect(order('drf', [claim('A', 1, 4), claim('B', 3, 1)])).toEqual(['A', 'B'])
     expect(order('drf', [claim('A', 2, 8), claim('B', 3, 1)])).toEqual(['B', 'A'])
     expect(order('drf', [claim('A', 0, 4), claim('B', 2, 0)])).toEqual(['A', 'B'])
   })
 
-  test('drf with weights: twice the weight, half the share', () => {
+  test('drf with weights: twice the weight halves the effective share', () => {
     expect(order('drf', [claim('A', 3, 0), claim('B', 5, 0, 2)])).toEqual(['B', 'A'])
   })
 
-  test('fair looks at the CPUs alone', () => {
+  test('fair considers only the CPUs', () => {
     expect(order('fair', [claim('A', 2, 1), claim('B', 1, 17)])).toEqual(['B', 'A'])
   })
 
-  test('priority is the order of the scenario’s list, whatever they hold', () => {
+  test('priority follows the order in the scenario, regardless of the current allocations', () => {
     expect(order('priority', [claim('A', 0, 0, 1, 1), claim('B', 9, 18, 1, 0)])).toEqual(['B', 'A'])
   })
 
-  test('priority gives a role what its quota keeps first, though it comes last', () => {
+  test('priority satisfies a role’s quota first, even if that role has the lowest priority', () => {
     const tasks = [{ name: 'task 1', cpus: 8, mem_gb: 4, count: 4 }]
     const config = {
       agents: { count: 2, cpus: 8, mem_gb: 8 },
@@ -78,11 +78,11 @@ describe('allocation modules', () => {
     expect(running.map(({ framework }) => framework).sort()).toEqual(['A', 'B'])
   })
 
-  test('nothing is a share of nothing', () => {
+  test('the dominant share in an empty cluster is 0', () => {
     expect(dominantShare({ cpus: 0, mem_gb: 0 }, { cpus: 0, mem_gb: 0 }).dominant).toBe(0)
   })
 
-  test('setWeight changes who is next', () => {
+  test('setWeight changes which framework is next', () => {
     const tasks = [{ cpus: 1, mem_gb: 1, count: 4 }]
     const frameworks = [
       { name: 'A', role: 'ads', tasksPerOffer: 1, tasks },
@@ -97,7 +97,7 @@ describe('allocation modules', () => {
   })
 })
 
-describe('what a scheduler makes of an offer', () => {
+describe('how a scheduler places tasks on an offer', () => {
   const spec = { name: 'task', job: null, cpus: 2, mem_gb: 2, duration_us: null, prefers: [] as string[] }
   const planner = (
     policy: 'greedy' | 'delay',
@@ -117,32 +117,32 @@ describe('what a scheduler makes of an offer', () => {
   const parts = ['S1', 'S2', 'S3'].map((agent) => ({ agent, cpus: 4, mem_gb: 4 }))
   const placed = (...arguments_: Parameters<typeof plan>) => plan(...arguments_).launches.map(({ agent }) => agent)
 
-  test('greedy: the agent that the task prefers, where it fits', () => {
+  test('greedy: uses the task’s preferred agent if the task fits there', () => {
     expect(placed(planner('greedy', [['S3'], ['S3'], ['S2']]), parts)).toEqual(['S3', 'S3', 'S2'])
   })
 
-  test('greedy: any agent where the preferred one is not offered or is full, and tasks spread', () => {
+  test('greedy: spreads tasks over other agents if the preferred agent is not offered or is full', () => {
     expect(placed(planner('greedy', [['S9'], [], [], []]), parts)).toEqual(['S1', 'S2', 'S3', 'S1'])
     expect(placed(planner('greedy', [['S1'], ['S1'], ['S1']]), parts)).toEqual(['S1', 'S1', 'S2'])
   })
 
-  test('an agent goes to a task that has its input there, though others came first (EuroSys 2010, algorithm 1)', () => {
+  test('an agent goes to a task whose input it stores, even if other tasks came first (EuroSys 2010, algorithm 1)', () => {
     const { launches } = plan(planner('greedy', [['S9'], ['S9'], ['S1']]), [{ agent: 'S1', cpus: 4, mem_gb: 4 }])
     expect(launches.map(({ task }) => task)).toEqual(['task 3', 'task 1'])
   })
 
-  test('delay: a job waits for an agent that has its input, then takes any (EuroSys 2010, algorithm 2)', () => {
+  test('delay: a job waits for an agent that has its input, and then takes any agent (EuroSys 2010, algorithm 2)', () => {
     expect(plan(planner('delay', [['S9']]), parts)).toMatchObject({ launches: [], waiting: ['task 1'] })
     expect(placed(planner('delay', [['S9']], { hasWaited: true }), parts)).toEqual(['S1'])
     expect(placed(planner('delay', [[]]), parts)).toEqual(['S1'])
   })
 
-  test('delay: a job that finds an agent with its input waits anew for the next one (algorithm 2: skipcount = 0)', () => {
+  test('delay: a job restarts its wait after a local launch (algorithm 2: skipcount = 0)', () => {
     const found = plan(planner('delay', [['S9'], ['S2']], { hasWaited: true }), parts)
     expect(found).toMatchObject({ launches: [{ task: 'task 2', agent: 'S2' }], waiting: ['task 1'] })
   })
 
-  test('delay: the wait begins with the first agent that a job turns down, and ends after wait_s', () => {
+  test('delay: the wait starts when a job first declines an agent, and ends after wait_s', () => {
     const agents = [
       { name: 'S1', cpus: 2, mem_gb: 2 },
       { name: 'S2', cpus: 2, mem_gb: 2 },
@@ -156,14 +156,14 @@ describe('what a scheduler makes of an offer', () => {
       run(mesosScenario({ agents, frameworks: frameworks(wait_s) })).tasks.find(
         ({ framework }) => framework === 'Hadoop',
       )
-    // It is offered S1 within the first second.
+    // Hadoop is offered S1 within the first second.
     const impatient = hadoop(3)
     expect(impatient).toMatchObject({ agent: 'S1', local: false })
     expect(Math.floor((impatient?.started_us as number) / 1e6)).toBe(4)
     expect(hadoop(60)).toMatchObject({ agent: 'S2', local: true })
   })
 
-  test('no more than the offer holds', () => {
+  test('launches no more tasks than fit into the offer', () => {
     expect(
       placed(
         planner(
@@ -175,13 +175,13 @@ describe('what a scheduler makes of an offer', () => {
     ).toHaveLength(6)
   })
 
-  test('no more than tasksPerOffer, and says that it could go on', () => {
+  test('launches at most tasksPerOffer tasks, and reports when it reached that limit', () => {
     expect(plan(planner('greedy', [[], []], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: true })
     expect(plan(planner('greedy', [[]], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: false })
   })
 })
 
-describe('frameworks that refuse', () => {
+describe('frameworks that decline offers', () => {
   const agents = [{ name: 'S1', cpus: 2, mem_gb: 2 }]
   const offersTo = (framework: string, actions: { do: string }[], idle = {}) =>
     run(
@@ -190,18 +190,18 @@ describe('frameworks that refuse', () => {
       }),
     ).offers.filter((offer) => offer.framework === framework).length
 
-  test('an idle one asks for no offers, unless it is one that does not say so', () => {
+  test('an idle framework gets no offers, unless it is configured not to suppress them', () => {
     expect(offersTo('idle', [])).toBe(0)
     expect(offersTo('idle', [], { suppresses: false })).toBeGreaterThan(2)
   })
 
-  test('configure changes how long it refuses, and whether it says that it is idle', () => {
+  test('configure changes the refusal time and whether an idle framework suppresses offers', () => {
     const later = (more: object) => [{ do: 'configure', framework: 'idle', at_ms: 500, ...more }]
     expect(offersTo('idle', later({ refuse_s: 60 }), { suppresses: false })).toBe(2)
     expect(offersTo('idle', later({ suppresses: true }), { suppresses: false })).toBe(1)
   })
 
-  test('who answers by hand and declines is offered it again, however often: the master never tires', () => {
+  test('a manual framework is offered the resources again, however often it declines', () => {
     const tasks = [{ cpus: 1, mem_gb: 1 }]
     const decline = { do: 'decline', framework: 'Hadoop', refuse_s: 1 }
     const { offers } = run(
@@ -213,7 +213,7 @@ describe('frameworks that refuse', () => {
     expect(offers.map(({ outcome }) => outcome)).toEqual([...Array(9).fill('declined'), 'open'])
   })
 
-  // A has the smaller share, and no task that fits beside its first.
+  // A has the smaller share, so it gets the offers, but its task fits on no agent.
   const starving = {
     agents: [...agents, { name: 'S2', cpus: 4, mem_gb: 4 }],
     frameworks: [
@@ -231,7 +231,7 @@ describe('frameworks that refuse', () => {
   test.each([
     { do: 'configure', framework: 'A', refuse_s: 5 },
     { do: 'suppress', framework: 'A' },
-  ])('a framework that starves gets its offer once the other lets it: $do', (remedy) => {
+  ])('a starved framework gets an offer once the other framework stops taking all offers: $do', (remedy) => {
     const last = (actions: { do: string }[]) => run(mesosScenario(starving, actions)).placed.at(-1)
     const late = { do: 'advance', seconds: 60 }
     expect(last([late])).toEqual(['B', 'task 2', null, 'waiting'])
@@ -239,8 +239,8 @@ describe('frameworks that refuse', () => {
   })
 })
 
-describe('names of tasks', () => {
-  test('go on from the number that the name ends with', () => {
+describe('task names', () => {
+  test('continue from the number at the end of the given name', () => {
     expect(taskNames('task 4', 3, 0)).toEqual(['task 4', 'task 5', 'task 6'])
     expect(taskNames('map', 2, 0)).toEqual(['map 1', 'map 2'])
     expect(taskNames(undefined, 2, 3)).toEqual(['task 4', 'task 5'])

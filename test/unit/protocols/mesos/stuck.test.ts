@@ -10,7 +10,7 @@ import { findStep, mesosScenario, run } from './support.ts'
 const tasks = [{ name: 'task 1', cpus: 1, mem_gb: 1, duration_s: 5 }]
 const config = { frameworks: [{ name: 'Hadoop', tasks }] }
 
-/** Does what the end of a run proposes first; that must be what a scenario may say. */
+/** Appends the first remedy that is suggested at the end of a run. The result must be a valid scenario. */
 function helped(scenario: Scenario): Scenario {
   let next = scenario
   for (const action of run(scenario).stuck[0]?.remedy ?? []) {
@@ -19,7 +19,7 @@ function helped(scenario: Scenario): Scenario {
   return read(documentOf(next))
 }
 
-/** The first diagnosis at the end of a run: its claim, the actions of its remedy, and its sentence. */
+/** Returns the first diagnosis at the end of a run: its claim, the actions of its remedy, and its sentence. */
 function diagnosisOf(scenario: Scenario) {
   const finished = new Run(mesos, scenario)
   finished.toEnd()
@@ -32,7 +32,7 @@ const TASK_WAITS = { kind: 'taskWaits', framework: 'Hadoop', task: 'task 1' }
 const UNNOTICED = { kind: 'finishedUnnoticed', framework: 'Hadoop', task: 'task 1' }
 const recover = (node: string) => ({ do: 'recover', node })
 
-/** Loses the first message of a kind. */
+/** Returns an action that drops the first message of a kind. */
 function without(kind: string): Document {
   const record = recorded(mesos, mesosScenario(config)).messages.find(
     ({ message }) => (message as { kind: string }).kind === kind,
@@ -40,7 +40,7 @@ function without(kind: string): Document {
   return { do: 'drop', message: record?.id, at_step: record?.sentStep }
 }
 
-test('a framework that never answers does not keep the others from their offers (offers expire after 5 s)', () => {
+test('a framework that never responds does not block other frameworks, because offers expire after 5 s', () => {
   const { placed } = run(
     mesosScenario(
       {
@@ -58,7 +58,7 @@ test('a framework that never answers does not keep the others from their offers 
   expect(placed.map(([, , , state]) => state)).toEqual(['finished', 'finished', 'finished', 'finished'])
 })
 
-test('a run ends where an agent that never heard of its registration is cut off with a finished task', () => {
+test('a run ends if an agent whose registration reply was lost is partitioned with a finished task', () => {
   const cut = {
     do: 'partition',
     groups: [
@@ -75,7 +75,7 @@ test('a run ends where an agent that never heard of its registration is cut off 
   )
 })
 
-describe('a run goes on until frameworks have heard what became of their tasks', () => {
+describe('a run continues until the frameworks know the outcome of their tasks', () => {
   const pair = { count: 2, cpus: 2, mem_gb: 4 }
   const two = { agents: pair, frameworks: [{ name: 'A', tasks: [{ ...tasks[0], name: 't1', count: 2 }] }] }
   const failMaster = { do: 'failMaster', at_ms: 3000 }
@@ -93,7 +93,7 @@ describe('a run goes on until frameworks have heard what became of their tasks',
   })
 })
 
-test('a framework that was cut off for long is offered resources again when it asks', () => {
+test('a framework that was partitioned for a long time gets offers again when it asks for them', () => {
   const groups = [
     ['master', 'S2', 'Hadoop'],
     ['S1', 'S3', 'MPI'],
@@ -106,7 +106,7 @@ test('a framework that was cut off for long is offered resources again when it a
   expect(run(next).stuck).toEqual([])
 })
 
-test('a master that offers nothing says that a quota may be why', () => {
+test('when the master makes no offer, the narration mentions quotas as a possible reason', () => {
   const quota = [{ role: 'b', cpus: 32, mem_gb: 40 }]
   const scenario = mesosScenario({ ...config, quota }, [{ do: 'allocate' }])
   const { master, narration } = findStep(scenario, ({ input }) => input?.do === 'allocate')
@@ -116,7 +116,7 @@ test('a master that offers nothing says that a quota may be why', () => {
   )
 })
 
-describe('tasks that wait at the end say why, and what helps brings them to their end', () => {
+describe('tasks that are stuck at the end of a run get a diagnosis, and its remedy lets them finish', () => {
   test.each([
     ['the master crashes early', { do: 'crash', node: 'master', at_ms: 5 }, undefined, recover('master')],
     ['Hadoop crashes early', { do: 'crash', node: 'Hadoop', at_ms: 5 }, TASKS_WAIT, recover('Hadoop')],
@@ -126,7 +126,7 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
       TASKS_WAIT,
       { do: 'heal' },
     ],
-    // Its only task runs from .03 to 5.03 s.
+    // Hadoop's only task runs from 0.03 s to 5.03 s.
     ['Hadoop crashes while its task runs', { do: 'crash', node: 'Hadoop', at_ms: 2000 }, UNNOTICED, recover('Hadoop')],
     [
       'the master crashes while the task runs',
@@ -144,7 +144,7 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
     expect(run(next)).toMatchObject({ stuck: [], placed: [['Hadoop', 'task 1', 'S1', 'finished']] })
   })
 
-  test('an offer that waits for the user is answered', () => {
+  test('the remedy for an offer that waits for the user is to accept it', () => {
     const scenario = publicScenario('mesos-answer-yourself')
     expect(diagnosisOf(scenario).remedy).toMatchObject([{ do: 'accept', framework: 'Hadoop' }])
     expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(`"Hadoop has not answered its offer"`)
@@ -177,7 +177,7 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
     expect(run(helped(scenario)).stuck).toEqual([])
   })
 
-  test('a task that fits on one agent alone waits for that one', () => {
+  test('a task that fits on only one agent waits for that agent', () => {
     const large = { frameworks: [{ name: 'Hadoop', tasks: [{ cpus: 16, mem_gb: 1, duration_s: 1 }] }] }
     const scenario = mesosScenario(large, [{ do: 'crash', node: 'S3', at_ms: 1 }])
     expect(diagnosisOf(scenario)).toMatchObject({ claim: TASK_WAITS, remedy: [recover('S3')] })
@@ -185,7 +185,7 @@ describe('tasks that wait at the end say why, and what helps brings them to thei
     expect(run(helped(scenario)).stuck).toEqual([])
   })
 
-  test('nothing helps a task that is larger than every agent', () => {
+  test('a task that is larger than every agent has no remedy', () => {
     const large = { frameworks: [{ name: 'Hadoop', tasks: [{ cpus: 99, mem_gb: 1, duration_s: 1 }] }] }
     const scenario = mesosScenario(large)
     expect(run(scenario).stuck).toMatchObject([{ remedy: [] }])

@@ -14,7 +14,7 @@ export const LECTURE_AGENTS = [
   { name: 'S3', cpus: 16, mem_gb: 16 },
 ]
 
-/** A document of Mesos on the lecture's agents; `config` adds to that. */
+/** Returns a Mesos scenario document with the lecture's agents. `config` overrides these settings. */
 export function mesosDocument(config: Document, actions: readonly Document[] = [], more: Document = {}): Document {
   return {
     schema: 'clusterscope/1',
@@ -29,7 +29,7 @@ export function mesosDocument(config: Document, actions: readonly Document[] = [
 export const mesosScenario = (...document: Parameters<typeof mesosDocument>): Scenario =>
   read(mesosDocument(...document))
 
-/** <CPU, memory> as the slides write it. */
+/** <CPU, memory>, as written on the slides. */
 export type Pair = readonly [cpus: number, mem_gb: number]
 export const pair = ({ cpus, mem_gb }: Resources): Pair => [cpus, mem_gb]
 
@@ -63,32 +63,31 @@ interface Result {
   readonly utilization: Resources
 }
 
-/** The result of a run, with short ways to what tests ask for. */
+/** Runs a scenario and returns its result, with compact summaries for assertions. */
 export function run(scenario: Scenario) {
   const result = simulate(mesos, scenario)
   const lab = result as unknown as Result
   return {
     ...result,
     ...lab,
-    /** Each offer as [framework, what it holds of each agent, outcome]. */
+    /** Each offer as [framework, resources by agent, outcome]. */
     offered: lab.offers.map(({ framework, resources, outcome }) => [
       framework,
       Object.fromEntries(Object.entries(resources).map(([agent, part]) => [agent, pair(part)])),
       outcome,
     ]),
-    /** Where and how each task stands, as [framework, task, agent, state]. */
+    /** Each task as [framework, task, agent, state]. */
     placed: lab.tasks.map(({ framework, task, agent, state }) => [framework, task, agent, state]),
-    /** What is free, by agent. */
+    /** The free resources, by agent. */
     free: Object.fromEntries(lab.agents.map(({ name, free }) => [name, pair(free)])),
   }
 }
 
-/** Every message of a run with its sender and receiver, except those of the kinds `without`. */
+/** Returns every message of a run with its sender and receiver, except the kinds in `without`. */
 export function messagesOf(scenario: Scenario, without: readonly string[] = []) {
   return recorded(mesos, scenario).messages.filter(({ message }) => !without.includes(message.kind))
 }
 
-/** The steps of a run that are not routine. */
 export const stopsOf = (scenario: Scenario) => recorded(mesos, scenario).steps.filter((step) => !isRoutine(step))
 
 export const narrationOf = (step): string => narratePlainly(step, mesos as never)

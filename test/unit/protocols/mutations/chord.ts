@@ -6,7 +6,7 @@ const join = { do: 'join', node: 50, via: 58 }
 const fail = { do: 'fail', node: 44 }
 const maintenance = ['stabilize', 'checkPredecessor'].map((verb) => ({ do: verb, node: 'all' }))
 
-/** Operations run one after the other, and any node may stabilize at any time. */
+/** Operations run one after another, and any node may stabilize at any time. */
 export const chordCases: readonly MutationCase[] = [
   ['stabilize.if=withSelf', three, join, 'AtMostOneRing', 2],
   ['stabilize.adopt', three, join, 'SuccessorsCorrect', 2],

@@ -10,7 +10,10 @@ import { type MutationCase, mutate, resultOf, violatedInRun } from './support.ts
 const THREE = ['Oak', 'Elm', 'Ash']
 const retry = publicScenario('raft-retry')
 
-/** Searches with the default bounds, as `check FILE` does. The counterexample must be harmless with all lines in place. */
+/**
+ * Searches with the default bounds, as `check FILE` does. Without the mutation, the counterexample must not violate the
+ * property.
+ */
 function findCounterexample(scenario) {
   const { outcome, property, depth, counterexample } = check(questionAt(raft, scenario, 0, {}))
   if (counterexample === null) return outcome
@@ -28,7 +31,7 @@ const found = (mutation: string, scenario, property: string, depth: number, isSl
   isSlow,
 })
 
-/** Each of the two duplicate checks covers for the other one in this run. */
+/** In this run, either of the two duplicate checks is enough on its own. */
 const redundant = (mutation: string): MutationCase => ({
   mutation,
   scenario: retry,

@@ -14,7 +14,7 @@ export interface MutationCase {
   readonly scenario: Scenario
   readonly observe: (scenario: Scenario) => unknown
   readonly mutated: unknown
-  /** The observation with the line in place. Omitted where the complete search takes too long. */
+  /** The expected observation without the mutation. Omitted if the complete search takes too long. */
   readonly intact?: unknown
   readonly isSlow?: boolean
 }
@@ -57,7 +57,7 @@ export const violatedInRun = (mutation: string, scenario: Scenario, property: st
   mutated: 'violated',
 })
 
-/** A case in which the model checker violates a property only with the mutation, in `depth` transitions. */
+/** A case in which the model checker finds a violation in `depth` transitions, but only with the mutation. */
 export const violatedInSearch = (
   mutation: string,
   scenario: Scenario,

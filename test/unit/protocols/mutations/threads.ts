@@ -1,6 +1,6 @@
 import { type MutationCase, modelCheck, scenarioOf } from './support.ts'
 
-/** For each line, the violated property and the turns of the shortest counterexample. */
+/** For each line, the violated property and the length of the shortest counterexample, in turns. */
 type Effects = Readonly<Record<string, readonly [string, number] | 'holds'>>
 
 function casesOf(program: string, variant: string, threads: number, rounds: number, effects: Effects): MutationCase[] {
@@ -10,7 +10,7 @@ function casesOf(program: string, variant: string, threads: number, rounds: numb
     scenario,
     observe: modelCheck(),
     mutated,
-    // The intact program is the same for all its lines.
+    // The unmodified program is the same for all of its lines, so check it only once.
     intact: i === 0 ? 'holds' : undefined,
   }))
 }

@@ -64,7 +64,8 @@ test.each([0.3, 1])('a CAN lookup of 32 hops takes at most 4 steps per hop at du
   const config = { overlay: 'can', bits: 8, dimensions: 1, nodes: { count: 64, placement: 'even' } }
   const { recording, outcome } = record(config, [{ do: 'lookup', from: 0, key: 128 }], { duplication })
   expect(outcome.operations).toMatchObject([{ owner: 128, hops: 32, ok: true }])
-  // The command, a query and its acknowledgment per hop, and the answer. Each message arrives at most twice.
+  // The steps are the command, a query and its acknowledgment per hop, and the reply. Each message arrives at most
+  // twice.
   expect(recording.length).toBeLessThanOrEqual(1 + 2 * (2 * 32 + 1))
 })
 

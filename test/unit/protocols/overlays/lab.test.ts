@@ -17,7 +17,7 @@ const join = (node) => ({ do: 'join', node, via: 4 })
 const repair = { do: 'maintain', rounds: 1 }
 
 describe.each(OVERLAY_NAMES)('%s', (overlay) => {
-  test('half of 48 nodes fail, and all others repair at once', () => {
+  test('after half of 48 nodes crash, concurrent repairs on all other nodes leave nothing stuck', () => {
     const config = small(overlay, {
       bits: 12,
       nodes: { count: 48 },
@@ -31,14 +31,14 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
     expect(overlayResult(config, [fail, { ...repair, at_ms: 1 }, { ...repair, at_ms: 1e6 }]).stuck).toEqual([])
   })
 
-  test('halves that have forgotten each other during a cut meet again by the remedy', () => {
+  test('two halves that dropped each other during a network partition are merged by the suggested fix', () => {
     const script = [{ do: 'partition', groups: [NODES.slice(0, 4), NODES.slice(4)] }, repair, repair, { do: 'heal' }]
     const [{ remedy }] = overlayResult(small(overlay), script).stuck
     expect(remedy[0]).toEqual({ do: 'repair', node: 'all', via: 4 })
     expect(overlayResult(small(overlay), [...script, ...remedy])).toMatchObject({ violated: [], stuck: [] })
   })
 
-  test('a walk by nextHop ends where the messages do', () => {
+  test('following nextHop directly reaches the same owner as the simulated messages', () => {
     const asked = NODES.flatMap((from) => [0, 20, 47].map((key) => ({ do: 'lookup', from, key })))
     const { kernel } = new Run(overlays, overlayScenario(small(overlay)))
     const members = new Map(NODES.map((id) => [id, kernel.state(id)]))
@@ -47,13 +47,13 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
     )
   })
 
-  test('to join again does nothing to a member', () => {
+  test('a second join by a member has no effect', () => {
     expect(overlayResult(small(overlay), [join(27), join(27)]).hash).toEqual(
       overlayResult(small(overlay), [join(27)]).hash,
     )
   })
 
-  test('a lost join is said, and can be made again', () => {
+  test('a lost join is reported and can be retried', () => {
     const script = [join(27), { do: 'drop', message: overlay === 'kademlia' ? 2 : 3, at_step: 1 }]
     const [{ says, remedy }] = overlayResult(small(overlay), script).stuck
     expect(remedy).toContainEqual(expect.objectContaining({ do: 'join', node: 27 }))
@@ -61,7 +61,7 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
     expect(overlayResult(small(overlay), [...script, ...remedy])).toMatchObject({ violated: [], stuck: [] })
   })
 
-  test('a lookup is right in every order of events; with a crash the explorer finds a wrong answer, which replays', () => {
+  test('a lookup is correct in every order of events, but with a crash the model checker finds a replayable wrong answer', () => {
     const scenario = overlayScenario(small(overlay), [{ do: 'lookup', from: 36, key: 20 }])
     const explored = (crashes) =>
       check(questionAt(overlays, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }))
@@ -70,7 +70,7 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
   })
 })
 
-test('a result has the properties of its own overlay alone', () => {
+test('a result contains only the properties of its own overlay', () => {
   expect(overlayResult(small('pastry')).properties).toEqual({
     LeafSetsRight: 'holds',
     NoDeadEntries: 'holds',
@@ -89,7 +89,7 @@ test.each([
   [{ leaves: 3 }, [], 'config.leaves'],
   [{}, [join(36)], 'actions[0].node'],
   [{}, [{ ...join(5), via: 5, at_step: 0 }], 'actions[0].via'],
-])('refused: %j %j', (config, actions, path) => {
+])('rejects the config %j with the actions %j', (config, actions, path) => {
   const document = overlayDocument(small('pastry', config), actions)
   expect(faultPaths(document)).toEqual([path])
   expect(refusal(document)).toMatchSnapshot()

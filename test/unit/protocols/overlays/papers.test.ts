@@ -12,7 +12,7 @@ describe('CAN (Ratnasamy et al. 2001)', () => {
   const five = { overlay: 'can', bits: 6, nodes: [A, B, C, D, E] }
   const zonesOf = (node) => node.zones.map(({ low, high }) => [low[0], high[0], low[1], high[1]].map((at) => at / 64))
 
-  test('figure 1: five joins leave three quarters and two eighths', () => {
+  test('figure 1: five joins create three quarter zones and two eighth zones', () => {
     const { node } = overlayResult(five)
     expect(five.nodes.flatMap((id) => zonesOf(node(id)))).toEqual([
       [0, 0.5, 0, 0.5],
@@ -21,7 +21,7 @@ describe('CAN (Ratnasamy et al. 2001)', () => {
       [0.5, 0.75, 0.5, 1],
       [0.75, 1, 0.5, 1],
     ])
-    // C lies beyond the edge; A touches in a corner only.
+    // C is adjacent because the space wraps around. A touches E only at a corner.
     expect(node(E).neighbours).toEqual([C, B, D])
   })
 
@@ -30,19 +30,22 @@ describe('CAN (Ratnasamy et al. 2001)', () => {
     [2, 16],
     [3, 64],
     [4, 256],
-  ])('section 2.1: with equal zones in %i dimensions, 2d neighbours and (d/4)·N^(1/d) hops', (dimensions, count) => {
-    const everyZone = Array.from({ length: count }, (_, i) => lookup(0, (i * 256) / count))
-    const { nodes, operations } = overlayResult(
-      { overlay: 'can', bits: 8, dimensions, nodes: { count, placement: 'even' } },
-      everyZone,
-    )
-    expect(new Set(nodes.map(({ entries }) => entries))).toEqual(new Set([2 * dimensions]))
-    expect(operations.reduce((sum, { hops }) => sum + hops, 0) / count).toBeCloseTo(
-      (dimensions / 4) * count ** (1 / dimensions),
-    )
-  })
+  ])(
+    'section 2.1: with equal zones in %i dimensions, a node has 2d neighbors and a lookup takes (d/4)·N^(1/d) hops',
+    (dimensions, count) => {
+      const everyZone = Array.from({ length: count }, (_, i) => lookup(0, (i * 256) / count))
+      const { nodes, operations } = overlayResult(
+        { overlay: 'can', bits: 8, dimensions, nodes: { count, placement: 'even' } },
+        everyZone,
+      )
+      expect(new Set(nodes.map(({ entries }) => entries))).toEqual(new Set([2 * dimensions]))
+      expect(operations.reduce((sum, { hops }) => sum + hops, 0) / count).toBeCloseTo(
+        (dimensions / 4) * count ** (1 / dimensions),
+      )
+    },
+  )
 
-  test('section 2.3: the smallest neighbour takes over, and merges what can be merged', () => {
+  test('section 2.3: the neighbor with the smallest zone takes over, and merges the zones if possible', () => {
     const without = (node) =>
       overlayResult(five, [{ do: 'crash', node }, lookup(A, node), { do: 'repair', node: B }, lookup(A, node)])
     expect(zonesOf(without(E).node(D))).toEqual([[0.5, 1, 0.5, 1]])
@@ -57,7 +60,7 @@ describe('CAN (Ratnasamy et al. 2001)', () => {
     ])
   })
 
-  test('a node that comes back gets its zone again, and what was put since', () => {
+  test('a recovered node gets its zone back, with the values written in the meantime', () => {
     const repair = { do: 'maintain', rounds: 2 }
     const result = overlayResult({ ...five, keys: { 57: 'old' } }, [
       { do: 'crash', node: E },
@@ -69,7 +72,7 @@ describe('CAN (Ratnasamy et al. 2001)', () => {
     expect(result.nodes).toEqual(overlayResult({ ...five, keys: { 57: 'new' } }).nodes)
   })
 
-  test('computed zones and neighbours are those that joins leave', () => {
+  test('computed zones and neighbors equal the ones that joins produce', () => {
     const nodesBy = (tables) =>
       overlayResult({ overlay: 'can', bits: 6, dimensions: 3, nodes: { count: 60 }, tables }).nodes
     expect(nodesBy('computed')).toEqual(nodesBy('joined'))
@@ -83,7 +86,7 @@ describe('Pastry (Rowstron and Druschel 2001)', () => {
   const rows = ['02212102 22301203 31203203', '11301233 12230203 13021022', '10031203 10132102 10323302'].map(ids)
   const config = { overlay: 'pastry', bits: 16, nodes: [...rows.flat(), ...leaves, self] }
 
-  test('figure 1: node 10233102 gets its leaf set and its first rows by joining', () => {
+  test('figure 1: node 10233102 gets its leaf set and its first routing table rows by joining', () => {
     const node = overlayResult(config).node(self)
     expect(node.leaves).toEqual(leaves)
     expect(node.table.slice(0, 3).map((row) => row.flat())).toEqual(rows)
@@ -93,14 +96,14 @@ describe('Pastry (Rowstron and Druschel 2001)', () => {
     ['route.leaves', '10233222 10233230'],
     ['route.table', '12000000 12230203'],
     ['route.rare', '10210000 10233000'],
-  ])('table 1: %s, key and next node %s', (line, text) => {
+  ])('table 1: line %s routes the key to the next node (%s)', (line, text) => {
     const [key, next] = ids(text)
     const { steps, messages } = recorded(overlays, overlayScenario(config, [lookup(self, key)]))
     expect(steps[0].notes.map((note) => note.line)).toContain(line)
     expect(messages[0].to).toBe(next)
   })
 
-  test('section 2.2: with fewer than half a leaf set down in a row, a lookup needs no repair', () => {
+  test('section 2.2: a lookup needs no repair if fewer than half a leaf set of adjacent nodes are down', () => {
     const { operations } = overlayResult(config, [
       ...leaves.slice(0, 3).map((node) => ({ do: 'crash', node })),
       lookup(self, leaves[2]),
@@ -118,7 +121,7 @@ describe('Tapestry (Zhao et al. 2004, section III)', () => {
   }
   const publish = { do: 'put', from: 0xaa93, key: 0x4378, value: 'a book' }
 
-  test('object 4378 stays at its server; the way to its surrogate root 4377 has a digit more and a pointer at each hop', () => {
+  test('object 4378 stays on its server, and each hop toward its surrogate root 4377 matches one more digit and stores a pointer', () => {
     const result = overlayResult(config, [publish, { do: 'get', from: 0xe791, key: 0x4378 }])
     const [put, get] = result.operations
     expect(put.path).toEqual([0xaa93, 0x4228, 0x43fe, 0x4377])
@@ -127,12 +130,12 @@ describe('Tapestry (Zhao et al. 2004, section III)', () => {
     expect(get).toMatchObject({ path: [0xe791, 0x4228, 0xaa93], value: 'a book', ok: true })
   })
 
-  test('a newcomer that becomes the root gets the pointer', () => {
+  test('a joining node that becomes the root receives the pointer', () => {
     const { node, violated } = overlayResult(config, [publish, { do: 'join', node: 0x437a, via: 0xe791 }])
     expect([node(0x437a).pointers, violated]).toEqual([{ [publish.key]: [0xaa93] }, []])
   })
 
-  test('a false hole gives an object two roots', () => {
+  test('a false hole in a routing table gives an object two roots', () => {
     const { violated, operations } = overlayResult({ ...config, backups: 0 }, [
       publish,
       { do: 'crash', node: 0x43fe },
@@ -159,7 +162,7 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
     ])
   })
 
-  test('sections 2.2 and 4.1: a full bucket keeps its old contacts, until one is silent', () => {
+  test('sections 2.2 and 4.1: a full bucket keeps its old contacts until one of them fails to reply', () => {
     // Node 2 keeps bucket 5 out of the nearest subtree of node 1.
     const withNeighbor = { ...config, nodes: [2, ...config.nodes] }
     expect(
@@ -172,12 +175,12 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
     )
   })
 
-  test.each([1, 2, 3])('section 2.3: a lookup has α = %i requests under way', (alpha) => {
+  test.each([1, 2, 3])('section 2.3: a lookup has α = %i requests in flight', (alpha) => {
     const { steps } = recorded(overlays, overlayScenario({ ...config, k: 5, alpha }, [lookup(1, 57)]))
     expect(Math.max(...steps.map(({ after }) => after.waiting?.length ?? 0))).toBe(alpha)
   })
 
-  test('sections 2.3 and 2.5: the k nearest store a key, and again after one has failed', () => {
+  test('sections 2.3 and 2.5: the k nearest nodes store a key, and maintenance restores k replicas after a crash', () => {
     const put = { do: 'put', from: 1, key: 47, value: 'V' }
     expect(holders(overlayResult(config, [put]), 47)).toEqual([40, 44])
     expect(holders(overlayResult(config, [put, { do: 'crash', node: 44 }, { do: 'maintain', rounds: 1 }]), 47)).toEqual(
@@ -185,21 +188,21 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
     )
   })
 
-  test('section 2.4: of the only node in its half, all of the other half hear, though they are more than k', () => {
+  test('section 2.4: all nodes in one half of the tree learn about the only node in the other half, even if they are more than k', () => {
     const { nodes } = overlayResult({ ...config, nodes: config.nodes.toReversed() })
     for (const { buckets } of nodes.slice(1)) expect(buckets[5]).toEqual([1])
   })
 
-  test('section 4.1: a node that is cut off for a while does not empty its buckets', () => {
+  test('section 4.1: a node that is temporarily partitioned does not empty its buckets', () => {
     const script = [{ do: 'partition', groups: [config.nodes.slice(1)] }, lookup(1, 47), { do: 'heal' }, lookup(1, 47)]
     expect(overlayResult(config, script).operations.map(({ owner }) => owner)).toEqual([1, 44])
   })
 
-  test('keys of the start lie where a put would leave them', () => {
+  test('initial keys are stored on the same nodes as after a put', () => {
     expect(holders(overlayResult({ ...config, keys: { 47: 'V' } }), 47)).toEqual([40, 44])
   })
 
-  test('a contact in the wrong bucket is found', () => {
+  test('BucketsInRange reports a contact in the wrong bucket', () => {
     const start = recorded(overlays, overlayScenario(config)).frame(0)
     const state = (id) => ({
       ...start.state(id),

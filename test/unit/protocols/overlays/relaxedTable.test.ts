@@ -15,7 +15,7 @@ const crashAndGet = [
 ]
 const ascending = (ids) => ids.toSorted((a, b) => a - b)
 
-test('a newcomer receives the key that it should hold, so the key survives the crash of the nearest node', () => {
+test('a joining node receives the key that it should hold, so the key survives the crash of the nearest node', () => {
   const { node, violated } = overlayResult(config, joins)
   expect(ascending(node(1).buckets[5])).toEqual([32, 40, 60, 62])
   expect(node(32).keys).toEqual({ 0: 'V' })
@@ -23,13 +23,13 @@ test('a newcomer receives the key that it should hold, so the key survives the c
   expect(overlayResult(config, [...joins, ...crashAndGet]).operations).toMatchObject([{ value: 'V', ok: true }])
 })
 
-test('without the line seen.relax the newcomer misses the key, and two invariants report it', () => {
+test('without the line seen.relax, the joining node misses the key and two invariants report it', () => {
   const { node, violated } = overlayResult(config, joins, { without: ['seen.relax'] })
   expect(node(32).keys).toEqual({})
   expect(violated).toEqual(['NearestSubtreeKnown', 'KeysReplicated'])
 })
 
-test('KeysReplicated is violated by an outdated replica, until the offered repair updates it', () => {
+test('an outdated replica violates KeysReplicated until the suggested repair updates it', () => {
   const script = [
     { do: 'crash', node: 60 },
     { do: 'put', from: 1, key: 0, value: 'W' },

@@ -9,7 +9,7 @@ const compare = (node: string, other: string) => ({ do: 'antiEntropy', node, wit
 const keys = Array.from({ length: 40 }, (_, i) => `K${i}`)
 const copy = (value: string, seq = 1) => ({ value, version: { timestamp_us: seq, writer: 'w', seq } })
 
-/** A replica's side of its last comparison, at the end of a run. */
+/** Returns a replica's record of its last comparison at the end of a run. */
 function comparisonOf(scenario: Parameters<typeof recordedQuorum>[0], name: string) {
   const recording = recordedQuorum(scenario)
   const state = recording.frame(recording.length).state(name) as ReplicaState
@@ -21,12 +21,12 @@ function comparisonOf(scenario: Parameters<typeof recordedQuorum>[0], name: stri
 describe('a Merkle tree', () => {
   const all = keys.map((key) => [key, copy('v')] as const)
 
-  test('does not depend on the order of the copies', () => {
+  test('does not depend on the order of the entries', () => {
     expect(merkleTree(all, 3)).toEqual(merkleTree(all.toReversed(), 3))
     expect(Object.keys(merkleTree(all, 3))).toHaveLength(15)
   })
 
-  test('one other version changes the hashes from its leaf to the root, and no others', () => {
+  test('changes only the hashes from one leaf to the root when one version changes', () => {
     const changed = all.map(([key, one]) => [key, key === 'K7' ? copy('v', 2) : one] as const)
     const [before, after] = [merkleTree(all, 3), merkleTree(changed, 3)]
     const leaf = leafOf('K7', 3)
@@ -39,7 +39,7 @@ describe('a Merkle tree', () => {
 describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   const scenario = publicScenario('quorum-merkle')
 
-  test('the copy that N2 misses is found level by level and copied', () => {
+  test('the value that N2 is missing is found level by level and transferred', () => {
     expect(valuesOf(quorumResult(scenario), 'ham')).toEqual({ N1: 'h', N2: 'h', N3: 'h' })
     const [start] = findSteps(scenario, { line: 'sync.start' })
     const steps = recordedQuorum(scenario).steps.slice(start.index - 1, start.index + 6)
@@ -65,7 +65,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     `)
   })
 
-  test('both replicas know which nodes of the tree were compared, and how they came out', () => {
+  test('both replicas record which tree nodes were compared and with what result', () => {
     const once = { ...scenario, actions: scenario.actions.slice(0, -1) }
     const [a, b] = [comparisonOf(once, 'N1'), comparisonOf(once, 'N2')]
     const leaf = leafOf('ham', 3)
@@ -78,7 +78,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(a.spent).toEqual({ messages: 6, hashes: 7, copies: 2 })
   })
 
-  test('what is equal costs one hash', () => {
+  test('comparing identical replicas sends only one hash', () => {
     expect(comparisonOf(scenario, 'N1')).toMatchObject({
       spent: { messages: 2, hashes: 1, copies: 0 },
       compared: { r: 'same' },
@@ -87,7 +87,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     })
   })
 
-  test('each gets what the other has newer', () => {
+  test("each replica receives the other's newer values", () => {
     const actions = [
       put('a', { key: 'A' }),
       { do: 'refuse', node: 'N1' },
@@ -102,19 +102,19 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(Object.values(valuesOf(run, 'B'))).toEqual(['b', 'b'])
   })
 
-  test('keys that only one of them stores are left alone', () => {
+  test('keys that belong to only one of the two replicas are not transferred', () => {
     const run = quorumResult(quorumScenario([put('V14'), compare('N1', 'N2')]))
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
     const recording = recordedQuorum(quorumScenario([put('V14'), compare('N1', 'N2')]))
     expect((recording.frame(recording.length).state('N2') as ReplicaState).copies).toEqual({})
   })
 
-  test('a replica that lost its disk gets everything back', () => {
+  test('a replica that lost its disk gets all of its values back', () => {
     const actions = [put('V14'), { do: 'wipe', node: 'N1' }, compare('N1', 'N4')]
     expect(valuesOf(quorumResult(quorumScenario(actions)), 'K14').N1).toBe('V14')
   })
 
-  test('concurrent versions meet as siblings', () => {
+  test('concurrent versions become siblings', () => {
     const actions = [
       {
         do: 'partition',
@@ -135,12 +135,12 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(properties.ReplicasAgree).toBe('violated')
   })
 
-  test('a comparison whose other side is down is left as it is', () => {
+  test('a comparison stays unfinished if the other replica is down', () => {
     const actions = [put('V14'), { do: 'crash', node: 'N3' }, compare('N1', 'N3')]
     expect(comparisonOf(quorumScenario(actions), 'N1')).toMatchObject({ done: false, compared: {} })
   })
 
-  test('messages that arrive twice change nothing', () => {
+  test('duplicated messages change nothing', () => {
     const twice = { ...scenario, network: { ...scenario.network, duplication: 1 } }
     expect(comparisonOf(twice, 'N1').compared).toEqual({ r: 'same' })
     expect(valuesOf(quorumResult(twice), 'ham').N2).toBe('h')
@@ -152,17 +152,17 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     { do: 'heal' },
   ]
 
-  test('one that compares with two others at once tells both', () => {
+  test('a replica that compares with two others at once updates both', () => {
     const both = ['N3', 'N4'].map((other) => ({ ...compare('N1', other), at_ms: 5000 }))
     const run = quorumResult(quorumScenario([...onlyN1, ...both], { config: { w: 1 } }))
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
   })
 
-  test('a replica says what it has received, not what the other holds by then', () => {
+  test("the narration describes the value that a replica received, not the sender's later state", () => {
     const config = { nodes: ['N1', 'N3'], n: 2, w: 1, r: 1, placement: {}, merkleDepth: 1 }
     const cut = { do: 'partition', groups: [['w', 'N1'], ['N3']] }
     const only = [cut, put('V14', { client: 'w' }), { do: 'heal' }, { ...compare('N3', 'N1'), at_ms: 5000 }]
-    // N1 loses its disk while its copy is on the way.
+    // N1 loses its disk while its value is in flight.
     const lost = quorumScenario([...only, { do: 'wipe', node: 'N1', at_ms: 5035 }], { config })
     const steps = recordedQuorum(lost).steps.slice(-5)
     expect(steps.slice(-2).map(({ milestone }) => milestone?.id)).toEqual(['wipe(N1)', 'syncDone(N3, N1)'])
@@ -179,7 +179,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     `)
   })
 
-  test('by themselves, replicas agree where a comparison takes longer than a turn', () => {
+  test('periodic anti-entropy converges even if a comparison takes longer than the interval', () => {
     const config = { w: 1, antiEntropy_s: 0.02 }
     const network = { latency_ms: 100 }
     const actions = [...onlyN1, { do: 'advance', seconds: 5 }]
@@ -187,7 +187,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
   })
 
-  test('by themselves, replicas begin anew where a message was lost', () => {
+  test('periodic anti-entropy restarts a comparison after a lost message', () => {
     const config = { nodes: ['N1', 'N3'], n: 2, w: 1, placement: {}, antiEntropy_s: 1 }
     const cut = { do: 'partition', groups: [['N1', 'w'], ['N3']] }
     const actions = [cut, put('V14', { client: 'w' }), { do: 'advance', seconds: 1.5 }, { do: 'heal' }]
@@ -199,7 +199,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect([agreed(3), agreed(6)]).toEqual([null, 'V14'])
   })
 
-  test('by themselves, replicas compare with one after the other', () => {
+  test('periodic anti-entropy compares with one replica at a time', () => {
     const actions = [{ do: 'refuse', node: 'N3' }, put('V14'), { do: 'advance', seconds: 5 }]
     const periodic = quorumScenario(actions, { config: { antiEntropy_s: 1 } })
     expect(valuesOf(quorumResult(periodic), 'K14').N3).toBe('V14')
@@ -209,14 +209,14 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     expect(sent).toEqual([1, 1, 1, 1, 1])
   })
 
-  test('by themselves, replicas end after so many comparisons, however long the run', () => {
+  test('periodic anti-entropy stops after a limited number of comparisons, however long the run is', () => {
     const actions = [put('V14'), { do: 'advance', seconds: 1e6 }]
     const config = { antiEntropy_s: 0.01 }
     const run = quorumResult(quorumScenario(actions, { config }))
     expect(run.steps).toBeLessThan(15_000)
   })
 
-  test('every line that runs is on the listing', () => {
+  test('the listing contains every line that runs', () => {
     const lines = new Set(quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).toContain('sync.merge')

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { findSteps, get, narrate, narrationOf, put, quorumResult, quorumScenario, valuesOf } from './support.ts'
 
-describe('K6, CAP: the same cut, and one client on each side', () => {
-  test('units in stock: bob is refused, and every answer is right', () => {
+describe('K6, CAP: the same network partition with one client on each side', () => {
+  test('stock count: the read by bob is refused, and every returned value is correct', () => {
     const { operations, linearizable, properties } = quorumResult(publicScenario('quorum-cap-stock'))
     expect(operations.map(({ client, do: verb, value, outcome }) => [client, verb, value, outcome])).toEqual([
       ['alice', 'put', '5', 'stored'],
@@ -16,7 +16,7 @@ describe('K6, CAP: the same cut, and one client on each side', () => {
     expect([linearizable.verdict, properties.Linearizable]).toEqual([true, 'holds'])
   })
 
-  test('video views: both sides are answered, bob a stale count, and both counts are kept', () => {
+  test('video views: both sides get replies, bob reads a stale count, and both counts are kept as siblings', () => {
     const { operations, linearizable, properties } = quorumResult(publicScenario('quorum-cap-views'))
     expect(operations.map(({ client, do: verb, value, outcome }) => [client, verb, value, outcome])).toEqual([
       ['alice', 'put', '100', 'stored'],
@@ -33,7 +33,7 @@ describe('K6, CAP: the same cut, and one client on each side', () => {
     expect(properties).toMatchObject({ FreshReads: 'violated', ReplicasAgree: 'holds' })
   })
 
-  test('both scenarios have the same cut', () => {
+  test('both scenarios have the same network partition', () => {
     const cuts = ['quorum-cap-stock', 'quorum-cap-views'].map((name) =>
       publicScenario(name).actions.find((action) => action.do === 'partition'),
     )
@@ -45,7 +45,7 @@ describe('answerLocal', () => {
   const config = { unreachable: 'answerLocal', timeout_ms: 100 }
   const crashes = (...nodes: string[]) => nodes.map((node) => ({ do: 'crash', node }))
 
-  test('a put with fewer than W acks returns ok, and a get returns what it has reached', () => {
+  test('a put with fewer than W acks returns ok, and a get returns the value of the reachable replicas', () => {
     const scenario = quorumScenario([...crashes('N3', 'N4'), put('V14'), get()], { config })
     expect(quorumResult(scenario).operations).toMatchObject([
       { status: 'ok', acks: ['N1'], outcome: 'stored' },
@@ -56,7 +56,7 @@ describe('answerLocal', () => {
     )
   })
 
-  test('a put with too few acks may come back: its outcome is unknown', () => {
+  test('a put with too few acks has an unknown outcome, and its value may be read later', () => {
     const cut = {
       do: 'partition',
       groups: [
@@ -71,7 +71,7 @@ describe('answerLocal', () => {
     ])
   })
 
-  test('a client that the cut does not name is alone, or on the side that its action names', () => {
+  test('a client that the partition does not list is isolated, unless its action names a side', () => {
     const cut = { do: 'partition', groups: [['N1'], ['N3', 'N4']] }
     const late = { client: 'late', at_step: 1 }
     const scenario = quorumScenario([cut, { ...put('V14', late), beside: 'N4' }, get()])
@@ -81,27 +81,27 @@ describe('answerLocal', () => {
     ])
   })
 
-  test('who reaches nobody gets no answer', () => {
+  test('a client that reaches no replica gets no result', () => {
     const scenario = quorumScenario([...crashes('N1', 'N3', 'N4'), put('V14'), get()], { config })
     expect(quorumResult(scenario).operations.map(({ outcome }) => outcome)).toEqual(['unknown', 'refused'])
   })
 })
 
 describe('Q4: why W + R > N + 1?', () => {
-  test('N = 3, W = R = 2: with a copy lost, the get from N1 and N3 is NIL', () => {
+  test('with N = 3, W = R = 2 and one lost replica, the get from N1 and N3 returns NIL', () => {
     const { operations, properties } = quorumResult(publicScenario('quorum-lost-copy'))
     expect(operations[1]).toMatchObject({ value: null, status: 'ok' })
     expect(operations[2]).toMatchObject({ value: '1' })
     expect(properties).toMatchObject({ SetsOverlap: 'holds', FreshReads: 'violated' })
   })
 
-  test('N = 5, W = 4, R = 3: with a copy lost, no get is stale', () => {
+  test('with N = 5, W = 4, R = 3 and one lost replica, no get is stale', () => {
     const { operations, properties } = quorumResult(publicScenario('quorum-lost-copy-overlap'))
     expect(operations.slice(1).map(({ value }) => value)).toEqual(['1', '1'])
     expect(properties.FreshReads).toBe('holds')
   })
 
-  test('wipe takes the hints, too, and the replica takes part as before', () => {
+  test('wipe also deletes the hints, and the replica keeps serving requests', () => {
     const actions = [
       { do: 'crash', node: 'N3' },
       put('V14'),

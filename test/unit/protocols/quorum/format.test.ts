@@ -8,13 +8,13 @@ const withConfig = (config: Document, actions: readonly Document[] = []) =>
   scenarioErrors(quorumDocument(actions, { config }))
 const withAction = (action: Document, ...before: Document[]) => scenarioErrors(quorumDocument([...before, action]))
 
-describe('what is right is read', () => {
-  test('the least that a scenario needs', () => {
+describe('valid scenarios', () => {
+  test('accepts a minimal scenario', () => {
     const config = { nodes: ['a'], n: 1, w: 1, r: 1 }
     expect(scenarioErrors({ schema: 'clusterscope/1', lab: 'quorum', title: '', config, actions: [] })).toEqual([])
   })
 
-  test('every field and every action', () => {
+  test('accepts every field and every action', () => {
     const config = {
       read: 'none',
       sloppy: false,
@@ -40,7 +40,7 @@ describe('what is right is read', () => {
 })
 
 describe('policies', () => {
-  test('every one of them is read', () => {
+  test('accepts every policy', () => {
     const config = {
       read: 'writeBack',
       sloppy: true,
@@ -64,11 +64,11 @@ describe('policies', () => {
     ['hints where there are no quorums', { hintedHandoff: true, scheme: 'everyone' }, 'config.hintedHandoff'],
     ['a tree too deep to draw', { merkleDepth: 9 }, ['config.merkleDepth', 1, 8, 9]],
     ['comparisons without a pause', { antiEntropy_s: 0 }, ['config.antiEntropy_s', 0.01, 1000000, 0]],
-  ])('%s', (_, config, line) => {
+  ])('rejects %s', (_, config, line) => {
     expectErrors(withConfig(config), [line])
   })
 
-  test('comparisons are between two replicas', () => {
+  test('antiEntropy requires two different replicas, and wipe requires a replica', () => {
     expectErrors(withAction({ do: 'antiEntropy', node: 'N1', with: 'N1' }), [['actions[0].with', 'N1']])
     expectErrors(withAction({ do: 'antiEntropy', node: 'N9', with: 'writer' }), [
       ['actions[0].node', 'N9'],
@@ -77,7 +77,7 @@ describe('policies', () => {
     expectErrors(withAction({ do: 'wipe', node: 'writer' }), [['actions[0].node', 'writer']])
   })
 
-  test('too many puts of one key that may stand beside each other', () => {
+  test('rejects too many puts of one key that could become siblings', () => {
     const puts = (count: number, key: string) => Array.from({ length: count }, () => put('x', { key }))
     const clocks = { versions: 'vectorClock' }
     expect(withConfig(clocks, [...puts(333, 'a'), ...puts(333, 'b')])).toEqual([])
@@ -85,7 +85,7 @@ describe('policies', () => {
     expectErrors(withConfig(clocks, [...puts(1, 'a'), ...puts(334, 'b')]), [['actions', 1000, 1002]])
   })
 
-  test('too many comparisons for so deep trees, and too many operations for so many nodes', () => {
+  test('rejects too many comparisons for the tree depth, and too many operations for the number of nodes', () => {
     const compare = { do: 'antiEntropy', node: 'N1', with: 'N3' }
     const some = (count: number) => Array.from({ length: count }, () => compare)
     expect(withConfig({ merkleDepth: 8 }, some(78))).toEqual([])
@@ -102,7 +102,7 @@ describe('policies', () => {
   })
 })
 
-describe('faults of the configuration', () => {
+describe('validation errors in the configuration', () => {
   test.each([
     ['no replicas', { nodes: [], placement: {} }, ['config.nodes']],
     ['n above the nodes', { n: 5, placement: {} }, [['config.n', 4, 5]]],
@@ -120,23 +120,23 @@ describe('faults of the configuration', () => {
     ['a delay that cannot be', { legs: { W: -1 } }, [['config.legs.W', 0, 10000000, 1]]],
     ['a leg that there is not', { legs: { X: 1 } }, ['config.legs.X']],
     ['no time to wait', { timeout_ms: 0 }, [['config.timeout_ms', 1, 100000000, 0]]],
-  ])('%s', (_, config, lines) => {
+  ])('rejects %s', (_, config, lines) => {
     expectErrors(withConfig(config), lines)
   })
 
-  test('a name that objects have of their own', () => {
+  test('rejects names that are built-in object properties', () => {
     expectErrors(withConfig({ nodes: ['N1', 'N3', 'N4', '__proto__'] }), [['config.nodes[3]', '__proto__']])
     expectErrors(withAction(put('x', { key: 'constructor' })), [['actions[0].key', 'constructor']])
   })
 
-  test('more replicas than can be drawn', () => {
+  test('rejects more replicas than can be drawn', () => {
     const nodes = Array.from({ length: 51 }, (_, i) => `N${i}`)
     expectErrors(withConfig({ nodes, placement: {} }), [['config.nodes', 50]])
   })
 })
 
-describe('faults of actions', () => {
-  test('of a system that names no placement', () => {
+describe('validation errors in actions', () => {
+  test('reports errors in actions when the configuration has no placement', () => {
     const config = { nodes: ['N1', 'N2'], n: 1, w: 1, r: 1 }
     const actions = [get(['N1', 'N9']), { do: 'put' }]
     expectErrors(scenarioErrors({ ...quorumDocument(actions), config }), [
@@ -160,20 +160,20 @@ describe('faults of actions', () => {
     ['a node twice in a group', { do: 'partition', groups: [['N2'], ['N1', 'N1']] }, ['actions[3].groups[1][1]', 'N1']],
     ['a side that no replica names', { ...put('x'), beside: 'writer' }, ['actions[3].beside', 'writer']],
     ['the clock of a replica', { do: 'clockSkew', node: 'N1', ms: 1 }, ['actions[3].node', 'N1']],
-  ])('%s', (_, action, line) => {
+  ])('rejects %s', (_, action, line) => {
     expectErrors(withAction(action, heal, heal, heal), [line])
   })
 
-  test('a client that has crashed cannot ask', () => {
+  test('rejects a request by a client that has crashed', () => {
     expectErrors(withAction(put('x'), put('w'), { do: 'crash', node: 'writer' }), [['actions[2].client', 'writer']])
   })
 
-  test('nothing is assumed of a node that an intervention names', () => {
+  test('makes no assumption about the status of a node that a user action affects', () => {
     const actions = [put('x'), { do: 'crash', node: 'N1', at_step: 1 }, { do: 'recover', node: 'N1' }]
     expect(scenarioErrors(quorumDocument(actions))).toEqual([])
   })
 
-  test('a cut may name a client that came by hand', () => {
+  test('a partition may list a client that a user action introduced', () => {
     const cut = {
       do: 'partition',
       groups: [
@@ -185,7 +185,7 @@ describe('faults of actions', () => {
     expect(scenarioErrors(quorumDocument([put('x'), put('y', { client: 'late', at_step: 1 }), cut]))).toEqual([])
   })
 
-  test('too many operations, and too many for so many replicas', () => {
+  test('rejects too many operations, in total and for the number of replicas', () => {
     const puts = (count: number) => Array.from({ length: count }, () => put('x'))
     expect(scenarioErrors(quorumDocument(puts(1000)))).toEqual([])
     expectErrors(scenarioErrors(quorumDocument(puts(5001))), [['actions', 5000, 5001]])
@@ -195,13 +195,13 @@ describe('faults of actions', () => {
     ])
   })
 
-  test('too many keys for so many replicas', () => {
+  test('rejects too many keys for the number of replicas', () => {
     const puts = Array.from({ length: 667 }, (_, i) => put('x', { key: `K${i}` }))
     expect(scenarioErrors(quorumDocument(puts.slice(1)))).toEqual([])
     expectErrors(scenarioErrors(quorumDocument(puts)), [['actions', 2000, 2001]])
   })
 
-  test('too many clients', () => {
+  test('rejects too many clients', () => {
     const gets = Array.from({ length: 101 }, (_, i) => get(undefined, { client: `c${i}` }))
     expectErrors(scenarioErrors(quorumDocument(gets)), [['actions', 100, 101]])
   })
@@ -211,7 +211,7 @@ describe('placement by consistent hashing (Dynamo 2007, section 4.3)', () => {
   const nodes = Array.from({ length: 10 }, (_, i) => `N${i + 1}`)
   const keys = Array.from({ length: 200 }, (_, i) => `K${i}`)
 
-  test('a key has N different replicas, and keeps them when others join elsewhere on the circle', () => {
+  test('a key has N distinct replicas and keeps them when another node joins elsewhere on the ring', () => {
     const ofTen = placementOf({ nodes, n: 3, placement: {} })
     const ofEleven = placementOf({ nodes: [...nodes, 'N11'], n: 3, placement: {} })
     for (const key of keys) {
@@ -231,7 +231,7 @@ describe('placement by consistent hashing (Dynamo 2007, section 4.3)', () => {
     expect(keys.map(one)).toEqual(keys.map(other))
   })
 
-  test('what the scenario names comes first', () => {
+  test('an explicit placement in the scenario takes priority', () => {
     expect(placementOf({ nodes, n: 2, placement: { K14: ['N9', 'N2'] } })('K14')).toEqual(['N9', 'N2'])
   })
 })

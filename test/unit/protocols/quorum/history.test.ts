@@ -7,11 +7,11 @@ import type { Version } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { quorumResult, recordedQuorum } from './support.ts'
 
-describe('the live verdict', () => {
+describe('the Linearizable verdict during a run', () => {
   const place = quorum.suite.properties.findIndex(({ name }) => name === 'Linearizable')
   const outcomeAt = ({ verdicts }) => outcomeOf(verdicts[place])
 
-  test('is violated from the return that no order explains, and names the clients of the smallest set', () => {
+  test('is violated from the first return that no linearization explains, and names the clients of the minimal witness', () => {
     const { steps } = recordedQuorum(publicScenario('quorum-new-then-old'))
     const first = steps.find((step) => outcomeAt(step) === 'violated')
     expect(first?.node).toBe('bob')
@@ -25,7 +25,7 @@ describe('the live verdict', () => {
     expect(outcomes.lastIndexOf('holds')).toBeLessThan(outcomes.indexOf('violated'))
   })
 
-  test('agrees with the result at the end', () => {
+  test('matches the result at the end of the run', () => {
     for (const name of ['quorum-new-then-old', 'quorum-write-back', 'quorum-stale-read', 'quorum-lost-update']) {
       const run = quorumResult(publicScenario(name))
       expect([name, run.properties.Linearizable]).toEqual([name, run.linearizable.verdict ? 'holds' : 'violated'])
@@ -33,8 +33,8 @@ describe('the live verdict', () => {
   })
 })
 
-describe('a history that is too tangled', () => {
-  /** An operation whose client was told so when `invoked` operations had been invoked. */
+describe('a history that is too complex to check', () => {
+  /** Creates an operation that returned after `invoked` operations had been invoked. */
   const operation = (id: number, verb: 'put' | 'get', value: string, invoked: number): Operation => {
     const version: Version = { timestamp_us: 1, writer: value, seq: 1 }
     const asked = { key: 'x', replicas: [], need: 1 }
@@ -49,7 +49,7 @@ describe('a history that is too tangled', () => {
     }
   }
 
-  test('is neither said to hold nor to be violated', () => {
+  test('is reported as undecided', () => {
     const values = Array.from({ length: 24 }, (_, i) => `v${i}`)
     const world = {
       operations: [
@@ -67,7 +67,7 @@ describe('a history that is too tangled', () => {
 })
 
 describe('linearization points', () => {
-  test('each is within its interval, and in the order of the witness', () => {
+  test("each point lies within its operation's interval, in the order of the witness", () => {
     const { linearizable } = quorumResult(publicScenario('quorum-write-back'))
     const points = linearizable.witness.map((one) => ({ ...one, at_us: one.at_us ?? Number.NaN }))
     expect(points).toHaveLength(3)
@@ -78,7 +78,7 @@ describe('linearization points', () => {
     expect(points.map(({ at_us }) => at_us)).toEqual(points.map(({ at_us }) => at_us).sort((a, b) => a - b))
   })
 
-  test('a history that is not linearizable has none', () => {
+  test('a history that is not linearizable has no points', () => {
     const { linearizable } = quorumResult(publicScenario('quorum-stale-read'))
     expect(linearizable.witness.every((one) => !('at_us' in one))).toBe(true)
   })

@@ -4,13 +4,13 @@ import type { Document } from '../../../support/scenarios.ts'
 import { publicNames, publicScenario } from '../../../support/scenarios.ts'
 import { get, linesOf, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
-/** Every set of `size` names. */
+/** Returns all subsets of `names` with the given size. */
 function sets(names: readonly string[], size: number): string[][] {
   if (size === 0) return [[]]
   return names.flatMap((name, i) => sets(names.slice(i + 1), size - 1).map((rest) => [name, ...rest]))
 }
 
-/** A put that exactly the replicas of `writeSet` store, and a get of exactly those of `readSet`. */
+/** Runs a put that only the replicas in `writeSet` store, then a get from the replicas in `readSet`. */
 function putAndGet(nodes: readonly string[], writeSet: readonly string[], readSet: readonly string[]) {
   const config = {
     nodes,
@@ -30,7 +30,7 @@ describe('Q1 (CS162 slide 3): W + R > N', () => {
     [4, 3, 2],
     [5, 3, 3],
     [5, 4, 2],
-  ])('N = %i, W = %i, R = %i: every write set meets every read set, and every get is fresh', (n, w, r) => {
+  ])('with N = %i, W = %i, R = %i, every write quorum overlaps every read quorum and every get is fresh', (n, w, r) => {
     const nodes = Array.from({ length: n }, (_, i) => `N${i + 1}`)
     for (const writeSet of sets(nodes, w)) {
       for (const readSet of sets(nodes, r)) {
@@ -43,7 +43,7 @@ describe('Q1 (CS162 slide 3): W + R > N', () => {
     }
   })
 
-  test('W + R = N: exactly the read sets that are the complement of a write set answer NIL', () => {
+  test('with W + R = N, a get returns NIL exactly when its read quorum is the complement of the write quorum', () => {
     const nodes = ['N1', 'N2', 'N3', 'N4']
     for (const writeSet of sets(nodes, 2)) {
       for (const readSet of sets(nodes, 2)) {
@@ -56,7 +56,7 @@ describe('Q1 (CS162 slide 3): W + R > N', () => {
     }
   })
 
-  test('quorum-overlap: three write sets, three read sets, nine fresh gets', () => {
+  test('quorum-overlap combines three write quorums with three read quorums, and all nine gets are fresh', () => {
     const { operations, linearizable } = quorumResult(publicScenario('quorum-overlap'))
     const puts = operations.filter((one) => one.do === 'put')
     expect(puts.map(({ acks }) => acks)).toEqual([
@@ -91,18 +91,18 @@ describe('Q2 (CS162 slide 4): put(K14, V14) fails on N3', () => {
     })
   })
 
-  test('N3 has no K14', () => {
+  test('N3 does not store K14', () => {
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: null, N4: 'V14' })
     expect(run.properties.ReplicasAgree).toBe('violated')
   })
 
-  test('N2 is no replica of K14 and hears of nothing', () => {
+  test('N2 is not a replica of K14 and receives no message', () => {
     const { steps, messages } = recordedQuorum(publicScenario('quorum-put-k14'))
     const involved = [...steps.map(({ node }) => node), ...messages.map(({ to }) => to)]
     expect(new Set(involved)).toEqual(new Set(['writer', 'reader', 'N1', 'N3', 'N4']))
   })
 
-  test('the run tells why the put succeeds although N3 refused', () => {
+  test('the narration explains why the put succeeds although N3 refused it', () => {
     const steps = recordedQuorum(publicScenario('quorum-put-k14')).steps.slice(0, 8)
     expect(steps.map((step) => [step.node, linesOf(step).at(-1)])).toEqual([
       ['N3', 'write.refuse'],
@@ -129,18 +129,18 @@ describe('Q2 (CS162 slide 4): put(K14, V14) fails on N3', () => {
   })
 })
 
-describe('Q3 (CS162 slide 5): get(K14) from two of the three', () => {
+describe('Q3 (CS162 slide 5): get(K14) from two of the three replicas', () => {
   test.each([
     [1, ['N1', 'N3']],
     [2, ['N3', 'N4']],
     [3, ['N1', 'N4']],
-  ])('get %i asks %j and returns V14', (index, asked) => {
+  ])('get %i reads from %j and returns V14', (index, asked) => {
     const { operations } = quorumResult(publicScenario('quorum-put-k14'))
     expect(operations[index]?.answers.map(({ from }) => from)).toEqual(asked)
     expect(operations[index]).toMatchObject({ do: 'get', status: 'ok', value: 'V14' })
   })
 
-  test('with R = 1, N3 alone answers NIL', () => {
+  test('with R = 1, a get from N3 returns NIL', () => {
     const { operations, properties, linearizable } = quorumResult(publicScenario('quorum-n3-alone-nil'))
     expect(operations[1]).toMatchObject({
       status: 'ok',
@@ -156,16 +156,16 @@ describe('Q3 (CS162 slide 5): get(K14) from two of the three', () => {
   })
 })
 
-describe('the scenarios that come with the lab', () => {
+describe('the built-in scenarios', () => {
   const ours = publicNames.filter((name) => /^quorum-(?!new$|challenge-)/.test(name))
 
-  test.each(ours)('%s ends as it expects', (name) => {
+  test.each(ours)('%s meets its expectations', (name) => {
     const { expect: expected } = quorumResult(publicScenario(name))
     expect(expected.length).toBeGreaterThan(0)
     expect(expected.filter(({ met }) => !met)).toEqual([])
   })
 
-  test('put at 3, get at 3: N3 alone is in both sets, and the reader returns v2', () => {
+  test('with W = R = 3, only N3 is in both quorums, and the reader returns v2', () => {
     const run = quorumResult(publicScenario('quorum-put-at-3-get-at-3'))
     expect(valuesOf(run, 'k14')).toEqual({ N1: 'v2', N2: 'v2', N3: 'v2', N4: 'v1', N5: null })
     expect(run.operations).toMatchObject([
@@ -183,7 +183,7 @@ describe('the scenarios that come with the lab', () => {
     ])
   })
 
-  test('a stale read: two gets after the put still return v1; with W + R > N none can', () => {
+  test('with W = R = 1, two gets after the put still return v1, but with W + R > N no get is stale', () => {
     const scenario = publicScenario('quorum-stale-read')
     const withSizes = (w: number, r: number) =>
       quorumResult({ ...scenario, config: { ...(scenario.config as QuorumConfig), w, r } })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findSteps, get, put, quorumScenario } from './support.ts'
 
-test('a get has one milestone id in every scheme, and keeps the released label of its scheme', () => {
+test('a get has the same milestone ID in every scheme, and keeps the released label of its scheme', () => {
   const value = 'abcdefghijklmnopqrst'
   const releasedLabel = (scheme) =>
     findSteps(quorumScenario([put(value), get()], { config: { scheme } }), {

@@ -23,7 +23,7 @@ const ALL_5 = {
 }
 
 describe('put', () => {
-  test('fails as soon as more than N − W replicas have refused, and may leave copies', () => {
+  test('fails as soon as more than N − W replicas have refused, and may leave the value on some replicas', () => {
     const refusals = ['N3', 'N4'].map((node) => ({ do: 'refuse', node }))
     const scenario = quorumScenario([...refusals, put('V14')])
     const run = quorumResult(scenario)
@@ -34,12 +34,12 @@ describe('put', () => {
     )
   })
 
-  test('waits on while N − W refusals leave enough replicas', () => {
+  test('keeps waiting after N − W refusals, because enough replicas remain', () => {
     const run = quorumResult(quorumScenario([{ do: 'refuse', node: 'N1' }, put('V14')]))
     expect(run.operations[0]).toMatchObject({ status: 'ok', acks: ['N3', 'N4'] })
   })
 
-  test('is unavailable when the timeout goes off before W acks', () => {
+  test('is unavailable if the timeout fires before W acks arrive', () => {
     const crashes = ['N3', 'N4'].map((node) => ({ do: 'crash', node }))
     const scenario = quorumScenario([...crashes, put('V14')], { config: { timeout_ms: 250 } })
     const run = quorumResult(scenario)
@@ -49,7 +49,7 @@ describe('put', () => {
     )
   })
 
-  test('an ack that comes after the return is told, and is not among the acks that it returned with', () => {
+  test('an ack that arrives after the return is narrated but not included in the result', () => {
     const scenario = quorumScenario([put('V14')], { config: { w: 1 } })
     expect(quorumResult(scenario).operations[0]?.acks).toEqual(['N1'])
     const lateAcks = findSteps(scenario, { message: 'ack' }).slice(1)
@@ -62,15 +62,15 @@ describe('put', () => {
     `)
   })
 
-  test('refuse counts writes: the third one is stored', () => {
+  test('refuse with a count of 2 rejects two writes, and the third is stored', () => {
     const puts = ['a', 'b', 'c'].map((value) => put(value))
     const run = quorumResult(quorumScenario([{ do: 'refuse', node: 'N3', count: 2 }, ...puts]))
     expect(run.operations.map(({ acks }) => acks.includes('N3'))).toEqual([false, false, true])
     expect(valuesOf(run, 'K14').N3).toBe('c')
   })
 
-  test('an older write that arrives late changes nothing and is acked', () => {
-    // The first write to N1 travels for 100 ms more and is overtaken by the second.
+  test('an older write that arrives late is acknowledged but changes nothing', () => {
+    // The first write to N1 is delayed by 100 ms, so the second write overtakes it.
     const scenario = quorumScenario([
       put('old'),
       { do: 'delay', message: 1, ms: 100, at_step: 1 },
@@ -84,7 +84,7 @@ describe('put', () => {
     )
   })
 
-  test('its ack says that the replica has a newer version, and not that it stored the value', () => {
+  test('the ack of an older write reports a newer version instead of a stored value', () => {
     const behind = { do: 'clockSkew', node: 'bob', ms: -500 }
     const late = put('old', { client: 'bob' })
     const scenario = quorumScenario([behind, put('new'), late])
@@ -107,7 +107,7 @@ describe('put', () => {
     )
   })
 
-  test('puts of one instant are ordered by their writers: every replica ends with the same one', () => {
+  test('puts with the same timestamp are ordered by writer, so all replicas end with the same value', () => {
     const actions = ['x', 'y'].map((client) => put(`from ${client}`, { client, at_ms: 0 }))
     for (const order of [actions, actions.toReversed()]) {
       const run = quorumResult(quorumScenario(order))
@@ -116,7 +116,7 @@ describe('put', () => {
     }
   })
 
-  test('a message that arrives twice counts once', () => {
+  test('a duplicated message counts only once', () => {
     const twice = { network: { latency_ms: 10, loss: 0, duplication: 1 } }
     const run = quorumResult(
       quorumScenario([{ do: 'crash', node: 'N1' }, put('V14')], {
@@ -128,7 +128,7 @@ describe('put', () => {
     expect([...(run.operations[0]?.acks ?? [])].sort()).toEqual(['N3', 'N4'])
   })
 
-  test('a write that failed once and was stored by its second copy counts as stored', () => {
+  test('a refused write is stored when its duplicate arrives, but the put still fails', () => {
     const scenario = quorumScenario([{ do: 'refuse', node: 'N3' }, put('V14')], {
       network: { latency_ms: 10, loss: 0, duplication: 1 },
       config: { w: 3 },
@@ -141,7 +141,7 @@ describe('put', () => {
 })
 
 describe('get', () => {
-  test('returns the newest version of R answers, whatever their order', () => {
+  test('returns the newest version among R responses, in any order of arrival', () => {
     const run = quorumResult(quorumScenario([put('old'), { do: 'refuse', node: 'N3' }, put('new'), get(['N3', 'N4'])]))
     expect(run.operations[2]).toMatchObject({
       value: 'new',
@@ -152,18 +152,18 @@ describe('get', () => {
     })
   })
 
-  test('of a key that nobody put is NIL', () => {
+  test('returns NIL for a key that was never written', () => {
     const run = quorumResult(quorumScenario([get(undefined, { key: 'K99' })]))
     expect(run.operations[0]).toMatchObject({ status: 'ok', value: null })
     expect(Object.keys(run.replicas.K99 ?? {})).toHaveLength(3)
   })
 
-  test('fewer names than R are made up in the order of placement', () => {
+  test('adds replicas in placement order if the request names fewer than R', () => {
     const { operations } = quorumResult(quorumScenario([get(['N4'])]))
     expect(operations[0]?.answers.map(({ from }) => from)).toEqual(['N4', 'N1'])
   })
 
-  test('asks the other replicas when those that it asked first do not answer', () => {
+  test('contacts the other replicas if the first ones do not respond', () => {
     const scenario = quorumScenario([put('V14'), { do: 'crash', node: 'N1' }, get(['N1', 'N3'])], {
       config: { timeout_ms: 200 },
     })
@@ -175,7 +175,7 @@ describe('get', () => {
     )
   })
 
-  test('is unavailable when the others do not answer either', () => {
+  test('is unavailable if the other replicas do not respond either', () => {
     const crashes = ['N1', 'N4'].map((node) => ({ do: 'crash', node }))
     const { operations } = quorumResult(
       quorumScenario([...crashes, get(['N1', 'N3'])], { config: { timeout_ms: 200 } }),
@@ -184,29 +184,32 @@ describe('get', () => {
     expect(operations[0]?.answers).toEqual([{ from: 'N3', value: null }])
   })
 
-  test.each(['strict', 'everyone'] as const)('%s: asks the others on one line, gives up on the next', (kind) => {
-    const crashes = ['N1', 'N4'].map((node) => ({ do: 'crash', node }))
-    const scenario = quorumScenario([...crashes, get(['N1', 'N3'])], {
-      config: { timeout_ms: 200, ...(kind === 'everyone' ? { scheme: kind } : {}) },
-    })
-    const lines = recordedQuorum(scenario)
-      .steps.filter(({ kind: what }) => what === 'timer')
-      .map(({ notes }) => notes.flatMap(({ line }) => line ?? []))
-    expect(lines).toEqual([['get.timeout'], ['get.unavailable']])
-    const listed = quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
-    expect(listed).toEqual(expect.arrayContaining(lines.flat()))
-  })
+  test.each(['strict', 'everyone'] as const)(
+    '%s: the first timeout runs get.timeout, and the second runs get.unavailable',
+    (kind) => {
+      const crashes = ['N1', 'N4'].map((node) => ({ do: 'crash', node }))
+      const scenario = quorumScenario([...crashes, get(['N1', 'N3'])], {
+        config: { timeout_ms: 200, ...(kind === 'everyone' ? { scheme: kind } : {}) },
+      })
+      const lines = recordedQuorum(scenario)
+        .steps.filter(({ kind: what }) => what === 'timer')
+        .map(({ notes }) => notes.flatMap(({ line }) => line ?? []))
+      expect(lines).toEqual([['get.timeout'], ['get.unavailable']])
+      const listed = quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
+      expect(listed).toEqual(expect.arrayContaining(lines.flat()))
+    },
+  )
 })
 
 describe('crashes', () => {
-  test('what a replica stored survives its crash', () => {
+  test("a replica's stored values survive its crash", () => {
     const run = quorumResult(
       quorumScenario([put('V14'), { do: 'crash', node: 'N1' }, { do: 'recover', node: 'N1' }, get(['N1', 'N3'])]),
     )
     expect(run.operations[1]?.answers[0]).toEqual({ from: 'N1', value: 'V14' })
   })
 
-  test('a write to a replica that is down is lost: it has the old value when it is back', () => {
+  test('a write to a crashed replica is lost, so the replica still has its old value after recovery', () => {
     const run = quorumResult(publicScenario('quorum-put-at-3-get-at-3'))
     expect(valuesOf(run, 'k14').N5).toBeNull()
   })
@@ -217,7 +220,7 @@ describe('crashes', () => {
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
   })
 
-  test('a client that is back has forgotten what was pending', () => {
+  test('a recovered client has forgotten its pending operations', () => {
     const scenario = quorumScenario([
       put('V14'),
       { do: 'crash', node: 'writer', at_step: 1 },
@@ -242,7 +245,7 @@ describe('crashes', () => {
 })
 
 describe('time', () => {
-  test('each leg has the latency that the scenario gives it', () => {
+  test('each message leg has the latency that the scenario specifies', () => {
     const legs = { W: 3, A: 4, R: 5, S: 6 }
     const { operations } = quorumResult(quorumScenario([put('V14'), get()], { config: { legs } }))
     expect(operations.map(({ invoked_us, returned_us }) => [invoked_us, returned_us])).toEqual([
@@ -251,12 +254,12 @@ describe('time', () => {
     ])
   })
 
-  test('a leg without one takes that of the network', () => {
+  test("a leg without its own latency uses the network's latency", () => {
     const { operations } = quorumResult(quorumScenario([put('V14')], { config: { legs: { A: 1 } } }))
     expect(operations[0]?.returned_us).toBe(11_000)
   })
 
-  test('a writer whose clock is behind loses its put to an older one', () => {
+  test('a put from a writer whose clock is behind loses to an earlier put', () => {
     const scenario = quorumScenario([
       put('first'),
       { do: 'clockSkew', node: 'slow', ms: -500 },
@@ -267,7 +270,7 @@ describe('time', () => {
     expect(operations[1]).toMatchObject({ status: 'ok', value: 'second' })
     expect(operations[2]).toMatchObject({ value: 'first' })
     expect(linearizable.verdict).toBe(false)
-    // By the versions nothing is wrong; by true time the get has missed a put.
+    // The version order is respected, but in real time the get has missed a put.
     expect(properties.FreshReads).toBe('violated')
     expect(narrationOf(scenario, { milestone: 'clockSkew(slow, behind)' })).toMatchInlineSnapshot(
       `"The clock of client slow is now 500 ms behind. The timestamps of its writes come from this clock."`,
@@ -276,24 +279,24 @@ describe('time', () => {
 })
 
 describe('properties', () => {
-  test('a get that runs beside the put may return either value', () => {
+  test('a get that is concurrent with a put may return either value', () => {
     const { properties, operations } = quorumResult(quorumScenario([put('V14'), get(undefined, { at_ms: 5 })]))
     expect(operations[1]?.invoked_us).toBeLessThan(operations[0]?.returned_us ?? 0)
     expect(properties.FreshReads).toBe('holds')
   })
 
-  test('replicas agree again when the one that missed a put has a newer one', () => {
+  test('replicas agree again once the replica that missed a put receives a newer put', () => {
     const missed = [{ do: 'refuse', node: 'N3' }, put('a')]
     expect(quorumResult(quorumScenario(missed)).properties.ReplicasAgree).toBe('violated')
     expect(quorumResult(quorumScenario([...missed, put('b')])).properties.ReplicasAgree).toBe('holds')
   })
 
-  test('a replica that is down does not count against agreement', () => {
+  test('a crashed replica does not violate ReplicasAgree', () => {
     const actions = [{ do: 'crash', node: 'N3' }, put('a')]
     expect(quorumResult(quorumScenario(actions)).properties.ReplicasAgree).toBe('holds')
   })
 
-  test('with five replicas each choice of W and R decides what a stale read needs', () => {
+  test('with N = 5, W = 4 and R = 1, a get from the replica that missed the put is stale', () => {
     const run = quorumResult(
       quorumScenario([{ do: 'refuse', node: 'N5' }, put('V14'), get(['N5'])], {
         config: { ...ALL_5, w: 4, r: 1 },

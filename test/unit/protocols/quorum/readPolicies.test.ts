@@ -16,48 +16,48 @@ import {
   valuesOf,
 } from './support.ts'
 
-/** N3 misses the put; the get asks N1 and N3. */
+/** N3 misses the put, and the get reads from N1 and N3. */
 const MISSED = [{ do: 'refuse', node: 'N3' }, put('V14'), get(['N1', 'N3'])]
 
 const withRead = (read: string, actions = MISSED, config = {}) =>
   quorumScenario(actions, { config: { read, ...config } })
 
-/** How long the last operation took, in milliseconds. */
+/** Returns the duration of the last operation in milliseconds. */
 function duration_ms({ operations }: ReturnType<typeof quorumResult>) {
   const last = operations.at(-1)
   return ((last?.returned_us ?? Number.NaN) - (last?.invoked_us ?? 0)) / 1000
 }
 
-describe('what a get does for replicas with older copies', () => {
+describe('read repair', () => {
   test.each([
     ['none', null, 20],
     ['asyncRepair', 'V14', 20],
     ['blockingRepair', 'V14', 40],
     ['writeBack', 'V14', 40],
-  ])('%s: N3 has %s afterwards, and the get takes %i ms', (read, value, takes) => {
+  ])('with %s, N3 has %s afterward and the get takes %i ms', (read, value, takes) => {
     const run = quorumResult(withRead(read))
     expect(valuesOf(run, 'K14').N3).toBe(value)
     expect(run.operations.at(-1)).toMatchObject({ status: 'ok', value: 'V14' })
     expect(duration_ms(run)).toBe(takes)
   })
 
-  test('blockingRepair waits only where answers differ, writeBack always', () => {
+  test('blockingRepair waits only if the responses differ, and writeBack always waits', () => {
     const agreeing = [put('V14'), get(['N1', 'N4'])]
     expect(duration_ms(quorumResult(withRead('blockingRepair', agreeing)))).toBe(20)
     expect(duration_ms(quorumResult(withRead('writeBack', agreeing)))).toBe(40)
   })
 
-  test('of NIL there is nothing to write', () => {
+  test('writeBack writes nothing if the result is NIL', () => {
     expect(duration_ms(quorumResult(withRead('writeBack', [get()])))).toBe(20)
   })
 
-  test('asyncRepair repairs an answer that comes late, too', () => {
+  test('asyncRepair also repairs a replica that responds late', () => {
     const run = quorumResult(withRead('asyncRepair', [{ do: 'refuse', node: 'N4' }, put('V14'), get()], { r: 1 }))
     expect(run.operations.at(-1)?.answers.map(({ from }) => from)).toEqual(['N1'])
     expect(valuesOf(run, 'K14').N4).toBe('V14')
   })
 
-  test('asyncRepair: a late answer that is newer than what the get returned repairs the others', () => {
+  test('asyncRepair repairs the other replicas if a late response is newer than the returned value', () => {
     const config = { r: 1, placement: { K14: ['N3', 'N1', 'N4'] } }
     const refuse = { do: 'refuse', node: 'N3' }
     const scenario = withRead('asyncRepair', [put('0'), refuse, put('1'), get(), get(), get()], config)
@@ -74,8 +74,8 @@ describe('what a get does for replicas with older copies', () => {
   test.each([
     ['a', 3],
     ['a late', 2],
-  ])('asyncRepair leaves alone %s stand-in that answered NIL', (_, r) => {
-    // N2 and N5 stand in for N3 and N4. Where R is 2, one of them answers after the return.
+  ])('asyncRepair does not repair %s fallback node that responded with NIL', (_, r) => {
+    // N2 and N5 are the fallback nodes for N3 and N4. With R = 2, one of them responds after the get has returned.
     const actions = [put('V14'), { do: 'crash', node: 'N4' }, { do: 'crash', node: 'N3' }, get()]
     const config = { nodes: ['N1', 'N2', 'N3', 'N4', 'N5'], sloppy: true, w: 2, r }
     const scenario = withRead('asyncRepair', actions, config)
@@ -88,13 +88,13 @@ describe('what a get does for replicas with older copies', () => {
     expect(copies).toEqual([{}, {}])
   })
 
-  test('blockingRepair with W = 1: those that answered the newest version are enough', () => {
+  test('blockingRepair with W = 1 does not wait, because one replica already has the newest version', () => {
     const run = quorumResult(withRead('blockingRepair', MISSED, { w: 1 }))
     expect(duration_ms(run)).toBe(20)
     expect(valuesOf(run, 'K14').N3).toBe('V14')
   })
 
-  test('a get that cannot reach W replicas with what it found is unavailable', () => {
+  test('a get is unavailable if it cannot write its result back to W replicas', () => {
     const actions = [
       put('V14'),
       { do: 'crash', node: 'N3' },
@@ -108,7 +108,7 @@ describe('what a get does for replicas with older copies', () => {
     )
   })
 
-  test('a get fails when more than N − W replicas refuse what it found', () => {
+  test('a get fails if more than N − W replicas refuse the write-back', () => {
     const refusals = ['N3', 'N4'].map((node) => ({ do: 'refuse', node }))
     const scenario = withRead('writeBack', [put('V14'), ...refusals, get()])
     expect(quorumResult(scenario).operations.at(-1)).toMatchObject({ status: 'failed', value: null })
@@ -117,7 +117,7 @@ describe('what a get does for replicas with older copies', () => {
     )
   })
 
-  test('what it writes, and who has it, is in the state of the client', () => {
+  test("the client's state records the targets and acks of a repair", () => {
     const recording = recordedQuorum(withRead('blockingRepair'))
     const waiting = recording.steps.find(({ notes }) => notes.some(({ line }) => line === 'get.repair'))
     const client = waiting?.after as ClientState
@@ -127,7 +127,7 @@ describe('what a get does for replicas with older copies', () => {
 })
 
 describe('the listing', () => {
-  test.each(['none', 'asyncRepair', 'blockingRepair', 'writeBack'])('%s has every line that runs', (read) => {
+  test.each(['none', 'asyncRepair', 'blockingRepair', 'writeBack'])('contains every line that runs with %s', (read) => {
     const scenario = withRead(read, [...MISSED, put('V15'), get()])
     const lines = new Set(quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
@@ -138,7 +138,7 @@ describe('the listing', () => {
   })
 })
 
-describe('new, then old again: put(1) over [0,100], get → 1 over [10,30], get → NIL over [40,90]', () => {
+describe('a new value followed by an old value: put(1) over [0,100], get → 1 over [10,30], get → NIL over [40,90]', () => {
   test('without write-back the history is not linearizable, although W + R > N', () => {
     const run = quorumResult(publicScenario('quorum-new-then-old'))
     expect(
@@ -150,7 +150,7 @@ describe('new, then old again: put(1) over [0,100], get → 1 over [10,30], get 
     ])
     expect(run.linearizable.verdict).toBe(false)
     expect(run.linearizable.witness).toHaveLength(3)
-    // A regular register allows it: both gets run beside the put.
+    // A regular register allows this, because both gets are concurrent with the put.
     expect(run.properties).toMatchObject({
       FreshReads: 'holds',
       SetsOverlap: 'holds',
@@ -158,13 +158,13 @@ describe('new, then old again: put(1) over [0,100], get → 1 over [10,30], get 
     })
   })
 
-  test('with write-back the second get returns 1, too', () => {
+  test('with write-back, the second get also returns 1', () => {
     const run = quorumResult(publicScenario('quorum-write-back'))
     expect(run.operations.map(({ value }) => value)).toEqual(['1', '1', '1'])
     expect(run.linearizable.verdict).toBe(true)
   })
 
-  test('it is the write-back that makes it so: without it, the same gets are not linearizable', () => {
+  test('the same scenario is not linearizable when write-back is turned off', () => {
     const scenario = publicScenario('quorum-write-back')
     const run = quorumResult({ ...scenario, config: { ...(scenario.config as QuorumConfig), read: 'none' } })
     expect(run.operations.map(({ value }) => value)).toEqual(['1', '1', null])
@@ -174,15 +174,19 @@ describe('new, then old again: put(1) over [0,100], get → 1 over [10,30], get 
   test.each([
     ['the later put has a clock that is behind', [{ do: 'clockSkew', node: 'bob', ms: -5000 }], {}],
     ['both puts begin at one instant', [], { network: { latency_ms: 0 } }],
-  ])('write-back needs puts in the order of their clocks (ABD has one writer): %s', (_, before, more) => {
-    // With several writers, a put of Lynch and Shvartsman (1997) asks for the newest version first; here it does not.
-    const puts = [put('1', { client: 'writer' }), put('2', { client: 'bob' })]
-    const run = quorumResult(quorumScenario([...before, ...puts, get()], { config: { read: 'writeBack' }, ...more }))
-    expect(run.operations.map(({ value, status }) => [value, status])).toEqual([
-      ['1', 'ok'],
-      ['2', 'ok'],
-      ['1', 'ok'],
-    ])
-    expect([run.linearizable.verdict, run.properties.Linearizable]).toEqual([false, 'violated'])
-  })
+  ])(
+    'write-back is not linearizable if timestamps misorder the puts (ABD assumes one writer): %s',
+    (_, before, more) => {
+      // For multiple writers, Lynch and Shvartsman (1997) make a put read the newest version first. This protocol does
+      // not.
+      const puts = [put('1', { client: 'writer' }), put('2', { client: 'bob' })]
+      const run = quorumResult(quorumScenario([...before, ...puts, get()], { config: { read: 'writeBack' }, ...more }))
+      expect(run.operations.map(({ value, status }) => [value, status])).toEqual([
+        ['1', 'ok'],
+        ['2', 'ok'],
+        ['1', 'ok'],
+      ])
+      expect([run.linearizable.verdict, run.properties.Linearizable]).toEqual([false, 'violated'])
+    },
+  )
 })

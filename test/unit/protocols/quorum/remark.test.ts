@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { get, narrate, narrationOf, put, quorumScenario, recordedQuorum } from './support.ts'
 
-/** The operations whose return gets a remark in the narration. */
+/** Returns the operations whose return gets a remark in the narration. */
 function remarked(scenario) {
   const recording = recordedQuorum(scenario)
   return recording.operationRecords
@@ -15,8 +15,8 @@ function remarked(scenario) {
     }))
 }
 
-describe('the sentence says what is wrong with an answer', () => {
-  test('a stale value', () => {
+describe('the narration explains a wrong read result', () => {
+  test('remarks on a stale value', () => {
     const [first] = remarked(publicScenario('quorum-stale-read'))
     expect(first).toMatchObject({ client: 'reader', value: 'v1', isFresh: false })
     expect(first.narration).toMatchInlineSnapshot(
@@ -24,7 +24,7 @@ describe('the sentence says what is wrong with an answer', () => {
     )
   })
 
-  test('NIL after a put that returned ok', () => {
+  test('remarks on NIL after a put that returned ok', () => {
     const actions = [{ do: 'refuse', node: 'N3' }, put('V14'), get(['N3'])]
     const gets = remarked(quorumScenario(actions, { config: { r: 1 } }))
     expect(gets).toMatchObject([{ client: 'reader', value: null, isFresh: false }])
@@ -33,7 +33,7 @@ describe('the sentence says what is wrong with an answer', () => {
     )
   })
 
-  test('an answer that no order explains, at the get that breaks it and at no other', () => {
+  test('remarks only on the get that makes the history not linearizable', () => {
     const gets = remarked(publicScenario('quorum-new-then-old'))
     expect(gets).toMatchObject([{ client: 'bob', value: null, isFresh: true }])
     expect(gets[0].narration).toMatchInlineSnapshot(
@@ -41,7 +41,7 @@ describe('the sentence says what is wrong with an answer', () => {
     )
   })
 
-  test('NIL before any put is right', () => {
+  test('makes no remark on NIL before any put', () => {
     const scenario = quorumScenario([get()])
     expect(remarked(scenario)).toEqual([])
     expect(narrationOf(scenario, { milestone: 'getOk()' })).toMatchInlineSnapshot(

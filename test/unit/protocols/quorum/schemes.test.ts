@@ -20,7 +20,7 @@ const led = (actions: readonly Document[], config: Document = {}) =>
   quorumScenario(actions, { config: { scheme: 'leader', timeout_ms: 100, ...config } })
 
 describe('K5: what if the leader replies to the user and then crashes?', () => {
-  test('the put that returned ok is lost, and no order explains it', () => {
+  test('the put that returned ok is lost, and the history is not linearizable', () => {
     const { operations, linearizable, properties } = quorumResult(publicScenario('quorum-leader-lost'))
     expect(operations).toMatchObject([
       { do: 'put', status: 'ok', acks: ['N1'] },
@@ -29,7 +29,7 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
     expect([linearizable.verdict, properties.FreshReads]).toEqual([false, 'violated'])
   })
 
-  test('when it is back, nobody takes what it forwards, and it steps down', () => {
+  test('after the old leader recovers, its forwarded write is rejected and it steps down', () => {
     const scenario = publicScenario('quorum-leader-lost')
     const [forward] = findSteps(scenario, { node: 'N2', message: 'forward' })
     expect(forward.after.copies).toEqual({})
@@ -41,7 +41,7 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
     )
   })
 
-  test('with one follower that has stored it, the put is kept', () => {
+  test('the put survives if one follower has stored it', () => {
     const { operations, linearizable } = quorumResult(publicScenario('quorum-leader-kept'))
     expect(operations).toMatchObject([
       { status: 'ok', acks: ['N1', 'N2'] },
@@ -50,8 +50,8 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
     expect(linearizable.verdict).toBe(true)
   })
 
-  test('a put that only a follower has is found by the one that takes over', () => {
-    // The forward to N3, next in line, is lost: only N4 has stored the put when the leader answers.
+  test('the new leader finds a put that only another follower has stored', () => {
+    // The write forwarded to N3, the next leader, is lost. Only N4 has stored the put when the leader replies.
     const actions = [put('V14'), { do: 'drop', message: 3, at_step: 2 }, { do: 'crash', node: 'N1' }, get()]
     const { operations } = quorumResult(led(actions, { ackAfter: 1 }))
     expect(operations).toMatchObject([{ acks: ['N1', 'N4'] }, { value: 'V14' }])
@@ -60,19 +60,19 @@ describe('K5: what if the leader replies to the user and then crashes?', () => {
 })
 
 describe('a leader', () => {
-  test('answers before it forwards, or after so many followers have stored the put', () => {
+  test('replies either before forwarding or after ackAfter followers have stored the put', () => {
     const took = (ackAfter: number) => quorumResult(led([put('V14')], { ackAfter })).operations[0]?.returned_us
     expect([0, 1, 2].map(took)).toEqual([20_000, 40_000, 40_000])
   })
 
-  test('forwards what it has answered: all replicas end with the last put', () => {
+  test('forwards every acknowledged put, so all replicas end with the last value', () => {
     const run = quorumResult(led([put('a', { client: 'x', at_ms: 0 }), put('b', { client: 'y', at_ms: 0 })]))
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'b', N3: 'b', N4: 'b' })
     expect(run.replicas.K14?.N4).toMatchObject({ version: { term: 1, index: 2, writer: 'y' } })
     expect(run.properties).toMatchObject({ ReplicasAgree: 'holds', Linearizable: 'holds' })
   })
 
-  test('orders puts by itself: a clock that is behind does not matter', () => {
+  test("orders the puts itself, so a client's clock skew does not matter", () => {
     const actions = [
       { do: 'clockSkew', node: 'bob', ms: -500 },
       put('a', { client: 'alice' }),
@@ -82,19 +82,19 @@ describe('a leader', () => {
     expect(quorumResult(led(actions)).operations[2]).toMatchObject({ value: 'b' })
   })
 
-  test('that refuses makes a put fail', () => {
+  test('makes a put fail by refusing it', () => {
     const { operations } = quorumResult(led([{ do: 'refuse', node: 'N1' }, put('V14')]))
     expect(operations[0]).toMatchObject({ status: 'failed' })
   })
 
-  test('that is silent: a put is unavailable, because it may have been done, and the next one goes on', () => {
+  test('that does not reply makes a put unavailable, because it may have been applied, and the next put goes to a new leader', () => {
     const actions = [{ do: 'crash', node: 'N1' }, put('a'), put('b'), get(undefined, { client: 'writer' })]
     const { operations } = quorumResult(led(actions))
     expect(operations.map(({ status }) => status)).toEqual(['unavailable', 'ok', 'ok'])
     expect(operations[2]).toMatchObject({ value: 'b' })
   })
 
-  test('another client learns of the later term from whoever it asks', () => {
+  test('from an old term redirects a client to the current leader', () => {
     const actions = [
       { do: 'crash', node: 'N1' },
       get(),
@@ -111,7 +111,7 @@ describe('a leader', () => {
     )
   })
 
-  test('that a message reaches twice puts nothing into the order twice', () => {
+  test('does not apply a duplicated request twice', () => {
     const scenario = quorumScenario([put('a'), put('b', { client: 'other' }), get()], {
       config: { scheme: 'leader', ackAfter: 1 },
       network: { latency_ms: { kind: 'uniform', min: 1, max: 40 }, loss: 0, duplication: 1 },
@@ -121,7 +121,7 @@ describe('a leader', () => {
     expect(orders.K14).toMatchObject({ index: 2, seen: ['writer 1', 'other 1'] })
   })
 
-  test('that takes over in a cut asks on when it is asked again: after the cut the term has its leader', () => {
+  test('that takes over during a partition retries on each request, and serves requests after the partition heals', () => {
     const cut = {
       do: 'partition',
       groups: [
@@ -149,7 +149,7 @@ describe('a leader', () => {
     expect(linearizable.verdict).toBe(true)
   })
 
-  test('that waits for copies which a cut has held back asks for them again', () => {
+  test("requests the followers' values again if a partition blocked its first request", () => {
     const scenario = led(
       [
         put('1'),
@@ -170,14 +170,14 @@ describe('a leader', () => {
     expect(quorumResult(scenario).operations.at(-1)).toMatchObject({ status: 'ok', value: '1' })
   })
 
-  test('that loses its disk forwards nothing of what was on it', () => {
+  test('that loses its disk does not forward the lost values', () => {
     const actions = [put('V14', { at_ms: 0 }), { do: 'wipe', node: 'N1', at_ms: 60 }, get(undefined, { at_ms: 300 })]
     const run = quorumResult(led(actions, { forward_ms: 100 }))
     expect(run.operations).toMatchObject([{ status: 'ok', acks: ['N1'] }, { value: null }])
     expect(valuesOf(run, 'K14')).toEqual({ N1: null, N3: null, N4: null })
   })
 
-  test('is asked by nobody when all replicas are down', () => {
+  test('is unavailable when all replicas are down', () => {
     const crashes = ['N1', 'N3', 'N4'].map((node) => ({ do: 'crash', node }))
     const { operations } = quorumResult(led([...crashes, get()]))
     expect(operations[0]).toMatchObject({ status: 'unavailable', returned_us: 300_000 })
@@ -185,20 +185,20 @@ describe('a leader', () => {
 })
 
 describe('K5: are all replicas applying updates in the same order?', () => {
-  test('without versions they differ for ever, and no order explains the gets', () => {
+  test('without versions, the replicas diverge permanently and the history is not linearizable', () => {
     const run = quorumResult(publicScenario('quorum-order-lost'))
     expect(valuesOf(run, 'x')).toEqual({ N1: 'a', N2: 'b', N3: 'b' })
     expect(run.operations.slice(2).map(({ value }) => value)).toEqual(['a', 'b'])
     expect(run.properties).toMatchObject({ ReplicasAgree: 'violated', Linearizable: 'violated' })
   })
 
-  test('with versions all end with the same one', () => {
+  test('with versions, all replicas end with the same value', () => {
     const run = quorumResult(publicScenario('quorum-order-kept'))
     expect(valuesOf(run, 'x')).toEqual({ N1: 'b', N2: 'b', N3: 'b' })
     expect(run.linearizable.verdict).toBe(true)
   })
 
-  test('a get takes the first answer, because nobody can say which is newer', () => {
+  test('without versions, a get returns the first response, because it cannot tell which is newer', () => {
     const config = { scheme: 'everyone', w: 1, legs: { S: 10 } }
     const actions = [{ do: 'refuse', node: 'N1' }, put('V14'), get(['N1', 'N3'])]
     const run = quorumResult(quorumScenario(actions, { config }))
@@ -206,7 +206,7 @@ describe('K5: are all replicas applying updates in the same order?', () => {
     expect(run.properties.FreshReads).toBe('violated')
   })
 
-  test('either of two puts that ran beside each other may be the last one', () => {
+  test('either of two concurrent puts may count as the latest', () => {
     const { operations } = quorumResult(publicScenario('quorum-order-lost'))
     expect(operations.slice(2).map(({ outcome }) => outcome)).toEqual(['fresh', 'fresh'])
   })
@@ -220,7 +220,7 @@ describe('the listing of a scheme', () => {
     ['quorum-sloppy'],
     ['quorum-cap-views'],
     ['quorum-siblings'],
-  ])('%s: every line that runs is there, and none is too long', (name) => {
+  ])('%s: the listing contains every line that runs, and no line is too long', (name) => {
     const scenario = publicScenario(name)
     const lines = quorum.listing(scenario).flatMap((procedure) => procedure.lines)
     const ids = new Set(lines.map(({ id }) => id))
@@ -231,11 +231,11 @@ describe('the listing of a scheme', () => {
   })
 })
 
-describe('faults', () => {
+describe('validation', () => {
   const refused = (config: Document, actions: readonly Document[] = []) =>
     scenarioErrors(quorumDocument(actions, { config }))
 
-  test('what only quorums have', () => {
+  test('rejects quorum-only options in other schemes', () => {
     expectErrors(refused({ scheme: 'leader', read: 'writeBack', versions: 'vectorClock' }), [
       ['config.read', 'writeBack'],
       ['config.versions', 'vectorClock'],
@@ -245,11 +245,11 @@ describe('faults', () => {
     expectErrors(refused({ scheme: 'leader' }, [get(['N1'])]), ['actions[0].from'])
   })
 
-  test('followers without a leader', () => {
+  test('rejects ackAfter without a leader', () => {
     expectErrors(refused({ ackAfter: 1 }), [['config.ackAfter', 0, 1]])
   })
 
-  test('more followers than there are: all of them', () => {
+  test('waits for all followers if ackAfter exceeds their number', () => {
     const { operations } = quorumResult(led([put('V14')], { ackAfter: 7 }))
     expect(operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N3', 'N4'] })
   })

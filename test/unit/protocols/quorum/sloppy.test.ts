@@ -8,21 +8,21 @@ const SLOPPY = { sloppy: true, standIn_ms: 100, hintedHandoff: true, handoff_ms:
 const down = (...nodes: string[]) => nodes.map((node) => ({ do: 'crash', node }))
 const back = (...nodes: string[]) => nodes.map((node) => ({ do: 'recover', node }))
 
-describe('homes a, b, c; acks from b and a hint on d; get from a and c → NIL although 2 + 2 > 3', () => {
+describe('with home replicas a, b and c, a put acked by b and a hint on d is missed by a get from a and c, although 2 + 2 > 3', () => {
   const run = quorumResult(publicScenario('quorum-sloppy'))
 
-  test('the put returns with the acks of b and of its stand-in', () => {
+  test('the put returns with acks from replica b and fallback node d', () => {
     expect(run.operations[0]).toMatchObject({ status: 'ok', acks: ['b', 'd'] })
   })
 
-  test('the get from a and c returns NIL, and no order explains that', () => {
+  test('the get from a and c returns NIL, so the history is not linearizable', () => {
     expect(run.operations[1]).toMatchObject({ status: 'ok', value: null, outcome: 'NIL' })
     expect(run.operations[1]?.answers.map(({ from }) => from)).toEqual(['a', 'c'])
     expect(run.linearizable.verdict).toBe(false)
     expect(run.properties).toMatchObject({ SetsOverlap: 'violated', Linearizable: 'violated' })
   })
 
-  test('d hands the value to a, deletes the hint, and the same get returns it', () => {
+  test('node d delivers the value to replica a and deletes the hint, and the same get then returns the value', () => {
     expect(run.operations[2]).toMatchObject({ value: '1' })
     expect(run.hints).toEqual([])
     expect(valuesOf(run, 'x')).toEqual({ a: '1', b: '1', c: null })
@@ -41,7 +41,7 @@ describe('homes a, b, c; acks from b and a hint on d; get from a and c → NIL a
 })
 
 describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
-  test('N2 stands in for a home of K14 that is down; who does is in the state of the put', () => {
+  test("N2 is the fallback for a crashed home replica of K14, and the put's state records this", () => {
     const scenario = quorumScenario([...down('N3'), put('V14')], { config: { ...SLOPPY, w: 3 } })
     expect(quorumResult(scenario).operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4', 'N2'] })
     const recording = recordedQuorum(scenario)
@@ -53,7 +53,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect((end.state('N2') as ReplicaState).copies).toEqual({})
   })
 
-  test('a home that refuses gets a stand-in at once, as does a stand-in that refuses', () => {
+  test('a home replica or fallback node that refuses a write is replaced immediately', () => {
     const refuse = (...nodes: string[]) => nodes.map((node) => ({ do: 'refuse', node }))
     const config = { nodes: ['N1', 'N2', 'N3', 'N4', 'N5'], ...SLOPPY, w: 3 }
     const one = quorumScenario([...refuse('N3'), put('V14')], { config })
@@ -61,7 +61,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect(narrationOf(one, { milestone: 'putSloppy()', from: 'N3', message: 'refused' })).toMatchInlineSnapshot(
       `"The writer learns that node N3 refused the write. It sends the write to N2 as a fallback, with a hint (sloppy quorum)."`,
     )
-    // It is up, and takes the copy back.
+    // N3 is up, so it accepts the value by hinted handoff.
     expect(valuesOf(quorumResult(one), 'K14').N3).toBe('V14')
     const two = quorumResult(quorumScenario([...refuse('N3', 'N2'), put('V14')], { config }))
     expect(two.operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4', 'N5'], returned_us: 60_000 })
@@ -69,12 +69,12 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect(all.operations[0]).toMatchObject({ status: 'failed', acks: ['N1', 'N4'] })
   })
 
-  test('a strict quorum asks nobody else', () => {
+  test('a strict quorum uses no fallback node', () => {
     const run = quorumResult(quorumScenario([...down('N3'), put('V14')], { config: { w: 3 } }))
     expect(run.operations[0]).toMatchObject({ status: 'unavailable', acks: ['N1', 'N4'] })
   })
 
-  test('a stand-in that is silent itself gets a stand-in, until none is left', () => {
+  test('a fallback node that does not reply is replaced too, until no node is left', () => {
     const five = { nodes: ['N1', 'N2', 'N3', 'N4', 'N5'], ...SLOPPY, w: 3 }
     const next = quorumResult(quorumScenario([...down('N3', 'N2'), put('V14')], { config: five }))
     expect(next.operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4', 'N5'], returned_us: 220_000 })
@@ -82,7 +82,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect(none.operations[0]).toMatchObject({ status: 'unavailable', returned_us: 1_000_000 })
   })
 
-  test('a get asks a stand-in, too, which answers what it holds for others', () => {
+  test('a get also reads from a fallback node, which responds with the value in its hint', () => {
     const actions = [...down('N3'), put('V14'), get(['N1', 'N3'])]
     const { operations } = quorumResult(quorumScenario(actions, { config: { ...SLOPPY, w: 3, r: 2 } }))
     expect(operations[1]?.answers).toEqual([
@@ -91,7 +91,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     ])
   })
 
-  test('the run goes on until a home that is back has its copy, and no further', () => {
+  test('the run continues only until a recovered home replica has received its value', () => {
     const actions = [...down('N3'), put('V14'), ...back('N3')]
     const run = quorumResult(quorumScenario(actions, { config: { ...SLOPPY, w: 3 } }))
     expect(run.hints).toEqual([])
@@ -101,20 +101,20 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect(away.time_us).toBe(120_000)
   })
 
-  test('a stand-in that crashes has its hints on its disk, and offers them when it is back', () => {
+  test('hints survive a crash of the fallback node, which delivers them after recovery', () => {
     const actions = [...down('N3'), put('V14'), ...down('N2'), ...back('N3'), ...back('N2')]
     const run = quorumResult(quorumScenario(actions, { config: { ...SLOPPY, w: 3 } }))
     expect(valuesOf(run, 'K14').N3).toBe('V14')
   })
 
-  test('without hinted handoff the hint stays where it is', () => {
+  test('without hinted handoff, the hint stays on the fallback node', () => {
     const actions = [...down('N3'), put('V14'), ...back('N3'), { do: 'advance', seconds: 60 }]
     const run = quorumResult(quorumScenario(actions, { config: { sloppy: true, standIn_ms: 100, w: 3 } }))
     expect(run.hints).toHaveLength(1)
     expect(valuesOf(run, 'K14').N3).toBeNull()
   })
 
-  test('offers to a home that stays away become rarer, and end', () => {
+  test('delivery attempts to a crashed home replica back off exponentially and eventually stop', () => {
     const actions = [...down('N3'), put('V14'), { do: 'advance', seconds: 1e6 }]
     const { steps } = recordedQuorum(quorumScenario(actions, { config: { ...SLOPPY, w: 3 } }))
     const offers = steps.filter(({ kind, node }) => kind === 'timer' && node === 'N2')
@@ -123,7 +123,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect(pauses).toEqual(pauses.map((_, i) => 300_000 * 2 ** (i + 1)))
   })
 
-  test('the last offer says that it is the last; a stand-in that was down offers what it had given up', () => {
+  test('the last delivery attempt is narrated as the last, and a restarted fallback node retries abandoned hints', () => {
     const away = [...down('N3'), put('V14'), { do: 'advance', seconds: 1e6 }]
     const { steps } = recordedQuorum(quorumScenario(away, { config: { ...SLOPPY, w: 3 } }))
     const offers = steps.filter(({ kind, node }) => kind === 'timer' && node === 'N2')
@@ -139,7 +139,7 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect([run.hints, valuesOf(run, 'K14').N3]).toEqual([[], 'V14'])
   })
 
-  test('a network that loses everything does not keep the run alive', () => {
+  test('the run ends even if the network loses every message', () => {
     const actions = [...down('N3'), put('V14'), ...back('N3'), get()]
     const scenario = quorumScenario(actions, {
       config: { ...SLOPPY, w: 3 },
@@ -149,8 +149,8 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
   })
 })
 
-describe('the order in which nodes stand in', () => {
-  test('the circle goes on behind the homes; where the scenario names the homes, its own order', () => {
+describe('the order of fallback nodes', () => {
+  test("follows the ring after the home replicas, or the scenario's node order if the placement is explicit", () => {
     const nodes = ['N1', 'N2', 'N3', 'N4', 'N5']
     expect(standInsOf({ nodes, n: 2, placement: { K: ['N4', 'N2'] } })('K')).toEqual(['N1', 'N3', 'N5'])
     const standIns = standInsOf({ nodes, n: 2, placement: {} })

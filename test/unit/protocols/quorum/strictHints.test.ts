@@ -8,7 +8,7 @@ const back = [
 ]
 const hinting = (w: number) => ({ config: { w, r: 1, hintedHandoff: true } })
 
-describe('hinted handoff in a strict quorum (Cassandra): a hint is no ack', () => {
+describe('hinted handoff in a strict quorum (Cassandra), where a hint does not count as an ack', () => {
   test('the put is unavailable, and the replica that was down gets the value later', () => {
     const scenario = quorumScenario([down, put('V14'), ...back], hinting(3))
     const run = quorumResult(scenario)
@@ -28,13 +28,13 @@ describe('hinted handoff in a strict quorum (Cassandra): a hint is no ack', () =
     `)
   })
 
-  test('a put that has returned leaves its hint, too', () => {
+  test('a put that has already returned ok also leaves a hint', () => {
     const run = quorumResult(quorumScenario([down, put('V14'), ...back], hinting(2)))
     expect(run.operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4'] })
     expect(valuesOf(run, 'K14').N3).toBe('V14')
   })
 
-  test('where all have acked there is no hint, and nobody waits', () => {
+  test('if all replicas have acked, no hint is stored and the run ends without waiting', () => {
     const run = quorumResult(quorumScenario([put('V14')], hinting(2)))
     expect(run.time_us).toBeLessThan(200_000)
   })

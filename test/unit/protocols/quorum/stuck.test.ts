@@ -5,8 +5,8 @@ import { get, put, quorumResult, quorumScenario } from './support.ts'
 
 const crash = (node) => ({ do: 'crash', node })
 
-describe('a run says what it leaves undone', () => {
-  test('a put that too few replicas can store', () => {
+describe('a run reports its unfinished work', () => {
+  test('reports a put that too few replicas can store', () => {
     const { stuck } = quorumResult(quorumScenario([crash('N3'), crash('N4'), put('V14')]))
     expect(stuck).toEqual([
       {
@@ -23,7 +23,7 @@ describe('a run says what it leaves undone', () => {
     )
   })
 
-  test('a get is not kept by a replica that refuses writes, nor by one that went down after its answer', () => {
+  test('a failed get is not blamed on a replica that only refuses writes or that crashed after responding', () => {
     const refuse = { do: 'refuse', node: 'N1', count: 9 }
     const asked = [refuse, crash('N3'), crash('N4'), get(), crash('N1')]
     const { stuck } = quorumResult(quorumScenario(asked, { config: { r: 2 } }))
@@ -39,7 +39,7 @@ describe('a run says what it leaves undone', () => {
     expect(stuck[0].says).toMatchInlineSnapshot(`"The call get(K14) by the reader did not succeed, because N3 is down"`)
   })
 
-  test('a put whose ack was lost, though a replica that had acked went down later', () => {
+  test('a failed put is blamed on the lost ack, not on a replica that acked and crashed later', () => {
     const dropped = { do: 'drop', message: 5, at_step: 2 }
     const asked = [put('V14'), dropped, crash('N3')]
     const { stuck } = quorumResult(quorumScenario(asked, { config: { w: 3 } }))
@@ -50,7 +50,7 @@ describe('a run says what it leaves undone', () => {
     )
   })
 
-  test('a client that crashed while it waited', () => {
+  test('reports a client that crashed while waiting', () => {
     const { stuck } = quorumResult(quorumScenario([put('V14'), { ...crash('writer'), at_ms: 15 }]))
     expect(stuck[0].remedy[0]).toEqual({ do: 'recover', node: 'writer' })
     expect(stuck[0].says).toMatchInlineSnapshot(
@@ -58,7 +58,7 @@ describe('a run says what it leaves undone', () => {
     )
   })
 
-  test('a hint whose home stays down', () => {
+  test('reports a hint whose home replica stays down', () => {
     const config = { hintedHandoff: true }
     const { stuck } = quorumResult(quorumScenario([crash('N3'), put('V14')], { config }))
     expect(stuck).toEqual([{ says: expect.stringContaining('N1'), remedy: [{ do: 'recover', node: 'N3' }] }])
@@ -67,14 +67,14 @@ describe('a run says what it leaves undone', () => {
     )
   })
 
-  test('no scenario of the lab ends so', () => {
+  test('no built-in quorum scenario ends with unfinished work', () => {
     for (const name of publicNames.filter((one) => one.startsWith('quorum-')))
       expect([name, quorumResult(publicScenario(name)).stuck]).toEqual([name, []])
   })
 })
 
 const NODES = ['N1', 'N3', 'N4']
-/** A crash, a refusal, or a cut that has one node on the client's side. */
+/** Generates a crash, a refusal, or a network partition that leaves one replica on the client's side. */
 const faultOf = (node) =>
   fc.constantFrom(
     crash(node),
@@ -101,7 +101,7 @@ const inputs = fc.record({
   config: policy,
 })
 
-test('whatever crashes, refuses, is lost or cut off: what is undone is said, and the remedies lead to an end', () => {
+test('after any crash, refusal, loss or partition, unfinished work is reported and the suggested fixes complete it', () => {
   let stuckRuns = 0
   fc.assert(
     fc.property(inputs, ({ before, during, at_ms, lost, config }) => {

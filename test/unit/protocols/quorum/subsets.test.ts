@@ -17,8 +17,8 @@ const percent = (n: number) =>
     Array.from({ length: n }, (_, r) => Math.round(100 * missProbability(n, w + 1, r + 1))),
   )
 
-describe('write sets against read sets', () => {
-  test('C(n, k) is exact for n ≤ 50, and right to 12 digits for n = 500', () => {
+describe('overlap of write quorums and read quorums', () => {
+  test('C(n, k) is exact for n ≤ 50, and accurate to 12 digits for n = 500', () => {
     const exact = (n: number, k: number) => {
       let count = 1n
       for (let i = 1n; i <= BigInt(k); i++) count = (count * (BigInt(n) - i + 1n)) / i
@@ -31,7 +31,7 @@ describe('write sets against read sets', () => {
     }
   })
 
-  test('N = 5: the chance in percent that a get misses the last put', () => {
+  test('computes the probability that a get misses the last put for N = 5', () => {
     expect(percent(5)).toEqual([
       [80, 60, 40, 20, 0],
       [60, 30, 10, 0, 0],
@@ -41,7 +41,7 @@ describe('write sets against read sets', () => {
     ])
   })
 
-  test('the table is symmetric in W and R', () => {
+  test('the probability is symmetric in W and R', () => {
     for (let n = 1; n <= 50; n++) {
       for (let w = 1; w <= n; w++) {
         for (let r = w; r <= n; r++) expect(missProbability(n, w, r)).toBeCloseTo(missProbability(n, r, w), 12)
@@ -49,7 +49,7 @@ describe('write sets against read sets', () => {
     }
   })
 
-  test('counting set by set gives the formula C(N − W, R) / C(N, R), for every N ≤ 7', () => {
+  test('counting all pairs of quorums matches the formula C(N − W, R) / C(N, R) for every N ≤ 7', () => {
     for (let n = 1; n <= 7; n++) {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++) {
@@ -62,22 +62,22 @@ describe('write sets against read sets', () => {
     }
   })
 
-  test('W = 2, R = 3 of N = 5: one of the ten read sets misses each of the ten write sets', () => {
+  test('with N = 5, W = 2 and R = 3, each of the ten write quorums is missed by one of the ten read quorums', () => {
     expect(missProbability(5, 2, 3)).toBe(0.1)
     expect(countPairs(5, 2, 3)).toEqual({ pairs: 100, apart: 10 })
   })
 
-  test('an operation survives the loss of the replicas that it does not wait for', () => {
+  test('an operation tolerates the loss of the replicas that it does not wait for', () => {
     expect([1, 2, 3, 4, 5].map((w) => survives(5, w))).toEqual([4, 3, 2, 1, 0])
   })
 
-  test('binomial coefficients are exact up to the largest system', () => {
+  test('binomial coefficients are exact up to the largest supported system', () => {
     expect(choose(50, 25)).toBe(126_410_606_437_752)
     expect([choose(5, 0), choose(5, 5), choose(5, 6), choose(5, -1)]).toEqual([1, 1, 0, 0])
   })
 })
 
-describe('lost copies (CS162 slide 3: why W + R > N + 1?)', () => {
+describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
   test.each([
     ['N = 3, W = R = 2, one copy lost: 1/3', [3, 2, 2, 1], 1 / 3],
     ['N = 5, W = 4, R = 3, one copy lost: never', [5, 4, 3, 1], 0],
@@ -87,7 +87,7 @@ describe('lost copies (CS162 slide 3: why W + R > N + 1?)', () => {
     expect(missAfterLosses(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)
   })
 
-  test('pair by pair as by the formula C(N − W + k, R) / C(N, R), for every N ≤ 7', () => {
+  test('counting all pairs of quorums matches the formula C(N − W + k, R) / C(N, R) for every N ≤ 7', () => {
     for (let n = 1; n <= 7; n++) {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++) {
@@ -104,7 +104,7 @@ describe('lost copies (CS162 slide 3: why W + R > N + 1?)', () => {
     }
   })
 
-  test('the mean: over every choice of k disks that are lost, for every N ≤ 5', () => {
+  test('the mean matches the average over every choice of k lost disks, for every N ≤ 5', () => {
     for (let n = 1; n <= 5; n++) {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++) {
@@ -120,7 +120,7 @@ describe('lost copies (CS162 slide 3: why W + R > N + 1?)', () => {
     }
   })
 
-  test('sets as bits: their members, and without their last ones', () => {
+  test('lists the members of a bit set and removes its last members', () => {
     expect(membersOf(0b10110)).toEqual([1, 2, 4])
     expect(membersOf(0)).toEqual([])
     expect([0, 1, 2, 3, 4].map((count) => withoutLast(0b10110, count))).toEqual([0b10110, 0b110, 0b10, 0, 0])

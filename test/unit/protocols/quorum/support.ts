@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
 import { type Document, read, recorded } from '../../../support/scenarios.ts'
 
-/** The system of CS162 slide 4: K14 is on N1, N3 and N4 of four nodes; N = 3, W = 2, R = 2. */
+/** The system of CS162 slide 4: four nodes, with K14 on N1, N3 and N4, and N = 3, W = 2, R = 2. */
 export const SLIDE_4 = {
   nodes: ['N1', 'N2', 'N3', 'N4'],
   n: 3,
@@ -13,7 +13,7 @@ export const SLIDE_4 = {
   placement: { K14: ['N1', 'N3', 'N4'] },
 }
 
-/** A document of the quorum lab on the system of slide 4; `config` changes it. */
+/** Creates a quorum scenario document for the system of slide 4. `config` overrides its settings. */
 export function quorumDocument(
   actions: readonly Document[],
   { config, ...more }: { config?: Document; [field: string]: unknown } = {},
@@ -30,7 +30,7 @@ export function quorumDocument(
 
 export const quorumScenario = (...arguments_: Parameters<typeof quorumDocument>) => read(quorumDocument(...arguments_))
 
-/** The parts of the lab's result, by the names of the file format. */
+/** The fields of the quorum lab's result, named as in the file format. */
 export interface QuorumResult {
   readonly replicas: Record<string, Record<string, { value: string; version: unknown } | null>>
   readonly hints: readonly { node: string; home: string; key: string; value: string }[]
@@ -64,7 +64,7 @@ export function quorumResult(scenario: Scenario) {
   return { ...result, ...(result as unknown as QuorumResult) }
 }
 
-/** The value that each replica of a key holds at the end; `null` is NIL. */
+/** Returns the value that each replica of a key holds at the end of the run. `null` means NIL. */
 export function valuesOf({ replicas }: Pick<QuorumResult, 'replicas'>, key: string) {
   return Object.fromEntries(Object.entries(replicas[key] ?? {}).map(([name, copy]) => [name, copy?.value ?? null]))
 }
@@ -99,10 +99,10 @@ export function findSteps(scenario: Scenario, filter: StepFilter) {
   return steps
 }
 
-/** The narration of the first step that matches. */
+/** Returns the narration of the first matching step. */
 export const narrationOf = (scenario: Scenario, filter: StepFilter): string => narrate(findSteps(scenario, filter)[0])
 
-/** What the steps of a run say, in plain words. */
+/** Returns the narration of every step as plain text. */
 export const told = (scenario: Scenario): string[] =>
   recordedQuorum(scenario).steps.map((step) => narratePlainly(step, quorum))
 

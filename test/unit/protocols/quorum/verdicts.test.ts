@@ -3,14 +3,14 @@ import { get, put, quorumResult, quorumScenario } from './support.ts'
 
 const verdictsOf = (actions: Parameters<typeof quorumScenario>[0]) => quorumResult(quorumScenario(actions))
 
-describe('of nothing there is no verdict', () => {
-  test('without operations nothing holds and nothing is violated', () => {
+describe('properties are undecided without relevant operations', () => {
+  test('without operations, all properties are undecided', () => {
     const { properties, linearizable } = verdictsOf([])
     expect(new Set(Object.values(properties))).toEqual(new Set(['undecided']))
     expect(linearizable.verdict).toBeNull()
   })
 
-  test('without gets nobody says that gets are fresh', () => {
+  test('without gets, the properties about reads are undecided', () => {
     expect(verdictsOf([put('V14')]).properties).toEqual({
       EveryPutOnWReplicas: 'holds',
       SetsOverlap: 'undecided',
@@ -21,7 +21,7 @@ describe('of nothing there is no verdict', () => {
     })
   })
 
-  test('a get that was never answered is no get', () => {
+  test('a get that received no result does not count', () => {
     const crashes = ['N1', 'N3'].map((node) => ({ do: 'crash', node }))
     const { properties, linearizable } = verdictsOf([...crashes, get()])
     expect(properties.FreshReads).toBe('undecided')
@@ -29,7 +29,7 @@ describe('of nothing there is no verdict', () => {
     expect(linearizable.verdict).toBeNull()
   })
 
-  test('where no replica is up, none agree', () => {
+  test('ReplicasAgree is undecided if no replica is up', () => {
     const crashes = ['N1', 'N3', 'N4'].map((node) => ({ do: 'crash', node }))
     expect(verdictsOf([put('V14'), ...crashes]).properties.ReplicasAgree).toBe('undecided')
   })

@@ -25,32 +25,32 @@ const bob = copy('b', version('bob', 9, { bob: 1 }))
 const both = copy('ab', version('carol', 2, { alice: 1, bob: 1, carol: 1 }))
 
 describe('vector clocks (Dynamo 2007, section 4.4)', () => {
-  test('versions that do not know of each other stay side by side, the newest by timestamp first', () => {
+  test('concurrent versions are kept as siblings, with the latest timestamp first', () => {
     const found = newest([alice, bob, alice])
     expect(versionsIn(found).map(({ value }) => value)).toEqual(['b', 'a'])
     expect(isSameCopy(found, newest([bob, alice]))).toBe(true)
   })
 
-  test('a version that has seen both takes the place of both, whatever its timestamp', () => {
+  test('a version that descends from both siblings replaces them, regardless of its timestamp', () => {
     expect(newest([alice, both, bob])).toEqual(both)
     expect(isNewer(both, newest([alice, bob]))).toBe(true)
     expect(isNewer(alice, both)).toBe(false)
     expect(covers(both, alice.version)).toBe(true)
   })
 
-  test('NIL knows nothing, and what is newest among NILs is NIL', () => {
+  test('any version is newer than NIL, and the newest of several NILs is NIL', () => {
     expect(isNewer(alice, null)).toBe(true)
     expect(newest([null, undefined])).toBeNull()
     expect(isSameCopy(null, undefined)).toBe(true)
   })
 
-  test('without clocks the timestamp decides, and then the writer', () => {
+  test('without vector clocks, versions are ordered by timestamp and then by writer', () => {
     const [x, y] = [copy('x', version('x', 7)), copy('y', version('y', 7))]
     expect(newest([y, x])).toEqual(y)
     expect(newest([y, copy('late', version('a', 8))])?.value).toBe('late')
   })
 
-  test('a clock is written as in the paper, in one order', () => {
+  test('a vector clock is formatted as in the paper, sorted by writer', () => {
     expect(clockText({ bob: 2, alice: 1 })).toBe('[alice 1, bob 2]')
   })
 })
@@ -58,7 +58,7 @@ describe('vector clocks (Dynamo 2007, section 4.4)', () => {
 describe('puts and gets with vector clocks', () => {
   const vector = { config: { versions: 'vectorClock' } }
 
-  test('two carts that have not seen each other, and one that takes the place of both', () => {
+  test('two concurrent shopping carts become siblings, and a merged cart replaces both', () => {
     const { operations, replicas, properties } = quorumResult(publicScenario('quorum-siblings'))
     expect(operations[2]).toMatchObject({ do: 'get', value: 'pen', siblings: ['pen', 'book'] })
     expect(operations[4]).toMatchObject({ client: 'alice', value: 'book+pen' })
@@ -67,7 +67,7 @@ describe('puts and gets with vector clocks', () => {
     expect(properties.FreshReads).toBe('holds')
   })
 
-  test('a put follows what its client got last: no siblings', () => {
+  test('a put descends from the version that its client last read, so it creates no siblings', () => {
     const run = quorumResult(
       quorumScenario(
         [put('a', { client: 'alice' }), get(undefined, { client: 'bob' }), put('b', { client: 'bob' }), get()],
@@ -78,7 +78,7 @@ describe('puts and gets with vector clocks', () => {
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'b', N3: 'b', N4: 'b' })
   })
 
-  test('a clock that is behind loses no update: the two versions stay', () => {
+  test('clock skew loses no update, because both versions are kept', () => {
     const run = quorumResult(
       quorumScenario(
         [{ do: 'clockSkew', node: 'bob', ms: -500 }, put('a', { client: 'alice' }), put('b', { client: 'bob' }), get()],
@@ -87,7 +87,7 @@ describe('puts and gets with vector clocks', () => {
     )
     expect(run.operations[2]).toMatchObject({ siblings: ['a', 'b'], outcome: 'fresh' })
     expect(run.properties).toMatchObject({ EveryPutOnWReplicas: 'holds', FreshReads: 'holds' })
-    // The get has seen the later put, although the other one has the later timestamp.
+    // The get has seen the later put, although the earlier put has the later timestamp.
     expect(run.linearizable.verdict).toBe(true)
   })
 
@@ -101,7 +101,7 @@ describe('puts and gets with vector clocks', () => {
     expect(run.properties.FreshReads).toBe('violated')
   })
 
-  test('a client keeps the context of each key, through a crash, too', () => {
+  test('a client keeps the context of each key, even across a crash', () => {
     const recording = recordedQuorum(
       quorumScenario(
         [put('a', { client: 'alice' }), { do: 'crash', node: 'alice' }, { do: 'recover', node: 'alice' }],
@@ -112,7 +112,7 @@ describe('puts and gets with vector clocks', () => {
     expect(state).toMatchObject({ contexts: { K14: { alice: 1 } } })
   })
 
-  test('the steps tell the clock of a put and why both versions stay', () => {
+  test("the narration shows a put's vector clock and explains why both versions are kept", () => {
     const scenario = publicScenario('quorum-siblings')
     const [put] = findSteps(scenario, { node: 'bob', line: 'put.send' })
     expect(put.after.operations[0].version.clock).toEqual({ bob: 1 })
@@ -128,12 +128,12 @@ describe('puts and gets with vector clocks', () => {
 })
 
 describe('timestamps', () => {
-  test('a clock that is behind loses an update that returned ok', () => {
+  test('clock skew loses an update that returned ok', () => {
     const { operations, linearizable, properties } = quorumResult(publicScenario('quorum-lost-update'))
     expect(operations[1]).toMatchObject({ client: 'bob', value: 'book+pen', status: 'ok' })
     expect(operations[2]).toMatchObject({ client: 'bob', value: 'book' })
     expect([linearizable.verdict, properties.Linearizable]).toEqual([false, 'violated'])
-    // A regular register forbids it, too, whatever the timestamps say.
+    // A regular register also forbids this, regardless of the timestamps.
     expect([operations[2]?.outcome, properties.FreshReads]).toEqual(['stale', 'violated'])
   })
 })

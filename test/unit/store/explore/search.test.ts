@@ -7,7 +7,7 @@ import { withForm } from '../../../../src/store/explore/bending.ts'
 import { Search } from '../../../../src/store/explore/search.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
 
-/** What the page finds. */
+/** Runs the model checker as the page does. */
 function found(scenario, property, { step = 0, bounds = {} } = {}) {
   const search = new Search(protocolOf(scenario.lab), { scenario, step, property, bounds })
   return search.goOn(Number.POSITIVE_INFINITY)
@@ -40,12 +40,12 @@ function compareWithCommandLine(_, scenario, property, bounds) {
   expect(summary).toContain(shownBounds.text)
 }
 
-describe('a way that was found', () => {
+describe('a counterexample', () => {
   test.each([
     ['while a join is under way', withoutNotify, 'Ideal', 3],
     ['before its clients have asked', newThenOld, 'Linearizable', 0],
     ['in the middle of a get', newThenOld, 'Linearizable', 5],
-  ])('breaks the property as a branch, in as many steps: %s', (_, scenario, property, step) => {
+  ])('violates the property at its last step when it is opened as a branch: %s', (_, scenario, property, step) => {
     const { way } = found(scenario, property, { step })
     const protocol = protocolOf(scenario.lab)
     const recorder = BranchTree.of(protocol, scenario)
@@ -59,7 +59,7 @@ describe('a way that was found', () => {
   })
 })
 
-test('what waits for periodic timers is no answer: a task that no agent has room for is not lost', () => {
+test('a task that fits on no agent is not reported as a violation, because the search is waiting for periodic timers', () => {
   const task = { name: 'large', cpus: 8, mem_gb: 1, duration_s: 1 }
   const scenario = read({
     schema: 'clusterscope/1',
@@ -71,7 +71,9 @@ test('what waits for periodic timers is no answer: a task that no agent has room
   expect(found(scenario, 'EveryTaskRuns')).toMatchObject({ outcome: 'bounded', waitsForTimers: true })
 })
 
-test('a search that is bounded goes on with all that it knows', { tags: ['slow'] }, () => {
+test('a search that reached its bounds continues with the states that it has already visited', {
+  tags: ['slow'],
+}, () => {
   const asked = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states: 4000 } }
   const search = new Search(protocolOf('quorum'), asked)
   expect(search.goOn(Number.POSITIVE_INFINITY).outcome).toBe('bounded')
@@ -82,7 +84,7 @@ test('a search that is bounded goes on with all that it knows', { tags: ['slow']
   })
 })
 
-test('a line is left out, changed and put back: then the scenario is as it was', () => {
+test('disabling, changing and restoring lines gives the original scenario', () => {
   const changed = withForm(withoutNotify, 'stabilize.if', { as: 'closed' })
   expect(changed).toMatchObject({ without: ['stabilize.notify'], instead: { 'stabilize.if': 'closed' } })
   expect(withForm(withForm(changed, 'stabilize.if', 'own'), 'stabilize.notify', 'own')).toEqual(join50)

@@ -12,7 +12,7 @@ beforeAll(async () => {
 })
 afterAll(() => void vi.unstubAllGlobals())
 
-/** Gives the thread orders without a pause between them; what it says once it works no more. */
+/** Sends commands to the worker without pausing between them. Resolves with the first report after the search stops. */
 function after(...orders: readonly Order[]): Promise<Report> {
   return new Promise((resolve) => {
     hear = (report) => report.kind !== 'working' && resolve(report)
@@ -20,7 +20,7 @@ function after(...orders: readonly Order[]): Promise<Report> {
   })
 }
 
-test('a search that is stopped while its protocol loads rests, and goes on from there', async () => {
+test('a search that is stopped while its protocol is loading pauses, and can be resumed', async () => {
   const scenario = publicScenario('quorum-new-then-old')
   const stopped = await after({ scenario, step: 0, property: 'Linearizable', bounds: {} }, 'stop')
   expect(stopped).toMatchObject({ kind: 'resting', found: { outcome: 'unfinished' } })

@@ -47,7 +47,7 @@ const texts = (axis: ChartAxis, values: readonly number[], count: number, ends =
   scaleOf(axis, values, [0, 600], count, ends).ticks.map(({ text }) => text)
 
 describe('an axis', () => {
-  test('of base 2 is written in powers of 2, evenly, as many as have room', () => {
+  test('with base 2 has evenly spaced powers of 2, as many as fit', () => {
     expect(texts(LOG2, [8, 16_384], 12)).toEqual([
       '8',
       '16',
@@ -65,26 +65,26 @@ describe('an axis', () => {
     expect(texts(LOG2, [8, 16_384], 4)).toEqual(['8', '64', '512', '4,096'])
   })
 
-  test('of base 10 has 2 and 5 between the powers where it is short', () => {
+  test('with base 10 adds ticks at 2 and 5 if its range is short', () => {
     const axis: ChartAxis = { label: 't', scale: 'log10' }
     expect(texts(axis, [0.1, 4], 10)).toEqual(['0.1', '0.2', '0.5', '1', '2'])
     expect(texts(axis, [0.1, 4], 3)).toEqual(['0.1', '1'])
     expect(texts(axis, [1e-6, 1], 7)).toEqual(['1e-6', '1e-5', '1e-4', '0.001', '0.01', '0.1', '1'])
   })
 
-  test('begins at zero and ends at a round number, unless it states its ends', () => {
+  test('starts at zero and ends at a round number, unless its range is given', () => {
     const rounded = scaleOf(LINEAR, [0.2, 0.93], [0, 100], 5, { zero: true, round: true })
     expect([rounded.at(0), rounded.at(1)]).toEqual([0, 100])
     const stated = scaleOf({ ...LINEAR, from: 0.5, to: 0.9 }, [0.6], [0, 100], 5, { zero: true, round: true })
     expect([stated.at(0.5), stated.at(0.9)]).toEqual([0, 100])
   })
 
-  test('of a logarithm takes no end at zero', () => {
+  test('with a logarithmic scale ignores a lower bound of zero', () => {
     const scale = scaleOf({ ...LOG2, from: 0 }, [2, 8], [0, 100], 5, {})
     expect([scale.at(2), scale.at(8)]).toEqual([0, 100])
   })
 
-  test('of one value, and of none, has a length still', () => {
+  test('has a valid scale even with one value or none', () => {
     for (const axis of [LINEAR, LOG2]) {
       for (const values of [[], [4]]) {
         const scale = scaleOf(axis, values, [0, 100], 5, { zero: true, round: true })
@@ -95,7 +95,7 @@ describe('an axis', () => {
 })
 
 describe('numbers', () => {
-  test('are whole where they are large, and never lose the digits of a count', () => {
+  test('are rounded to four significant digits, but large counts keep every digit', () => {
     expect([16_384, 131_072, 0.25163, 4.8064, 1.88e-6, 0, Number.NaN].map(numberText)).toEqual([
       '16,384',
       '131,072',
@@ -107,7 +107,7 @@ describe('numbers', () => {
     ])
   })
 
-  test('are short at an axis', () => {
+  test('are abbreviated on an axis', () => {
     expect([1024, 131_072, 1e6].map(tickText)).toEqual(['1,024', '131.1K', '1M'])
   })
 })
@@ -131,14 +131,14 @@ describe('the layout', () => {
     { tone: 'reference', source: 'a paper' },
   )
 
-  test('an upright reference does not stretch the y axis', () => {
+  test('a vertical reference line does not stretch the y axis', () => {
     expect(isUpright(theory)).toBe(true)
     const { y, area } = layOut(picture([bars, theory]), ROOM)
     expect(y.at(0.6)).toBeCloseTo(area.top)
     expect(y.ticks.at(-1)?.value).toBe(0.6)
   })
 
-  test('its name has a row of its own, under the words at the y axis', () => {
+  test('the label of a vertical reference line has its own row below the y axis title', () => {
     const { labels, titleY, area } = layOut(picture([bars, theory]), ROOM)
     const name = labels.find(({ curve }) => curve.name === theory.name)
     expect(name?.y).toBeLessThan(area.top)
@@ -146,7 +146,7 @@ describe('the layout', () => {
     expect(titleY).toBeGreaterThanOrEqual(ROOM.fontSize)
   })
 
-  test('bars of whole numbers stand centred on them and beside each other', () => {
+  test('bars at integer values are grouped side by side and centered on the value', () => {
     const other = curve(
       'other',
       [
@@ -163,7 +163,7 @@ describe('the layout', () => {
     expect(x.ticks.map(({ value }) => value)).toEqual([0, 1, 2])
   })
 
-  test('a bar at the end that an axis states stands beside the words of the other axis, not over them', () => {
+  test('a bar at the end of a fixed axis range does not cover the labels of the other axis', () => {
     const x: ChartAxis = { label: 'hops', scale: 'linear', from: 0, to: 2 }
     const { area, curves } = layOut(picture([bars], x), ROOM)
     const [{ points, bar }] = curves as [(typeof curves)[0]]
@@ -172,13 +172,13 @@ describe('the layout', () => {
     expect(Math.max(...lefts) + bar.width).toBeLessThanOrEqual(area.right)
   })
 
-  test('bars of which there are none yet still stand on whole numbers', () => {
+  test('an empty bar chart still has integer ticks', () => {
     const x: ChartAxis = { label: 'forwardings', scale: 'linear', from: 0 }
     const { x: axis } = layOut(picture([curve('path length', [], { shape: 'bars' })], x), ROOM)
     expect(axis.ticks.map(({ text }) => text)).toEqual(['0', '1'])
   })
 
-  test('what has no place on a logarithmic axis is left out', () => {
+  test('points that a logarithmic axis cannot show are omitted', () => {
     const { curves } = layOut(
       picture(
         [
@@ -199,7 +199,7 @@ describe('the layout', () => {
     ])
   })
 
-  test('names stand beside the ends of their lines, and above in a chart without room', () => {
+  test('labels are placed at the ends of their lines, or above a narrow chart', () => {
     const lines = picture([
       curve('measured', [
         [1, 1],
@@ -219,14 +219,14 @@ describe('the layout', () => {
     expect(narrow.area.right - narrow.area.left).toBeGreaterThan(180)
   })
 
-  test('a line of very many points keeps its peaks', () => {
+  test('a line with very many points keeps its peaks when it is downsampled', () => {
     const points = Array.from({ length: 100_000 }, (_, i): Point => [i, i === 54_321 ? 9 : i % 2])
     const { curves } = layOut(picture([curve('timeouts', points)]), ROOM)
     expect(curves[0]?.points.length).toBeLessThan(2 * ROOM.width)
     expect(curves[0]?.points.some(({ point }) => point[1] === 9)).toBe(true)
   })
 
-  test('law: whatever the curves, every point, tick and name is a place in the room', () => {
+  test('for any curves, all points and labels are inside the chart and all ticks have a finite position', () => {
     const axis = fc.record({
       label: fc.constant('x'),
       scale: fc.constantFrom('linear' as const, 'log2' as const, 'log10' as const),
@@ -254,7 +254,7 @@ describe('the layout', () => {
     )
   })
 
-  test('law: names that are pushed apart keep their order and their distance', () => {
+  test('labels that are pushed apart keep their order and a minimum distance', () => {
     const places = fc.array(fc.double({ min: 0, max: 300, noNaN: true }), { maxLength: 12 })
     fc.assert(
       fc.property(places, (unsorted) => {
@@ -270,7 +270,7 @@ describe('the layout', () => {
   })
 })
 
-describe('reading a chart off', () => {
+describe('reading values from a chart', () => {
   const shown = picture([
     curve('measured', [
       [8, 1.4],
@@ -294,7 +294,7 @@ describe('reading a chart off', () => {
     ),
   ])
 
-  test('there is a reading for every x of every line, ascending', () => {
+  test('there is a reading for every x value of every line, in ascending order', () => {
     const readings = readingsOf(shown)
     expect(readings.map(({ x }) => x)).toEqual([8, 64, 256])
     expect(readingText(shown, readings[1] as (typeof readings)[0])).toBe(
@@ -302,14 +302,14 @@ describe('reading a chart off', () => {
     )
   })
 
-  test('the pointer takes the nearest one on the screen', () => {
+  test('the pointer selects the reading that is nearest on screen', () => {
     const readings = readingsOf(shown)
     const at = (x: number) => Math.log2(x) * 100
     expect([0, 449, 451, 5000].map((place) => nearestReading(readings, place, at))).toEqual([0, 0, 1, 2])
     expect(nearestReading([], 10, at)).toBe(-1)
   })
 
-  test('keys lead along and stay within', () => {
+  test('the keys move between readings and stop at the ends', () => {
     const to = (key: string, from: number) => keyedReading(key, from, 40)
     expect([to('ArrowRight', 3), to('ArrowLeft', 0), to('PageUp', 3), to('End', 3), to('Home', 3)]).toEqual([
       4, 0, 7, 39, 0,
@@ -317,13 +317,13 @@ describe('reading a chart off', () => {
     expect([to('a', 3), to('constructor', 3)]).toEqual([undefined, undefined])
   })
 
-  test('in words: where each curve begins and ends', () => {
+  test('the text description gives the start and end of each curve', () => {
     expect(describePicture(shown)).toMatchInlineSnapshot(
       `"Paths: share versus share. measured: from 1.4 at 8 to 2.9 at 64. published: from 2.8 at 64 to 3.84 at 256. upright: vertical line at 9."`,
     )
   })
 
-  test('the sources of dashed lines, by name where there are several', () => {
+  test('the sources of dashed lines are listed per curve if they differ', () => {
     const of = (...sources: string[]) =>
       sourceLines(picture(sources.map((source, i) => curve(`c${i}`, [], { source }))))
     expect(of('table II', 'table II')).toHaveLength(1)
@@ -336,7 +336,7 @@ describe('reading a chart off', () => {
   })
 })
 
-describe('the colours of a drawing that leaves the page', () => {
+describe('the colors of an exported chart', () => {
   const css = readFileSync('src/app/styles/tokens.css', 'utf8')
   const light = css.slice(css.indexOf('[data-theme="light"]'), css.indexOf('[data-theme="dark"]'))
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { placeLabels } from '../../../../src/ui/chart/labels.ts'
 
-test('among several lines, the name of one that ends early does not lie on the others', () => {
+test('the label of a line that ends early does not cover the other lines', () => {
   const placed = [100, 200, 500].map((x, i) => ({
     curve: {
       name: `line ${i}`,

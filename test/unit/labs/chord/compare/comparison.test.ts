@@ -20,7 +20,7 @@ import { comparisonOf } from './support.ts'
 
 const actionAt = ({ script, alignment }: Comparison, position: number) => script[alignment.partAt(position) - 1]
 
-/** What each column says at a position. */
+/** Returns the contents of each column at a timeline position. */
 function at(comparison: Comparison, position: number) {
   return comparison.columns.map((column, index) => {
     const frame = column.recording.frame(cursorOf(comparison, index, position))
@@ -40,7 +40,7 @@ function at(comparison: Comparison, position: number) {
 }
 
 describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
-  test('in the end the paper has two rings of one node, the others one ring', async () => {
+  test('at the end, the paper variant has two rings of one node each, and the other variants have one ring', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const end = at(comparison, comparison.alignment.length)
     expect(end.map(({ variant, members }) => [variant, members])).toEqual([
@@ -54,7 +54,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     )
   })
 
-  test('the words name the lists that go on behind a dead successor: one ring although an arrow ends at 19', async () => {
+  test('the text names each first live successor, which explains why there is one ring although an arrow ends at dead node 19', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const [lecture, , corrected] = at(comparison, comparison.alignment.length)
     expect(lecture?.goingOn).toBe('')
@@ -64,7 +64,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     )
   })
 
-  test('only a wrong number of rings is marked; what else is broken is named', async () => {
+  test('the ring count is marked only if it is wrong, and other violations are named', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     expect(at(comparison, comparison.alignment.length)[1]?.ringsBroken).toBe(true)
     const paper = at(comparison, comparison.columns[1]?.broken[0]?.from)[1]
@@ -72,7 +72,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     expect(paper?.broken).toMatchInlineSnapshot(`"violates “Successor lists skip no live node”"`)
   })
 
-  test('Zave’s own invariant is judged under her version alone', async () => {
+  test('Zave’s invariant is checked only for her corrected variant', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const judged = at(comparison, comparison.alignment.length).map(({ variant, standings }) => [
       variant,
@@ -86,7 +86,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     ])
   })
 
-  test('it breaks where 19 fails, and says since which step', async () => {
+  test('the ring breaks when node 19 fails, and the column gives that step', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const breaks = comparison.alignment.positionOf(1, 38)
     expect(actionAt(comparison, breaks)).toMatchObject({ do: 'fail', node: 19 })
@@ -100,7 +100,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
     })
   })
 
-  test('the red parts of the timeline are the positions at which something is violated', async () => {
+  test('the timeline is red exactly where an invariant is violated', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     comparison.columns.forEach((column: Column, index) => {
       for (let position = 0; position <= comparison.alignment.length; position++) {
@@ -111,7 +111,7 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
   })
 })
 
-test('Zave 2012, figure "AtLeastOneRing": the paper has no ring in the end, the others one', async () => {
+test('Zave 2012, figure "AtLeastOneRing": at the end, the paper variant has no ring and the other variants have one', async () => {
   const comparison = await comparisonOf(publicScenario('chord-broken-no-ring'))
   const end = at(comparison, comparison.alignment.length)
   expect(end.map(({ cycles }) => cycles.length)).toEqual([1, 0, 1])
@@ -122,7 +122,7 @@ test('Zave 2012, figure "AtLeastOneRing": the paper has no ring in the end, the 
   )
 })
 
-test('where all say the same, it is said once', async () => {
+test('a result that all variants share is stated once', async () => {
   const comparison = await comparisonOf(publicScenario('chord-join-50'))
   const [{ rings }] = at(comparison, 0)
   expect(summaryWords(at(comparison, 0)).split(rings)).toHaveLength(2)
@@ -130,7 +130,7 @@ test('where all say the same, it is said once', async () => {
   expect(placeWords(comparison, 0)).toMatchInlineSnapshot(`"Start"`)
 })
 
-test('at the last position every run is at its end, routine included', async () => {
+test('at the last position every run is at its end, including background events', async () => {
   const comparison = await comparisonOf(publicScenario('chord-replicas-15'))
   const { alignment, columns } = comparison
   expect(columns.map((_, index) => cursorOf(comparison, index, alignment.length))).toEqual(
@@ -138,7 +138,7 @@ test('at the last position every run is at its end, routine included', async () 
   )
 })
 
-test('the moves by actions lead to the first step of each', async () => {
+test('stepping by action goes to the first step of each action', async () => {
   const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
   const starts = actionStarts(comparison)
   expect(starts.map((start) => comparison.alignment.partAt(start))).toEqual(Array.from({ length: 10 }, (_, i) => i + 1))

@@ -10,7 +10,7 @@ import { runsOf } from './support.ts'
 const configOf = ({ scenario }: VariantRun) => scenario.config as ChordConfig
 
 describe('a scenario under the three variants', () => {
-  test('its own is the scenario itself; the others differ in the variant alone', async () => {
+  test('the scenario’s own variant is unchanged, and the other scenarios differ only in the variant', async () => {
     const scenario = publicScenario('chord-broken-two-rings')
     const [lecture, paper, corrected] = (await runsOf(scenario)) as [VariantRun, VariantRun, VariantRun]
     expect(paper.scenario).toBe(scenario)
@@ -21,14 +21,14 @@ describe('a scenario under the three variants', () => {
     expect([lecture, paper, corrected].map((run) => configOf(run).variant)).toEqual(['lecture', 'paper', 'corrected'])
   })
 
-  test('corrected gets lists of two, and says so: the format demands them', async () => {
+  test('the corrected variant gets the required successor lists of length 2, with a note', async () => {
     const [, paper, corrected] = (await runsOf(publicScenario('chord-join-50'))) as [VariantRun, VariantRun, VariantRun]
     expect([configOf(paper).successors, configOf(corrected).successors]).toEqual([1, 2])
     expect([paper.notes.length, corrected.notes.length]).toEqual([0, 1])
     expect(corrected.notes[0]).toMatchInlineSnapshot(`"the successor list has length 2 instead of 1"`)
   })
 
-  test('each is a scenario that can be read back, however long its title is', () => {
+  test('each variant’s scenario is valid, even with a long title', () => {
     const scenario = { ...publicScenario('chord-join-50'), title: 'a'.repeat(120) }
     for (const variant of ['lecture', 'paper', 'corrected'] as const) {
       const text = serializeScenario(underVariant(scenario, variant).scenario)
@@ -36,13 +36,13 @@ describe('a scenario under the three variants', () => {
     }
   })
 
-  test('what is expected of the own run is not expected of the others', () => {
+  test('the scenario’s expectations are not applied to the other variants', () => {
     const scenario = publicScenario('chord-broken-two-rings')
     expect(scenario.expect.length).toBeGreaterThan(0)
     expect(underVariant(scenario, 'corrected').scenario.expect).toEqual([])
   })
 
-  test('a run that is too long is cut off', async () => {
+  test('a run that is too long is truncated', async () => {
     const scenario = chordScenario([{ do: 'maintain', rounds: 100 }])
     for (const { recording } of await runsOf(scenario, 200)) {
       expect(recording.complete).toBe(false)
@@ -50,7 +50,7 @@ describe('a scenario under the three variants', () => {
     }
   })
 
-  test('nothing is said after it is stopped', async () => {
+  test('nothing is reported after the recording is stopped', async () => {
     const said: string[] = []
     const scenario = chordScenario([{ do: 'maintain', rounds: 1000 }])
     const stop = recordVariants(protocolOf('chord'), scenario, {
@@ -71,8 +71,8 @@ describe('a scenario under the three variants', () => {
   })
 })
 
-describe('what was done by hand', () => {
-  test('the notify that is lost in the lecture is lost in the others, at steps of their own', async () => {
+describe('user actions in the other variants', () => {
+  test('the notify that is dropped in the lecture variant is also dropped in the others, at different steps', async () => {
     const runs = await runsOf(publicScenario('chord-lost-notify'))
     const dropped = runs.map(({ recording }) => recording.steps.find(({ kind }) => kind === 'drop'))
     expect(dropped.map((step) => step?.index)).toEqual([11, 21, 16])
@@ -83,7 +83,7 @@ describe('what was done by hand', () => {
     expect(runs[1]?.notes.at(-1)).toMatchInlineSnapshot(`"drop notify(50) happens after step 15 instead of step 10"`)
   })
 
-  test('the run with it is the run of the scenario that is opened in the lab', async () => {
+  test('each variant’s run equals the run of its scenario in the lab', async () => {
     for (const { scenario, recording } of await runsOf(publicScenario('chord-lost-notify'))) {
       expect(recordedChord(scenario).steps.map(({ kind, node }) => [kind, node])).toEqual(
         recording.steps.map(({ kind, node }) => [kind, node]),
@@ -91,7 +91,7 @@ describe('what was done by hand', () => {
     }
   })
 
-  test('a message that another variant does not send cannot be lost there: that is said', async () => {
+  test('a drop is skipped with a note if the variant does not send that message', async () => {
     const script = [{ do: 'reconcile', node: 4 }]
     const config = { variant: 'paper', successors: 2 }
     const question = recordedChord(chordScenario(script, { config })).messages[0]
@@ -106,7 +106,7 @@ describe('what was done by hand', () => {
     expect(corrected?.scenario.actions).toHaveLength(1)
   })
 
-  test('a crash by hand comes as far into the action', async () => {
+  test('a user’s crash happens the same number of steps into the action in every variant', async () => {
     const scenario = chordScenario([
       { do: 'join', node: 50, via: 15 },
       { do: 'stabilize', node: 50 },
@@ -125,7 +125,7 @@ describe('what was done by hand', () => {
     ])
   })
 
-  test('a crash by hand after an action has settled comes after it has settled in the others', async () => {
+  test('a user’s crash after an action has settled also happens after it has settled in the other variants', async () => {
     const scenario = publicScenario('chord-join-50')
     const own = recordedChord(scenario).length
     const crash = { do: 'crash', node: 20, at_step: own }
@@ -136,7 +136,7 @@ describe('what was done by hand', () => {
     }
   })
 
-  test('several keep their order', async () => {
+  test('several user actions keep their order', async () => {
     const scenario = chordScenario([
       { do: 'stabilize', node: 'all' },
       { do: 'crash', node: 44, at_step: 3 },

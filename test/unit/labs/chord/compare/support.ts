@@ -3,7 +3,7 @@ import { type Comparison, compare } from '../../../../../src/labs/chord/compare/
 import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/compare/recordVariants.ts'
 import { loadProtocol, protocolOf } from '../../../../../src/protocols/registry.ts'
 
-/** The three runs of a scenario. */
+/** Records a scenario under the three variants. */
 export async function runsOf(scenario: Scenario, maxSteps?: number): Promise<readonly VariantRun[]> {
   await loadProtocol('chord')
   return new Promise((done, failed) => {
