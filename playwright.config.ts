@@ -1,11 +1,11 @@
 import { defineConfig } from '@playwright/test'
 import { findChromium } from './scripts/ensure-chromium.mjs'
 
-// Found once: the worker processes inherit it.
+// Chromium is located only once. The worker processes inherit the environment variable.
 const chromium = findChromium()
 if (chromium) process.env.CHROMIUM_PATH = chromium
 
-// Under a path of its own, as on a university's server: an absolute address anywhere would fail.
+// The site is served from a subpath, as on a university's server, so any absolute URL makes a test fail.
 const origin = `http://127.0.0.1:${process.env.PREVIEW_PORT ?? 4173}`
 const path = '/any/path/'
 
@@ -15,17 +15,18 @@ export default defineConfig({
   reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
   forbidOnly: Boolean(process.env.CI),
   fullyParallel: true,
-  // One more than two cores: a test waits for frames and timers part of its time.
+  // Three workers suit a two-core machine, because tests spend part of their time waiting for frames and timers.
   workers: 3,
   retries: 0,
-  // No limit for a slow machine: only what hangs, or never comes true, ends.
+  // The timeouts are generous, so a slow machine passes. They only stop tests that hang or wait for a condition
+  // forever.
   timeout: 180_000,
   expect: { timeout: 30_000 },
   use: {
     baseURL: origin + path,
     browserName: 'chromium',
     viewport: { width: 1440, height: 900 },
-    // Caching the whole site takes a fifth of a test's time. Those of the offline page allow it.
+    // Caching the whole site takes a fifth of a test's time. Only the offline tests enable service workers.
     serviceWorkers: 'block',
     contextOptions: { reducedMotion: 'no-preference' },
     screenshot: 'only-on-failure',

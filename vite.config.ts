@@ -11,13 +11,13 @@ const LICENCES = 'licenses.txt'
 
 const contentSecurityPolicy = [
   "default-src 'none'",
-  // The interpreter for functions of a job is WebAssembly, which no browser compiles without this word. It comes from the
-  // page's own origin, and allows no `eval` of JavaScript.
+  // The interpreter for user functions is WebAssembly, which browsers compile only with 'wasm-unsafe-eval'. The module
+  // comes from the page's own origin, and this keyword does not allow `eval` of JavaScript.
   "script-src 'self' 'wasm-unsafe-eval'",
   "style-src 'self'",
   "img-src 'self' data: blob:",
   "font-src 'self'",
-  // The speaker's window mirrors the page.
+  // The speaker window mirrors the page in an iframe.
   "frame-src 'self'",
   "connect-src 'self'",
   "manifest-src 'self'",
@@ -26,7 +26,7 @@ const contentSecurityPolicy = [
   "form-action 'none'",
 ].join('; ')
 
-// In the build only: the dev server's hot reload needs inline scripts and styles.
+// Adds the policy to production builds only, because the dev server's hot reload needs inline scripts and styles.
 function strictContentSecurityPolicy(): Plugin {
   return {
     name: 'strict-content-security-policy',
@@ -41,7 +41,10 @@ function strictContentSecurityPolicy(): Plugin {
   }
 }
 
-/** The parts of Workbox in the service worker. It is built after the page, whose list of licences lacks them. */
+/**
+ * Appends the Workbox licenses to the license file. The service worker is built after the page, so the page's list
+ * omits them.
+ */
 function licencesOfServiceWorker(): Plugin {
   const parts = ['workbox-core', 'workbox-precaching', 'workbox-routing', 'workbox-strategies']
   return {
@@ -58,7 +61,7 @@ function licencesOfServiceWorker(): Plugin {
 }
 
 export default defineConfig({
-  // Relative addresses: the built site works under any path of any static server.
+  // Relative URLs let the built site work under any path on any static server.
   base: './',
   plugins: [
     react(),
@@ -68,7 +71,7 @@ export default defineConfig({
     licencesOfServiceWorker(),
     player(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
     VitePWA({
-      // A new version waits until the user takes it: nothing may reload in the middle of a lecture.
+      // A new version waits until the user accepts it, so the page never reloads in the middle of a lecture.
       registerType: 'prompt',
       // The app registers through virtual:pwa-register; an injected script would be inline.
       injectRegister: null,
@@ -90,43 +93,43 @@ export default defineConfig({
       workbox: {
         globPatterns: ['**/*.{html,js,css,woff2,svg,png,webp,wasm}', '{scenarios,texts}/**/*.{json,txt}'],
         maximumFileSizeToCacheInBytes: 8 * 1024 * 1024,
-        // Large, and few ever take a run along: it is kept from the first time on.
+        // The player is large and few users export a run, so it is cached on first use instead of in advance.
         globIgnores: ['player.html', 'keep-open-tabs.js'],
         importScripts: ['keep-open-tabs.js'],
         runtimeCaching: [{ urlPattern: /\/player\.html$/, handler: 'NetworkFirst' }],
-        // From the first visit on, a part that is loaded late comes from the cache too.
+        // Lazily loaded chunks then come from the cache even during the first visit.
         clientsClaim: true,
-        // Places in the app are in the fragment, so the page has one address; only its query may vary.
+        // Routes are in the URL fragment, so the page has a single path and only its query string can vary.
         navigateFallback: null,
         ignoreURLParametersMatching: [/./],
       },
     }),
   ],
   worker: { format: 'es' },
-  // The palette is loaded late: found late, it would make the dev server reload the page.
+  // The command palette is loaded lazily. If the dev server discovered this dependency late, it would reload the page.
   optimizeDeps: { include: ['cmdk'] },
   build: {
-    // Fonts and pictures as data: addresses would not pass the policy or would be cached twice.
+    // Do not inline fonts and images. Data URLs would violate the content security policy or be cached twice.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     license: { fileName: LICENCES },
     rolldownOptions: {
       output: {
         codeSplitting: {
-          // A page waits for all of its files, and each costs a request: so they are few.
+          // A page waits for all of its chunks and each chunk costs a request, so the number of chunks is kept small.
           groups: [
             { name: 'react', test: /node_modules[\\/](?:react|react-dom|scheduler)[\\/]/, priority: 4 },
             { name: 'start', tags: ['$initial'], priority: 3 },
-            // The home page draws with the styles of every lab, and loads no lab for them.
+            // The home page needs the styles of every lab for its thumbnails, but must not load the code of any lab.
             { name: 'figures', test: /src\/labs\/.*\.module\.css/, priority: 3 },
-            // What labs share.
+            // Code shared by several labs.
             {
               name: 'page',
               test: /src\/(?!labs\/|protocols\/\w+\/|experiments|cli|app\/(?!LabPage))|node_modules/,
               minShareCount: 2,
               priority: 2,
             },
-            // A lab with its protocol, since neither is used without the other.
+            // One chunk for each lab and its protocol, because they are always used together.
             { name: (id) => id.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
           ],
         },

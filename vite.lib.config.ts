@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { defineConfig, type Plugin, transformWithOxc } from 'vite'
 
-/** The types of the library. These files import no types but each other's. */
+/** Emits the library's type declarations. The given files must import types only from each other. */
 function declarations(files: readonly string[]): Plugin {
   return {
     name: 'declarations',
@@ -21,7 +21,7 @@ function declarations(files: readonly string[]): Plugin {
   }
 }
 
-/** The interpreter for functions of a job, as a file beside the code that reads it. */
+/** Copies the WebAssembly interpreter for user functions next to the code that loads it. */
 function interpreter(): Plugin {
   const fileName = 'emscripten-module.wasm'
   return {
@@ -35,7 +35,7 @@ function interpreter(): Plugin {
   }
 }
 
-// The command line and the library as the package has them: plain JavaScript with everything that it needs.
+// Builds the package's command line and library as plain JavaScript, with all dependencies bundled.
 export default defineConfig({
   publicDir: false,
   plugins: [declarations(['library', 'libraryTypes']), interpreter()],

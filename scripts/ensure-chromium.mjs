@@ -1,10 +1,10 @@
-// Runs before anything is installed: built-in modules only.
+// This file runs before anything is installed, so it uses built-in modules only.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { root } from './install.mjs'
 
-// The shell has no windows and starts and loads pages in half the time, so it comes first.
+// The headless shell is listed first, because it starts and loads pages in half the time.
 const names = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
 
 const outsideThePath = [
@@ -16,12 +16,12 @@ const outsideThePath = [
 /** @param {string} path */
 function starts(path) {
   if (!existsSync(path)) return false
-  // Some distributions ship a `chromium-browser` that only says where to get the real one. On Windows
-  // the question would open a window instead.
+  // Some distributions ship a `chromium-browser` stub that only prints installation instructions. Windows skips this
+  // check, because `--version` would open a window there.
   return process.platform === 'win32' || spawnSync(path, ['--version'], { stdio: 'ignore' }).status === 0
 }
 
-/** The Chromium of this machine, or undefined where Playwright's own has to do. */
+/** Returns the path of the system's Chromium, or undefined if Playwright's own build must be used. */
 export function findChromium() {
   const given = process.env.CHROMIUM_PATH
   if (given) {
@@ -53,7 +53,7 @@ function run(command, args) {
   return status === 0
 }
 
-/** Makes sure that there is a Chromium to test with, installing one where there is none. */
+/** Installs Chromium for the tests if it is missing. */
 export function ensureChromium() {
   if (findChromium()) return true
   process.stdout.write('Installing Chromium\n')
@@ -61,7 +61,7 @@ export function ensureChromium() {
     const install = ['install', '-y', '-qq', '--no-install-recommends']
     return (
       run('apt-get', ['update', '-qq']) &&
-      // Older releases of Debian have no shell.
+      // Older Debian releases have no headless shell package.
       (run('apt-get', [...install, 'chromium-headless-shell']) || run('apt-get', [...install, 'chromium']))
     )
   }

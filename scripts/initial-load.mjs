@@ -1,5 +1,5 @@
-// How much JavaScript the page loads before it can start, gzipped: the scripts that the built index.html
-// names, and everything that they import statically. Parts loaded later and the service worker don't count.
+// Measures the gzipped JavaScript that the page loads at startup: the scripts in the built index.html and their static
+// imports. Lazily loaded chunks and the service worker do not count.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'

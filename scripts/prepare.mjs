@@ -1,11 +1,12 @@
-// `prepare` of npm: builds what the package holds when it is packed, or installed from its repository.
+// The npm `prepare` script. Builds the package when it is packed or installed from its Git repository.
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from './install.mjs'
 
 const command = process.env.npm_command
-// `npm ci` sets up a working copy, which runs from its sources. An installation from a repository asks twice.
+// `npm ci` sets up a working copy, which runs from source and needs no build. An installation from Git runs this script
+// twice.
 const isNeeded = command === 'pack' || command === 'publish' || !existsSync(join(root, 'lib'))
 
 if (command !== 'ci' && isNeeded) {

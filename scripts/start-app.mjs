@@ -3,7 +3,7 @@ import { install } from './install.mjs'
 
 const firstPage = '#/chord/chord-join-50'
 
-// Without a display there is nothing to open, and the attempt would only print an error.
+// Without a display, trying to open a browser would only print an error.
 const hasBrowser =
   !process.env.CI &&
   (process.platform !== 'linux' ||

@@ -80,7 +80,7 @@ export async function checkTypes() {
 }
 
 export async function build() {
-  // An old build must not stand in for one that failed.
+  // Delete the old build, so that later stages cannot test it if this build fails.
   rmSync(dist, { recursive: true, force: true })
   if (!(await runTool('vite/bin/vite.js', ['build', '--logLevel', 'warn']))) return asOneCheck(false)
   const files = measureInitialLoad(dist)

@@ -2,25 +2,25 @@ import { parseArgs } from 'node:util'
 import type { Fault } from '../engine/scenario/fault.ts'
 import { alike, formatSuggestions } from '../engine/text/alike.ts'
 
-/** What follows a verb. */
+/** The command-line arguments after the verb. */
 export interface Arguments {
-  /** What is no option, in order: files, names. */
+  /** The positional arguments in order, such as file names. */
   readonly operands: readonly string[]
   readonly options: Options
 }
 
-/** What the help says of an option. */
+/** The description and default value of an option, as shown by `--help`. */
 export interface Option {
   readonly default?: string
   readonly means: string
 }
 
-/** Values by the names of their options, without the dashes; undefined where the value is missing. */
+/** Option values by option name, without the leading dashes. A missing value is undefined. */
 export type Options = Readonly<Record<string, string | undefined>>
 
 /**
- * Reads options wherever they stand, as `--name value` or `--name=value`; a switch has no value. Whether the verb has
- * them is for `optionFaults` to say.
+ * Parses options at any position, written as `--name value` or `--name=value`. A switch has no value.
+ * `validateCliOptions` checks whether the verb supports the options.
  */
 export function argumentsOf(args: readonly string[], switches: readonly string[]): Arguments {
   const named = args.flatMap((arg) => /^--([^=]+)/.exec(arg)?.[1] ?? [])
@@ -42,7 +42,7 @@ export function argumentsOf(args: readonly string[], switches: readonly string[]
   return { operands, options }
 }
 
-/** What is wrong with options: a name that is unknown, with the one that was probably meant; a missing value. */
+/** Returns an error for each unknown option (with a suggested spelling), missing value or unexpected value. */
 export function optionFaults(options: Options, known: readonly string[], switches: readonly string[] = []): Fault[] {
   return Object.entries(options).flatMap(([name, value]): Fault[] => {
     const path = name.startsWith('-') ? name : `--${name}`
@@ -56,7 +56,7 @@ export function optionFaults(options: Options, known: readonly string[], switche
 
 const dashed = (names: readonly string[]) => names.map((name) => `--${name}`).join(', ')
 
-/** Asks whether a misspelt name means one of those that are most like it; undefined where none is. */
+/** Returns a "Did you mean …?" question with the names most similar to `given`, or undefined if no name is similar. */
 export function meant(given: string, names: readonly string[], before: string = ''): string | undefined {
   const found = alike(given, names).map((name) => `${before}${name}`)
   return found.length === 0 ? undefined : formatSuggestions(found)

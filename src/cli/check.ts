@@ -9,7 +9,6 @@ import { InputError, scenarioFrom } from './input.ts'
 import { writeLine } from './output.ts'
 import { Progress } from './progress.ts'
 
-/** The greatest value of each bound. */
 const MOST: Readonly<Bounds> = {
   depth: 10_000,
   states: 20_000_000,
@@ -40,7 +39,9 @@ export const checkOptions: Readonly<Record<string, Option>> = {
   ),
 }
 
-/** `check FILE`: tries every order of events; exits with 1 where one of them breaks a property. */
+/**
+ * `check FILE`: runs the model checker on every order of events. Exits with status 1 if an order violates a property.
+ */
 export async function check(source: string, options: Options): Promise<number> {
   const progress = new Progress()
   const scenario = await scenarioFrom(source)

@@ -15,10 +15,10 @@ import {
 import type { WordTable } from '../protocols/mapreduce/wordTable.ts'
 import type { ThreadTask } from './countThread.ts'
 
-/** More threads wait for the one that reads. */
+/** Additional threads would only wait for the thread that reads the file. */
 const MAX_THREADS = 8
 
-/** Counts on all cores; undefined where the text turns out to be no UTF-8. */
+/** Counts words on all cores. Returns undefined if the text is not valid UTF-8. */
 export async function countParallel(
   source: Source,
   how: How,
@@ -47,7 +47,10 @@ function threadOf(worker: Worker, how: How) {
   return thread.work
 }
 
-/** The package has the thread's code in JavaScript. From the sources, a thread must first learn to read TypeScript. */
+/**
+ * The package contains the worker as JavaScript. When running from source, the worker must first register the
+ * TypeScript loader.
+ */
 function newWorker(): Worker {
   if (!import.meta.url.endsWith('.ts')) return new Worker(new URL('countThread.js', import.meta.url))
   const [tsx, code] = ['tsx/esm/api', './countThread.ts'].map((name) => import.meta.resolve(name))

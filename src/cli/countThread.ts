@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { parentPort } from 'node:worker_threads'
 import { type Counted, type CountTask, type Done, type How, PieceCounter } from '../protocols/mapreduce/countPieces.ts'
 
-/** A piece to count: the message to a thread. */
+/** The message that asks a worker to count the words in one piece of the text. */
 export interface ThreadTask extends CountTask {
   readonly how: How
 }

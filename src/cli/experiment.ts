@@ -7,7 +7,7 @@ import { InputError, readInput } from './input.ts'
 import { writeLine } from './output.ts'
 import { Progress } from './progress.ts'
 
-/** What every experiment takes beside its own parameters. */
+/** The option that every experiment accepts in addition to its own parameters. */
 const SWEEP: Readonly<Record<string, Option>> = {
   sweep: {
     means:
@@ -16,8 +16,8 @@ const SWEEP: Readonly<Record<string, Option>> = {
 }
 
 /**
- * `experiment NAME --key value …`: runs an experiment and prints its result. `--sweep 1` runs it once for each value
- * of its first sweep and prints a result a line. An empty name lists them all.
+ * `experiment NAME --key value …`: runs an experiment and prints its result. `--sweep 1` runs the experiment once for
+ * each value of its first sweep and prints one result per line. An empty name lists all experiments.
  */
 export async function experiment(name: string, options: Options): Promise<number> {
   if (name === '') {
@@ -39,7 +39,7 @@ export async function experiment(name: string, options: Options): Promise<number
   return 0
 }
 
-/** The options of an experiment; the list of them all has none. */
+/** Returns the command-line options of an experiment. Without a name, there are no options. */
 export async function experimentOptions(name: string | undefined): Promise<Readonly<Record<string, Option>>> {
   if (name === undefined) return {}
   const { parameters } = await experimentCalled(name)
@@ -60,7 +60,7 @@ async function experimentCalled(name: string): Promise<Experiment> {
   throw new InputError([{ path: name, text: `unknown experiment. ${others}` }])
 }
 
-/** The values of each run of a sweep, which is given by its number from 1. */
+/** Returns the parameter values for each run of a sweep. `given` is the sweep's number, starting at 1. */
 function sweptPoints(experiment: Experiment, given: string, values: Values): readonly Values[] {
   const { name, sweeps = [] } = experiment
   const sweep = /^\d{1,3}$/.test(given) ? sweeps[Number(given) - 1] : undefined
@@ -77,7 +77,7 @@ function sweptPoints(experiment: Experiment, given: string, values: Values): rea
   throw new InputError([{ path: 'sweep', text }])
 }
 
-/** The list entry of an experiment: what its parameters are and take. */
+/** Returns an experiment's entry in the list of experiments, including its parameters and their allowed values. */
 function described({ name, title, summary, parameters, sweeps = [] }: Experiment) {
   return {
     name,

@@ -19,7 +19,7 @@ VERB --help lists the options of a verb. experiment NAME --help lists the option
 Exit status: 0 success; 1 an "expect" entry of the scenario failed; 2 invalid input; 3 internal error;
 4 the output could not be written.`
 
-/** What `VERB --help` prints, with the options that the verb has for this operand. */
+/** Returns the output of `VERB --help`, which lists the verb's options for the given operand. */
 export function helpOf(
   name: string,
   verb: Verb,

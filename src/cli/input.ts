@@ -14,7 +14,7 @@ import { meant } from './arguments.ts'
 import { locate, publicFile, scenarioNames } from './place.ts'
 import { printWarnings } from './printWarnings.ts'
 
-/** The input cannot be used; nothing has been written to standard output. */
+/** Thrown for invalid input, before anything has been written to standard output. */
 export class InputError extends Error {
   readonly faults: readonly Fault[]
 
@@ -25,14 +25,14 @@ export class InputError extends Error {
 }
 
 /**
- * The text of a file, or of standard input for `-`, in whatever encoding it has; standard error says what the user should
- * know of that. Throws an InputError when it cannot be read, or has more than `max` bytes.
+ * Reads the text of a file, or of standard input for `-`, and detects its encoding. Notes about the encoding go to
+ * standard error. Throws an InputError if the input cannot be read or has more than `max` bytes.
  */
 export async function readInput(file: string, max: number = MAX_CHARACTERS): Promise<string> {
   return understood(file, decode(await readBytes(file, max))).text
 }
 
-/** The same as the bytes of UTF-8. */
+/** Like `readInputText`, but returns the text as UTF-8 bytes. */
 export async function readUtf8(file: string, max: number): Promise<Uint8Array> {
   return understood(file, decodeToUtf8(await readBytes(file, max))).bytes
 }
@@ -64,12 +64,12 @@ function whyUnread(file: string, code: string | undefined): string {
   if (code === 'EISDIR') return 'this is a folder, not a file'
   if (code === 'EACCES') return 'you do not have permission to read this file'
   if (code !== 'ENOENT') return `the file cannot be read (${code})`
-  // With a folder it is the user's own file.
+  // A path with a folder refers to the user's own file, so no built-in scenario is suggested.
   const question = file.includes('/') ? undefined : meant(basename(file, '.json'), scenarioNames())
   return `file not found${question === undefined ? '' : `. ${question}`}`
 }
 
-/** Standard input, up to the size of the largest file that is read. */
+/** Reads all of standard input. Throws an InputError if it has more than `max` bytes. */
 async function readStandardInput(max: number): Promise<Buffer<ArrayBuffer>> {
   const chunks: Buffer[] = []
   let size = 0
@@ -95,9 +95,11 @@ export function tooLarge(name: string, size: number, max: number): InputError {
 const cpuTime_ms = (): number => process.cpuUsage().user / 1000
 
 /**
- * The scenario in `source`. Throws an InputError with all its faults; writes its warnings to standard error.
+ * Parses and prepares the scenario in `source`. Throws an InputError with all validation errors, and writes warnings to
+ * standard error.
  *
- * With `hasTimeLimit`, each user function has a time limit over all its tasks. That suits a process that runs one job once.
+ * With `hasTimeLimit`, each user function has one time limit for all its tasks together. This suits a process that runs
+ * one job once.
  */
 export async function scenarioFrom(
   source: string,

@@ -2,12 +2,12 @@ import { toJsonSchema } from '@valibot/to-json-schema'
 import { SCHEMA } from '../engine/scenario/scenario.ts'
 import { formats, loadAllProtocols } from '../protocols/registry.ts'
 
-/** Checks that JSON Schema cannot say; reading a scenario still makes them. */
+/** Checks that JSON Schema cannot express. The scenario parser still performs them. */
 const BEYOND_JSON_SCHEMA = ['check', 'finite']
 
 type JsonSchema = Readonly<Record<string, unknown>>
 
-/** The format of scenarios as one JSON Schema, so that an editor completes and checks them. */
+/** Returns the scenario format as one JSON Schema, which editors use for completion and validation. */
 export async function scenarioJsonSchema() {
   await loadAllProtocols()
   const labs = Object.entries(formats).map(([lab, format], i) => {
@@ -17,7 +17,7 @@ export async function scenarioJsonSchema() {
       ignoreActions: BEYOND_JSON_SCHEMA,
     })
     const { properties } = schema as { properties: Record<string, JsonSchema> }
-    // What may happen besides are actions, too: their schema stands once.
+    // The entries of `may` are also actions, so they refer to the action schema instead of repeating it.
     const may = { ...properties.may, items: { $ref: `#/oneOf/${i}/properties/actions/items` } }
     return { title: `A scenario for the ${lab} lab`, ...schema, properties: { ...properties, may } }
   })

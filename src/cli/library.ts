@@ -18,7 +18,7 @@ import { judge } from './linearizable.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 import { stepTeller } from './traceStep.ts'
 
-// What `import … from 'clusterscope'` gives. docs/library.md describes it.
+// The public API of the `clusterscope` package. See docs/library.md.
 
 export type {
   HistoryJudgement,
@@ -35,8 +35,8 @@ export type {
 /**
  * Runs a scenario to its end.
  *
- * @param scenario the text of a scenario file, or the object that it holds. A bad one rejects with an Error that
- * has a line for each fault, and a list of them as `faults`.
+ * @param scenario the text of a scenario file, or the parsed object. If the scenario is invalid, the promise rejects
+ * with an Error whose message has one line per validation error and whose `faults` field lists these errors.
  * @returns the object that `run FILE` prints.
  */
 export async function run(scenario: string | object, { violations }: RunOptions = {}): Promise<RunResult> {
@@ -44,7 +44,7 @@ export async function run(scenario: string | object, { violations }: RunOptions 
   return simulate(protocolOf(checked.lab), checked, { violations, onSkippedActions: warnOfSkippedActions })
 }
 
-/** Runs a scenario, given as to `run`, and remembers every step. */
+/** Runs a scenario and records every step. Takes the same arguments as `run`. */
 export async function record(scenario: string | object, { violations }: RunOptions = {}): Promise<RecordedRun> {
   const checked = await scenarioFrom(textOf(scenario), { printsWarnings: false })
   const protocol = protocolOf(checked.lab)
@@ -72,7 +72,7 @@ export async function record(scenario: string | object, { violations }: RunOptio
   }
 }
 
-/** Lists the probable mistakes in a scenario, given as to `run`, without running it. Rejects as `run` does. */
+/** Lists the probable mistakes in a scenario without running it. Accepts and rejects the same scenarios as `run`. */
 export async function warnings(scenario: string | object): Promise<readonly ScenarioWarning[]> {
   const source = textOf(scenario)
   const parsed = await readScenario(source)
@@ -81,11 +81,12 @@ export async function warnings(scenario: string | object): Promise<readonly Scen
 }
 
 /**
- * Judges whether a history of registers is linearizable.
+ * Checks whether a history of register operations is linearizable.
  *
  * @param history operations in any order, or the text of a file that `linearizable FILE` reads.
- * @param options `initial`: what a key holds before its first put; else NIL.
- * @returns the object that `linearizable FILE` prints. Throws as `run` rejects.
+ * @param options `initial` is the value of a key before its first put. The default is NIL.
+ * @returns the object that `linearizable FILE` prints. Invalid input throws the same kind of Error that `run` rejects
+ * with.
  */
 export function linearizability(
   history: string | readonly Operation[],

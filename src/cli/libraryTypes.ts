@@ -1,6 +1,6 @@
-// The types that the library of the package gives and takes. Published as they are, so nothing is imported here.
+// The public types of the library. This file is published unchanged, so it must not import anything.
 
-/** A node: a number on a Chord ring, a name elsewhere. */
+/** The name of a node: a number on a Chord ring, and a string in other labs. */
 export type NodeName = string | number
 
 export interface RunOptions {
@@ -8,13 +8,13 @@ export interface RunOptions {
   readonly violations?: boolean
 }
 
-/** What a finished run comes to: the object that `run FILE` prints. */
+/** The result of a finished run. `run FILE` prints this object. */
 export interface RunResult {
   readonly lab: string
   readonly steps: number
   /** Virtual time of the last step, in microseconds. */
   readonly time_us: number
-  /** The same for the same scenario, on every machine. */
+  /** A hash of the run. The same scenario gives the same hash on every machine. */
   readonly hash: string
   readonly properties: Readonly<Record<string, 'holds' | 'violated' | 'undecided'>>
   /**
@@ -22,19 +22,19 @@ export interface RunResult {
    * `null` if the steps were not checked: see `RunOptions`.
    */
   readonly violations: readonly { readonly property: string; readonly step: number }[] | null
-  /** What was left undone and why, with the actions that would help. */
+  /** Work that did not finish, with the reason and the actions that would let it finish. */
   readonly stuck: readonly {
     readonly says: string
     readonly remedy: readonly { readonly do: string; readonly [field: string]: unknown }[]
   }[]
-  /** The expectations of the scenario. */
+  /** The scenario's expectations and whether each was met. */
   readonly expect: readonly {
     readonly property: string
     readonly outcome: string
     readonly actual: string
     readonly met: boolean
   }[]
-  /** What the lab adds: `nodes` and `operations` of Chord, `output` of MapReduce … */
+  /** Lab-specific fields, such as Chord's `nodes` and `operations` or MapReduce's `output`. */
   readonly [field: string]: unknown
 }
 
@@ -47,15 +47,15 @@ export interface ScenarioWarning {
   readonly text: string
 }
 
-/** One step of a run: a line that `trace FILE` prints. */
+/** One step of a run. `trace FILE` prints one such object per line. */
 export interface TraceStep {
-  /** Steps count from 1. */
+  /** The step number, starting at 1. */
   readonly index: number
   /** Virtual time, in microseconds. */
   readonly time_us: number
-  /** What happened, such as `message`, `timer`, `command` or `crash`. */
+  /** The kind of event, such as `message`, `timer`, `command` or `crash`. */
   readonly kind: string
-  /** The node that it happened to. */
+  /** The node at which the event happened. */
   readonly node: NodeName | null
   /** The sender of the message. */
   readonly from: NodeName | null
@@ -63,12 +63,12 @@ export interface TraceStep {
   readonly message: { readonly id: number; readonly label: string; readonly [field: string]: unknown } | null
   /** The command that the scenario gave the node. */
   readonly command: unknown
-  /** The procedure of the pseudo-code that ran, and its last line. */
+  /** The pseudocode procedure that ran. `line` is the last line that it executed. */
   readonly listing: string | null
   readonly line: string | null
   /** The last condition that was evaluated, with its outcome: `50 ∈ (44, 58) → true`. */
   readonly condition: string | null
-  /** The step in words. */
+  /** A sentence that describes the step. */
   readonly says: string
   /** The fields of the node's state that changed. */
   readonly changes: readonly {
@@ -76,10 +76,12 @@ export interface TraceStep {
     readonly field: string
     readonly before: unknown
     readonly after: unknown
-    /** The field is large: `before` and `after` hold the entries that differ, by name or by place in the list. */
+    /**
+     * Set if the field is large. `before` and `after` then hold only the entries that differ, by key or by list index.
+     */
     readonly partial?: true
   }[]
-  /** The messages that it sent; `arrives_us` is null where one was lost at once. */
+  /** The messages that the step sent. `arrives_us` is null if the message was lost immediately. */
   readonly sent: readonly {
     readonly id: number
     readonly to: NodeName | undefined
@@ -90,52 +92,67 @@ export interface TraceStep {
   readonly causedBy: number | null
   /** The label of the milestone at this step. */
   readonly mark: string | null
-  /** Its id, which a key step can give as `at`. For the second occurrence of an id, append ` #2`. */
+  /** The milestone's id, which a key step can give as `at`. For the second occurrence of an id, append ` #2`. */
   readonly mark_id: string | null
 }
 
-/** A run that remembers every step. */
+/** A finished run with all its steps. */
 export interface RecordedRun {
-  /** Everything that happened, in order. */
+  /** All steps of the run, in order. */
   readonly steps: readonly TraceStep[]
   readonly result: RunResult
-  /** The nodes after so many steps; 0 is the start. Throws a RangeError where the run has no such step. */
+  /**
+   * Returns the nodes after the given step. Step 0 is the initial state. Throws a RangeError if the run has no such
+   * step.
+   */
   nodesAfter(step: number): readonly RecordedNode[]
 }
 
 export interface RecordedNode {
   readonly node: NodeName
   readonly status: 'up' | 'crashed' | 'stopped'
-  /** Everything that the node knows, as plain data. */
+  /** The node's complete state, as plain data. */
   readonly state: unknown
 }
 
-/** A client, a key or a value of a history: what is written differently is different. */
+/**
+ * A client, key or value in a history. Two scalars are equal only if they are written identically, so 1 differs from
+ * "1".
+ */
 export type Scalar = string | number | boolean
 
-/** One operation of a history of registers. */
+/** One operation in a history of register operations. */
 export interface Operation {
   readonly client?: Scalar
   readonly do: 'put' | 'get' | 'cas'
-  /** Keys are judged apart. */
+  /** Each key is checked separately. */
   readonly key?: Scalar
-  /** Of a compare-and-set: the value that it replaces. */
+  /** For a compare-and-set, the value that the operation expects to replace. */
   readonly expect?: Scalar | null
-  /** `null`: a get found nothing. */
+  /** The value that was written or read. `null` means that a get found no value. */
   readonly value: Scalar | null
-  /** `false`: it did not happen; of a compare-and-set, that the value was another one. */
+  /**
+   * `false` means that the operation had no effect. For a compare-and-set, it means that the value differed from
+   * `expect`.
+   */
   readonly ok?: boolean
-  /** When it was called and when it returned, in any unit; `null`: nobody knows whether it happened. */
+  /** `call` and `return` are times in any unit. A `return` of `null` means that the outcome is unknown. */
   readonly call: number
   readonly return: number | null
 }
 
 export interface HistoryJudgement {
-  /** `null`: there is nothing to judge, or the search gave up; `why` says which. */
+  /**
+   * Whether the history is linearizable. `null` if there is nothing to check or the search reached its limit; `why`
+   * gives the reason.
+   */
   readonly verdict: boolean | null
-  /** How many there are. */
+  /** The number of operations in the history. */
   readonly operations: number
   readonly why?: string
-  /** An order that explains every answer, or operations that no order explains; `line` counts them from 1. */
+  /**
+   * An order of the operations that explains every result, or a set of operations that no order can explain. `line` is
+   * the operation's position in the input, starting at 1.
+   */
   readonly witness: readonly (Operation & { readonly line: number })[]
 }

@@ -7,7 +7,7 @@ import { InputError, readInput } from './input.ts'
 import { writeJson } from './output.ts'
 import { Progress } from './progress.ts'
 
-/** Configurations that are tried for each key: some seconds. */
+/** Trying this many configurations takes a few seconds. */
 const BOUND = 2_000_000
 
 export const linearizableOptions = {
@@ -17,7 +17,7 @@ export const linearizableOptions = {
   },
 } satisfies Record<string, Option>
 
-/** `linearizable FILE`: judges a history of registers. */
+/** `linearizable FILE`: checks whether a history of register operations is linearizable. */
 export async function linearizable(file: string, options: Options): Promise<number> {
   const progress = new Progress()
   const { json, why } = judge(
@@ -36,8 +36,8 @@ export async function linearizable(file: string, options: Options): Promise<numb
 }
 
 /**
- * The judgement of a history as JSON, with every digit of its numbers; and why there is none. Throws an InputError with
- * all faults.
+ * Checks a history for linearizability. Returns the result as JSON, with numbers at full precision, and the reason if
+ * there is no verdict. Throws an InputError with all validation errors.
  */
 export function judge(
   history: string,
@@ -51,7 +51,7 @@ export function judge(
   return { json: `${JSON.stringify(found).slice(0, -1)},"witness":[${witness.map(jsonOf).join()}]}`, why }
 }
 
-/** An operation as it was given, every digit of its numbers included. */
+/** Formats an operation as JSON exactly as it was given, without rounding its numbers. */
 function jsonOf({ line, given }: PlacedOperation): string {
   const fields = Object.entries({ line, ...given } satisfies GivenOperation & { line: number })
   const known = fields.filter(([, value]) => value !== undefined)

@@ -9,17 +9,18 @@ import { isPackage, version } from './place.ts'
 import { startProgressWatchdog } from './progressWatchdog.ts'
 import { type Verb, verbs } from './verbs.ts'
 
-/** Exit statuses; a verb answers 0, or 1 where an expectation of the scenario fails. */
+/** Exit statuses for errors. A verb itself returns 0, or 1 if an expectation of the scenario fails. */
 const BAD_INPUT = 2
 const OWN_ERROR = 3
 const OUTPUT_FAILED = 4
 
-/** More than this nobody reads. */
+/** Nobody reads a longer list of errors. */
 const MAX_FAULTS = 20
 
 async function main(args: readonly string[]): Promise<number> {
   const [first] = args
-  // Installed, the command by itself is the page. `npm run cli` needs no build, so it explains itself.
+  // Without a verb, the installed command serves the page. `npm run cli` may have no build to serve, so it prints the
+  // usage.
   const isPage = isPackage && (first === undefined || (first.startsWith('--') && !isAsked(first)))
   const [name, ...rest] = isPage ? ['page', ...args] : args
   if (name === '--version' || name === '-v') return say(`${version()}\n`)
@@ -60,7 +61,7 @@ function refuse(text: string): number {
   return BAD_INPUT
 }
 
-/** What an error means to whoever called: the words for standard error, and the exit status. */
+/** Describes an error on standard error and returns the matching exit status. */
 function answerTo(error: unknown): number {
   if (error instanceof InputError) {
     const lines = faultLines(error.faults)
@@ -69,7 +70,7 @@ function answerTo(error: unknown): number {
   }
   if (error instanceof PendingEventLimitError) return refuse(error.message)
   if (error instanceof OutputError) {
-    // A reader such as `head` has seen enough.
+    // The reading process, such as `head`, closed the pipe. This is not an error.
     if (error.code === 'EPIPE') return 0
     console.error(`Cannot write to standard output: ${error.message}`)
     return OUTPUT_FAILED
@@ -78,6 +79,7 @@ function answerTo(error: unknown): number {
   return OWN_ERROR
 }
 
-// Writing rejects where it fails; the event would end the program with a stack.
+// A failed write already rejects its promise. An unhandled `error` event would also crash the program with a stack
+// trace.
 process.stdout.on('error', () => {})
 process.exitCode = await main(process.argv.slice(2)).catch(answerTo)

@@ -1,8 +1,8 @@
 import type { RunResult } from '../engine/run/result.ts'
 
-/** Standard output takes no more: its reader has gone, or the disk is full. */
+/** Thrown when a write to standard output fails, for example because the pipe was closed or the disk is full. */
 export class OutputError extends Error {
-  /** Of the system, such as `EPIPE` or `ENOSPC`. */
+  /** The system error code, such as `EPIPE` or `ENOSPC`. */
   readonly code: string | undefined
 
   constructor({ code, message }: NodeJS.ErrnoException) {
@@ -11,7 +11,7 @@ export class OutputError extends Error {
   }
 }
 
-/** Writes to standard output and waits while its reader is slow. Rejects with an OutputError where it takes no more. */
+/** Writes to standard output and waits for a slow reader. Rejects with an OutputError if the write fails. */
 export function write(text: string | Buffer): Promise<void> {
   return new Promise((written, refused) => {
     process.stdout.write(text, (error) => {
@@ -24,23 +24,26 @@ export function write(text: string | Buffer): Promise<void> {
 /** Writes one JSON line to standard output. */
 export const writeLine = (value: unknown): Promise<void> => writeJson(JSON.stringify(value))
 
-/** The same of a value that is JSON already. */
+/** Like `writeJsonLine`, for a value that is already serialized as JSON. */
 export const writeJson = (json: string): Promise<void> => write(`${json}\n`)
 
-/** Lines are gathered up to so many bytes, and for so long: a write for each costs more than the line. */
+/**
+ * Lines are buffered up to this size and for this long, because one write per line would cost more than producing the
+ * line.
+ */
 const GATHERED = { bytes: 65_536, ms: 50 } as const
-/** So many bytes a character may take. */
+/** One UTF-16 code unit takes at most 3 bytes in UTF-8. */
 const WIDEST = 3
 const NEWLINE = 10
 
-/** Writes many JSON lines: the first at once, those that follow closely together. */
+/** Writes many JSON lines. The first line is written immediately, and lines that follow quickly are batched. */
 export class LineWriter {
-  /** Each line is encoded by itself: to encode many that were put together takes three times as long. */
+  /** Each line is encoded separately. Concatenating the lines before encoding them takes three times as long. */
   #bytes = Buffer.allocUnsafe(2 * GATHERED.bytes)
   #length = 0
   #written_ms = Number.NEGATIVE_INFINITY
 
-  /** Takes a line; says whether it is time to `flush`. */
+  /** Adds a line to the buffer. Returns true if the caller should now call `flush`. */
   add(value: unknown): boolean {
     const line = JSON.stringify(value)
     const most = this.#length + WIDEST * line.length + 1
@@ -54,17 +57,17 @@ export class LineWriter {
     return this.#length >= GATHERED.bytes || performance.now() - this.#written_ms >= GATHERED.ms
   }
 
-  /** Writes what was gathered, and waits while its reader is slow. */
+  /** Writes the buffered lines and waits for a slow reader. */
   async flush(): Promise<void> {
     if (this.#length > 0) await write(this.#bytes.subarray(0, this.#length))
     this.#length = 0
-    // Pipes are written at once, so nothing else had its turn yet: such as Ctrl+C.
+    // Writes to a pipe are synchronous, so yield to the event loop to let it handle events such as Ctrl+C.
     await new Promise(setImmediate)
     this.#written_ms = performance.now()
   }
 }
 
-/** Prints a result; says which expectations failed, and returns the exit status. */
+/** Prints the result, reports failed expectations on standard error, and returns the exit status. */
 export async function finish(result: RunResult): Promise<number> {
   await writeLine(result)
   const failed = result.expect.filter((expectation) => !expectation.met)

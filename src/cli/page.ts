@@ -11,12 +11,12 @@ import { InputError } from './input.ts'
 import { write } from './output.ts'
 import { builtPage } from './place.ts'
 
-/** Only this machine can reach it. */
+/** The server is reachable only from this machine. */
 const HOST = '127.0.0.1'
 const FIRST_PAGE = '#/chord/chord-join-50'
 
 export const pageOptions = {
-  // The same port each time: the browser keeps preferences and scenarios by the address.
+  // The default port is fixed, because the browser stores preferences and scenarios per origin.
   port: { default: '4750', means: 'the port to listen on; if it is in use, a free port is chosen' },
 } satisfies Record<string, Option>
 
@@ -34,7 +34,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 }
 
-/** `page`: serves the built page to this machine and opens it, until Ctrl+C. */
+/** `page`: serves the built app on localhost and opens it in a browser. Runs until the user presses Ctrl+C. */
 export async function page(options: Options): Promise<number> {
   const wanted = options.port ?? pageOptions.port.default
   const port = Number(wanted)
@@ -63,12 +63,12 @@ async function listen(server: Server, port: number): Promise<void> {
   }
 }
 
-/** Answers with the files that are in a folder now, and with nothing else. */
+/** Returns a request handler that serves only the files that are in `folder` at the time of this call. */
 export function answersFrom(folder: string): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
   const files = new Map(filesIn(folder).map((file) => [addressOf(folder, file), file]))
   return async (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff')
-    // A sandboxed frame has no origin of its own, and asks for scripts as a stranger. All that is here is public.
+    // A sandboxed iframe has an opaque origin, so its script requests are cross-origin. All served files are public.
     response.setHeader('Access-Control-Allow-Origin', '*')
     if (request.method !== 'GET' && request.method !== 'HEAD') {
       response.writeHead(405, { Allow: 'GET, HEAD' }).end()
@@ -86,7 +86,7 @@ export function answersFrom(folder: string): (request: IncomingMessage, response
       const { size, mtimeMs } = await stat(file)
       const version = `"${size}-${Math.round(mtimeMs)}"`
       response.setHeader('ETag', version)
-      // The names of assets change with their content; all else may be another file after an update.
+      // Asset names contain a content hash. Any other file may change in an update.
       const forever = path.startsWith('/assets/')
       response.setHeader('Cache-Control', forever ? 'max-age=31536000, immutable' : 'no-cache')
       if (request.headers['if-none-match'] === version) {
@@ -118,7 +118,7 @@ function filesIn(folder: string): string[] {
 const addressOf = (folder: string, file: string) =>
   `/${relative(folder, file).split(sep).map(encodeURIComponent).join('/')}`
 
-/** Opens the user's browser. Where there is none, the address that was printed has to do. */
+/** Opens the URL in the user's browser. If there is no browser, the user can still copy the printed URL. */
 function openInBrowser(address: string): void {
   const { platform, env } = process
   const [program, ...args] =

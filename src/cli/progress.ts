@@ -1,19 +1,22 @@
 import type { AnyProtocol } from '../protocols/registry.ts'
 import { noteProgressReport } from './progressWatchdog.ts'
 
-/** When standard error is no terminal, a line comes so long after the process starts, then each time twice as long after the one before. */
+/**
+ * If standard error is not a terminal, the first line appears this long after the process starts. The interval then
+ * doubles each time.
+ */
 const FIRST_ms = 10_000
 const MOST_ms = 60_000
-/** On a terminal one line changes so often, from the first second on. */
+/** On a terminal, the progress line appears after one second and is then updated at this interval. */
 const CHANGE_ms = 500
 const CLEAR = '\r\u001b[K'
 
-/** Where the words go. */
+/** The stream that receives the progress lines. */
 type Output = { readonly isTTY?: boolean; write(words: string): unknown }
 
 /**
- * Says on standard error how far long work is: on a terminal in one line that changes, elsewhere in a line now and then,
- * so that a log stays short. Quick work says nothing.
+ * Reports the progress of long work on standard error. On a terminal, it updates a single line. Otherwise it prints
+ * lines at growing intervals, to keep logs short. It prints nothing for quick work.
  */
 export class Progress {
   readonly #output: Output
@@ -29,7 +32,7 @@ export class Progress {
     this.#due_ms = this.#isTerminal ? performance.now() + this.#pause_ms : FIRST_ms
   }
 
-  /** How far the work is. `words` are asked for where they are due. */
+  /** Reports the current progress. Calls `getText` only if a line is due. */
   at(words: () => string): void {
     const now_ms = performance.now()
     if (now_ms < this.#due_ms) return
@@ -40,26 +43,28 @@ export class Progress {
     this.#output.write(this.#isTerminal ? `${CLEAR}${words()}` : `${words()}\n`)
   }
 
-  /** The same in percent. */
+  /** Reports the completed fraction (0 to 1) as a percentage. */
   share(share: number): void {
     this.at(() => `${Math.floor(100 * share)}%`)
   }
 
-  /** The work is done: its line on a terminal goes. */
+  /** Clears the progress line from the terminal when the work is done. */
   end(): void {
     if (this.#isShown) this.#output.write(CLEAR)
     this.#isShown = false
   }
 }
 
-/** How far a run is, whose end nobody knows. */
+/** Describes progress in steps and simulated time, because the total length of a run is unknown. */
 export function stepsDone(steps: number, now_us: number): string {
   return `${steps.toLocaleString('en')} steps, ${(now_us / 1e6).toLocaleString('en')} s of simulated time`
 }
 
 const NODES_PER_REPORT = 4096
 
-/** The same protocol, reporting how many nodes it has built. A ring of a million nodes takes seconds to build. */
+/**
+ * Wraps a protocol so that it reports how many nodes it has built. A ring of a million nodes takes seconds to build.
+ */
 export function withSetupProgress(protocol: AnyProtocol, progress: Progress): AnyProtocol {
   return {
     ...protocol,

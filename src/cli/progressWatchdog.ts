@@ -12,7 +12,7 @@ export interface WatchdogTiming {
   readonly poll_ms: number
 }
 
-/** Slightly later than `Progress`, whose lines say more. */
+/** These times are slightly later than those of `CliProgressReporter`, whose lines are more informative. */
 const DEFAULT_TIMING: WatchdogTiming = { first_ms: 10_200, silence_ms: 61_000, poll_ms: 200 }
 
 /** Slots of the shared counters. */

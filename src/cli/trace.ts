@@ -8,7 +8,10 @@ import { Progress, stepsDone, withSetupProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 import { stepTeller } from './traceStep.ts'
 
-/** `trace FILE`: one line a step, as it happens; the last line is what `run` prints. Ctrl+C ends it after a whole line. */
+/**
+ * `trace FILE`: prints one line per step while the scenario runs, and then the result that `run` prints. Ctrl+C stops
+ * the output after a complete line.
+ */
 export async function trace(source: string, isFull: boolean, options: ViolationOptions): Promise<number> {
   const scenario = await scenarioFrom(source, { hasTimeLimit: true })
   const protocol = protocolOf(scenario.lab)
@@ -27,7 +30,7 @@ export async function trace(source: string, isFull: boolean, options: ViolationO
     if (!lines.add(tell(step, sent))) continue
     await lines.flush()
     if (isInterrupted) break
-    // Where the lines themselves are seen, they say how far it is.
+    // On a terminal, the trace lines already show the progress.
     if (!process.stdout.isTTY) progress.at(() => stepsDone(step.index, step.time_us))
   }
   await lines.flush()
@@ -40,10 +43,10 @@ export async function trace(source: string, isFull: boolean, options: ViolationO
     warnOfUnresolvedKeySteps(scenario, result.steps)
     return finish(result)
   }
-  // As if nobody had caught it: who called sees why it ended.
+  // Raise the signal again, so that the parent process can see why this process ended.
   process.kill(process.pid, 'SIGINT')
   return INTERRUPTED
 }
 
-/** What shells make of an end by Ctrl+C. */
+/** The exit status that shells report for a process ended by Ctrl+C (128 + SIGINT). */
 const INTERRUPTED = 130

@@ -6,13 +6,13 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 import type { TraceStep } from './libraryTypes.ts'
 
-/** What is told of a message where it is sent. */
+/** The fields of a message that the sending step reports. */
 type Sent = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>
 
 /**
- * Tells the steps of a run as `trace` prints them, each with the messages that it sent.
+ * Returns a function that converts a step and its sent messages to the object that `trace` prints.
  *
- * @param isFull Large fields are given whole, not only what differs in them.
+ * @param isFull whether to include large fields in full, instead of only their changed entries.
  */
 export function stepTeller(
   protocol: AnyProtocol,
@@ -57,13 +57,13 @@ export function stepTeller(
   }
 }
 
-/** A change of a large field with the entries that differ. */
+/** Reduces the change of a large field to the entries that differ. */
 function withoutTheSame(change: Change): TraceStep['changes'][number] {
   const difference = differingEntries(change.before, change.after)
   return difference === undefined ? change : { ...change, ...difference, partial: true }
 }
 
-/** The last condition that the step evaluated, with its outcome. */
+/** Formats the last condition that the step evaluated, with its outcome. */
 function condition(notes: readonly Note[]): string | null {
   const evaluated = notes.findLast((note) => note.outcome !== undefined)
   return evaluated === undefined ? null : `${evaluated.value} → ${evaluated.outcome}`

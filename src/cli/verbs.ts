@@ -4,12 +4,12 @@ import { readInput } from './input.ts'
 
 type Described = Readonly<Record<string, Option>>
 
-/** A verb of the command line. Its code is loaded when it is called. */
+/** A subcommand of the command line. Its code is loaded on demand. */
 export interface Verb {
-  /** What it takes beside options, such as `FILE`; empty: nothing. */
+  /** The name of the positional argument, such as `FILE`. Empty if the verb takes none. */
   readonly operand: string
   readonly needsOperand: boolean
-  /** What it does, a line each. */
+  /** The help text, one string per line. */
   readonly does: readonly string[]
   /** Options with a value. */
   readonly options?: (operand: string | undefined) => Promise<Described>

@@ -11,12 +11,12 @@ import { writeLine } from './output.ts'
 import { locate } from './place.ts'
 import { Progress } from './progress.ts'
 
-/** The largest file that is counted: the count of a word stays within 32 bits. */
+/** The maximum file size. It keeps the count of any word within 32 bits. */
 const MAX_BYTES = 4_000_000_000
-/** The largest text that is held in memory: from standard input, or in another encoding than UTF-8. */
+/** The maximum size of a text that must be held in memory: standard input, or a file that is not UTF-8. */
 const MAX_HELD_BYTES = 512_000_000
 const LIMITS = { reducers: 1000, top: 1_000_000, split: 512_000_000, partitions: 1_000_000 } as const
-/** A block of HDFS (GFS, SOSP 2003, section 2.5: 64 MB). */
+/** The size of an HDFS block (GFS, SOSP 2003, section 2.5: 64 MB). */
 const BLOCK_BYTES = 64 * 2 ** 20
 const WORDS = { 'as-they-stand': 'asTheyStand', plain: 'plain' } as const
 const PARTITIONERS: readonly string[] = ['hash', 'text', 'firstLetter'] satisfies Partitioner[]
@@ -43,7 +43,7 @@ interface Job {
   readonly words: MapReduceConfig['words']
 }
 
-/** What `wordcount` prints. */
+/** The counts that the `wordcount` verb prints. */
 export interface WordCount {
   readonly bytes: number
   readonly splits: number
@@ -51,7 +51,10 @@ export interface WordCount {
   readonly counters: Readonly<Record<string, number>>
 }
 
-/** `wordcount FILE …`: counts the words of a file as the lab's own map, combine and reduce do. */
+/**
+ * `wordcount FILE …`: counts the words of a file, with the same result as the MapReduce lab's map, combine and reduce
+ * functions.
+ */
 export async function wordcount(file: string, options: Options): Promise<number> {
   const job = jobFrom(options)
   const begun = performance.now()
@@ -63,7 +66,7 @@ export async function wordcount(file: string, options: Options): Promise<number>
   return 0
 }
 
-/** Counts a file in UTF-8 while it is read; undefined where it must be looked at as a whole. */
+/** Counts the words of a UTF-8 file while reading it. Returns undefined if the input must be read into memory first. */
 async function countFile(name: string, job: Job): Promise<WordCount | undefined> {
   const path = locate(name)
   const found = name === '-' ? undefined : statSync(path, { throwIfNoEntry: false })

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { scenarioJsonSchema } from './json-schema.ts'
 
-// `npm run schema`: the file that scenarios name in "$schema", made from the code's own schemas.
+// `npm run schema`: generates the file that scenarios refer to in "$schema" from the schemas in the code.
 const target = new URL('../../public/scenario.schema.json', import.meta.url)
 await writeFile(target, `${JSON.stringify(await scenarioJsonSchema(), null, 2)}\n`)
