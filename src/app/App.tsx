@@ -109,7 +109,7 @@ function Page() {
       <Palette labs={labs} commands={views && [...paneCommands(panes ?? views.panes), ...(views.commands ?? [])]} />
       <Suspense>
         {dialog !== undefined && SMALL_DIALOGS.includes(dialog) && (
-          <SmallDialogs signs={views ? (layer?.views ?? views).signs : NO_SIGNS} />
+          <SmallDialogs signs={views ? (layer?.views ?? views).legend : NO_SIGNS} />
         )}
         {dialog === 'take-along' && <TakeAlong />}
         {lecture && <LectureSlides id={lecture} />}

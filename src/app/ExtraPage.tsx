@@ -50,8 +50,8 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, {
             key={lab.id}
             runs={entry?.runs}
             lab={lab.id}
-            rest={page.rest}
-            keep={(rest) => keepInAddress(page.lab, page.id, rest)}
+            urlState={page.rest}
+            saveUrlState={(rest) => keepInAddress(page.lab, page.id, rest)}
           />
         </PageClaim>
       )}
@@ -65,12 +65,12 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, {
  */
 function useClaim(entry: PageEntry | undefined, rest: string): Sentence | undefined {
   // The mode may be left over from an earlier run, so it applies only during a lecture.
-  const byBeats = usePlayer((player) => player.pace === 'beats') && isInLecture()
+  const byBeats = usePlayer((player) => player.steppingMode === 'beats') && isInLecture()
   const [judged, setJudged] = useState<{ readonly rest: string; readonly claim: Sentence }>()
   useEffect(() => {
     let wanted = byBeats
     const judge = async () => {
-      const page = await entry?.loadBeats?.()
+      const page = await entry?.loadKeySteps?.()
       const beat = page?.beats.find((one) => one.rest === rest)
       if (!wanted || page === undefined || beat === undefined) return
       const holds = claimHolds(beat, await page.facts(rest))

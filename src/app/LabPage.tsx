@@ -43,27 +43,27 @@ interface Props {
   readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabContents, 'scenarios'>>
   readonly views: LabViews
   /** Set when a single layer is shown. Wraps the Why? and What if? panes, which refer to the whole run. */
-  readonly Whole?: ComponentType<{ children: ReactNode }>
+  readonly WholeRunScope?: ComponentType<{ children: ReactNode }>
   /** Content shown above the stage and the sidebar. */
   readonly children?: ReactNode
 }
 
 /** The page for a run of any lab: narration and figure, with the sidebar beside them and the timeline below. */
-export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
+export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Props) {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
   const predicting = useView((view) => view.predicting)
-  const said = useView((view) => view.said)
+  const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
   // In presenter mode, a key step shows only its headline. The stuck notice is for All messages mode.
-  const byBeats = usePlayer((player) => player.pace === 'beats')
+  const byBeats = usePlayer((player) => player.steppingMode === 'beats')
   const pageZoom = useZoom()
   const figure = useRef<HTMLDivElement>(null)
   usePrint(figure)
   const run = useInertWhileAwaited()
   const asksFutures = useAsked((asked) => asked.isOpen)
   const asksWhy = useWhy((why) => why.questions.length > 0)
-  const isLayer = Whole !== Fragment
+  const isLayer = WholeRunScope !== Fragment
   // A single layer of the stack has only some of the milestones.
   useKeyStepNotice(isLayer ? undefined : opened)
   const summaryPlace = useSummaryPlace(isLayer ? undefined : opened)
@@ -75,7 +75,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
   const hasSummary = summaryPlace === 'sidebar' && (!presenting || pane === 'Summary')
   const panes = asksWhy ? [WHY] : asksFutures ? [FUTURES] : hasSummary ? [SUMMARY, ...labPanes] : labPanes
   const isAsking = predicting && !asksFutures && !asksWhy
-  const Around = asksWhy || asksFutures ? Whole : Fragment
+  const Around = asksWhy || asksFutures ? WholeRunScope : Fragment
   const isAlone = panes.length === 0
   const zoom = pageZoom * (isAlone ? ALONE : presenting && (asksFutures || asksWhy) ? BESIDE_ORDERS : 1)
   const hasIntro = opened.cursor === 0 && !predicting && !asksWhy && !asksFutures && views.intro?.isFor(opened)
@@ -91,7 +91,7 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
           data-ready="true"
           data-lab={lab.id}
           data-presenting={presenting || undefined}
-          data-recording={opened.recordingOn}
+          data-recording={opened.isRecording}
           data-step={opened.cursor}
           data-steps={opened.length}
         >
@@ -133,7 +133,12 @@ export function LabPage({ lab, views, Whole = Fragment, children }: Props) {
           )}
           {summaryPlace instanceof HTMLElement && createPortal(<SummaryCard />, summaryPlace)}
           {isAsking && (
-            <LazyPredict opened={opened} figure={figure} railClass={sidebar.rail} loadQuestions={views.loadQuestions} />
+            <LazyPredict
+              opened={opened}
+              figure={figure}
+              sidebarClass={sidebar.rail}
+              loadQuestions={views.loadQuestions}
+            />
           )}
           {!Intro && !isAlone && (presenting || !isAsking) && (
             <Around>

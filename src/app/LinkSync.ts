@@ -29,24 +29,24 @@ export class LinkSync {
   readonly #labs: readonly Lab[]
   #stop: () => void = () => {}
   /** The last valid path that was written to the URL or opened from it. */
-  #written: string | undefined
+  #writtenPath: string | undefined
   /** The run that `#writtenPath` refers to, or that the pending write will refer to. */
-  #shown: Opened | undefined
+  #syncedRun: Opened | undefined
   /** The ID of the layer that is shown, or undefined for the whole run. */
   #layer: string | undefined
-  #waiting: ReturnType<typeof setTimeout> | undefined
+  #writeTimer: ReturnType<typeof setTimeout> | undefined
   /** Incremented for each navigation, so that a slow load cannot overwrite a later one. */
-  #turn = 0
+  #navigationId = 0
   #loading = false
   /** True while this class changes the session itself, so that it ignores its own changes. */
-  #muted = false
+  #isApplyingUrl = false
   #warned: Scenario | undefined
   /** The open scenario if it is too large for a link, and its placeholder path. */
   #unlinked: { readonly path: string; readonly scenario: Scenario } | undefined
   /** The path that was most recently requested. */
-  #wanted: string | undefined
+  #requestedPath: string | undefined
   /** The latest undo entry at the time of the last URL write. */
-  #deed: Deed | undefined
+  #lastUndoEntry: Deed | undefined
 
   constructor(labs: readonly Lab[]) {
     this.#labs = labs
@@ -57,7 +57,7 @@ export class LinkSync {
       const path = pathInAddress()
       // Back fires both popstate and hashchange, so ignore the duplicate. While a link is loading, `#writtenPath` is
       // still the previous path, and Back may return to it.
-      if (path === (this.#loading ? this.#wanted : this.#written)) return
+      if (path === (this.#loading ? this.#requestedPath : this.#writtenPath)) return
       void this.#open(path)
     }
     const flush = () => this.flush()
@@ -66,18 +66,19 @@ export class LinkSync {
     window.addEventListener('pagehide', flush)
     const unsubscribe = [
       useSession.subscribe(({ opened }, before) => {
-        if (opened?.scenario !== before.opened?.scenario) useNotices.getState().leavePlace()
+        if (opened?.scenario !== before.opened?.scenario) useNotices.getState().clearPageNotices()
         if (opened?.tree !== before.opened?.tree || opened?.cursor !== before.opened?.cursor) {
-          useNotices.getState().leaveStep()
+          useNotices.getState().clearStepNotices()
         }
-        this.#follow(opened)
+        this.#onRunChange(opened)
       }),
-      usePlayer.subscribe(({ pace }, before) => {
-        if (pace !== before.pace && !this.#loading && useView.getState().page === undefined) this.#writeSoon()
+      usePlayer.subscribe(({ steppingMode }, before) => {
+        if (steppingMode !== before.steppingMode && !this.#loading && useView.getState().page === undefined)
+          this.#writeSoon()
       }),
       useView.subscribe(({ page, lens }, before) => {
-        if (lens !== before.lens) this.#followZoom(lens?.id)
-        if (nameOf(page) !== nameOf(before.page)) useNotices.getState().leavePlace()
+        if (lens !== before.lens) this.#onLayerChange(lens?.id)
+        if (nameOf(page) !== nameOf(before.page)) useNotices.getState().clearPageNotices()
       }),
     ]
     this.#stop = () => {
@@ -90,24 +91,24 @@ export class LinkSync {
   }
 
   stop(): void {
-    this.#turn++
+    this.#navigationId++
     this.#stop()
-    clearTimeout(this.#waiting)
+    clearTimeout(this.#writeTimer)
   }
 
   /** Performs the pending URL write immediately. */
   flush(): void {
-    if (this.#waiting === undefined) return
-    clearTimeout(this.#waiting)
-    this.#waiting = undefined
-    if (this.#shown !== undefined && !this.#isLeft()) this.#write('replace', this.#shown)
+    if (this.#writeTimer === undefined) return
+    clearTimeout(this.#writeTimer)
+    this.#writeTimer = undefined
+    if (this.#syncedRun !== undefined && !this.#hasUrlChanged()) this.#write('replace', this.#syncedRun)
   }
 
   /**
    * Returns whether the URL has changed and the browser has not fired the event yet. That URL must not be overwritten.
    */
-  #isLeft(): boolean {
-    return this.#written !== undefined && pathInAddress() !== this.#written
+  #hasUrlChanged(): boolean {
+    return this.#writtenPath !== undefined && pathInAddress() !== this.#writtenPath
   }
 
   // ---- From the URL to the session
@@ -118,36 +119,36 @@ export class LinkSync {
   }
 
   async #openPath(found: string): Promise<void> {
-    const turn = ++this.#turn
-    this.#wanted = found
-    clearTimeout(this.#waiting)
-    this.#waiting = undefined
+    const turn = ++this.#navigationId
+    this.#requestedPath = found
+    clearTimeout(this.#writeTimer)
+    this.#writeTimer = undefined
     const path = found.length > MAX_LINK ? found : mendPath(found)
     if (path === HOME) return this.#openHome()
     const lecture = LECTURE.exec(path)?.[1]
     if (lecture !== undefined) return this.#openPage({ kind: 'lecture', id: lecture }, path)
-    if (this.#comesBack(path)) return
+    if (this.#restoreUnlinkedRun(path)) return
     this.#loading = true
-    const page = await this.#pageOf(path)
-    if (turn !== this.#turn) return
+    const page = await this.#findLabPage(path)
+    if (turn !== this.#navigationId) return
     if (page !== undefined) return this.#openPage(page, path)
     const target = await loadTarget(path, this.#labs)
-    if (turn !== this.#turn) return
-    const shown = 'title' in target ? target : await showTarget(target, (show) => this.#showing(turn, show))
-    if (turn !== this.#turn) return
+    if (turn !== this.#navigationId) return
+    const shown = 'title' in target ? target : await showTarget(target, (show) => this.#applyIfCurrent(turn, show))
+    if (turn !== this.#navigationId) return
     this.#loading = false
     const { opened } = useSession.getState()
     // If no run is open, the lab's first scenario or the home page is better than an empty page.
-    const first = this.#firstPath(path)
+    const first = this.#fallbackPath(path)
     if (opened === undefined) await this.#open(path === first ? HOME : first)
     else if ('title' in shown && useView.getState().page?.kind === 'home') this.#openHome()
     if ('title' in shown) {
       const { title, lines, canRetry } = shown
       const action = canRetry ? { label: 'Try again', run: () => void this.#open(path) } : undefined
-      useNotices.getState().show({ kind: 'error', ofPlace: true, title, lines, action })
+      useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, title, lines, action })
     }
     if (opened === undefined || useView.getState().page !== undefined) return
-    this.#shown = opened
+    this.#syncedRun = opened
     // Make the URL match the screen: the last step if the linked step does not exist, or the previous run if the link
     // failed. A renumbered step keeps its old URL until the user moves, because that URL still leads to it.
     if ('title' in shown || !shown.hasMoved) this.#write('replace', opened)
@@ -155,12 +156,12 @@ export class LinkSync {
   }
 
   /** Applies a link's change to the session, unless a later navigation has started. Returns whether it was applied. */
-  #showing(turn: number, show: () => void): boolean {
-    if (turn !== this.#turn) return false
-    this.#muted = true
+  #applyIfCurrent(turn: number, show: () => void): boolean {
+    if (turn !== this.#navigationId) return false
+    this.#isApplyingUrl = true
     show()
-    this.#muted = false
-    this.#shown = useSession.getState().opened
+    this.#isApplyingUrl = false
+    this.#syncedRun = useSession.getState().opened
     return true
   }
 
@@ -179,11 +180,11 @@ export class LinkSync {
   /** Replaces the path in the URL without adding a history entry. */
   #replace(path: string): void {
     if (path !== pathInAddress()) history.replaceState(null, '', `#${path}`)
-    this.#written = pathInAddress()
+    this.#writtenPath = pathInAddress()
   }
 
   /** Returns the lab page for a path of the form `/LAB/PAGE/…`. */
-  async #pageOf(path: string): Promise<Page | undefined> {
+  async #findLabPage(path: string): Promise<Page | undefined> {
     if (path.length > MAX_LINK) return undefined
     const [, lab = '', id = '', ...rest] = path.split('/')
     const named = this.#labs.find((one) => one.id === lab)
@@ -193,10 +194,10 @@ export class LinkSync {
   }
 
   /** Writes the state of a lab page to the URL. Does nothing if another page is now shown. */
-  keepPage(lab: string, id: string, rest: string): void {
+  savePageState(lab: string, id: string, rest: string): void {
     const { page } = useView.getState()
     if (page?.kind !== 'lab' || page.lab !== lab || page.id !== id || page.rest === rest) return
-    if (this.#isLeft()) return
+    if (this.#hasUrlChanged()) return
     const path = `/${lab}/${id}${rest === '' ? '' : `/${rest}`}`
     useView.getState().showPage({ ...page, rest })
     this.#replace(path)
@@ -206,28 +207,28 @@ export class LinkSync {
    * If the path is the placeholder of the open scenario that is too large for a link, shows that run again and returns
    * true.
    */
-  #comesBack(path: string): boolean {
+  #restoreUnlinkedRun(path: string): boolean {
     const { opened } = useSession.getState()
     if (opened === undefined || path !== this.#unlinked?.path) return false
     if (opened.scenario !== this.#unlinked.scenario) return false
-    this.#shown = opened
-    this.#written = path
+    this.#syncedRun = opened
+    this.#writtenPath = path
     this.#loading = false
     useView.getState().showPage(undefined)
     return true
   }
 
   /** Returns the fallback for an invalid link: the lab that it names, or else the home page. */
-  #firstPath(path: string): string {
+  #fallbackPath(path: string): string {
     const named = path.split('/')[1]
     return this.#labs.some(({ id }) => id === named) ? `/${named}` : HOME
   }
 
   // ---- From the session to the URL
 
-  #follow(opened: Opened | undefined): void {
-    if (opened === undefined || this.#muted) return
-    const before = this.#shown
+  #onRunChange(opened: Opened | undefined): void {
+    if (opened === undefined || this.#isApplyingUrl) return
+    const before = this.#syncedRun
     const isOther =
       before === undefined ||
       opened.scenario !== before.scenario ||
@@ -236,53 +237,53 @@ export class LinkSync {
     if (this.#loading) {
       // The user opened another run while a link was loading. The newer request wins.
       if (!isOther) return
-      this.#turn++
+      this.#navigationId++
       this.#loading = false
     }
     if (isOther) {
       this.flush()
-      this.#shown = opened
-      const isFirst = before === undefined && this.#written !== HOME
+      this.#syncedRun = opened
+      const isFirst = before === undefined && this.#writtenPath !== HOME
       this.#write(isFirst || this.#isStillEditing() ? 'replace' : 'push', opened)
     } else {
-      this.#shown = opened
+      this.#syncedRun = opened
       // The end of a recording can add key steps, which changes whether the link must include the mode.
-      const hasEnded = before.recordingOn && !opened.recordingOn
+      const hasEnded = before.isRecording && !opened.isRecording
       const isBehindPage = useView.getState().page !== undefined
       if (!isBehindPage && (opened.cursor !== before.cursor || hasEnded)) this.#writeSoon()
     }
   }
 
   #writeSoon(): void {
-    this.#waiting ??= setTimeout(() => this.flush(), WRITE_EVERY_ms)
+    this.#writeTimer ??= setTimeout(() => this.flush(), WRITE_EVERY_ms)
   }
 
   /** Entering or leaving a layer adds a history entry. */
-  #followZoom(layer: string | undefined): void {
+  #onLayerChange(layer: string | undefined): void {
     this.flush()
     this.#layer = layer
     const { opened } = useSession.getState()
-    if (opened === undefined || this.#muted || useView.getState().page !== undefined) return
-    this.#shown = opened
+    if (opened === undefined || this.#isApplyingUrl || useView.getState().page !== undefined) return
+    this.#syncedRun = opened
     this.#write('push', opened)
   }
 
   /** Edits in quick succession, such as a slider drag, form one undo entry and therefore one history entry. */
   #isStillEditing(): boolean {
-    const last = lastDeed(useSession.getState().deeds)
-    return last !== undefined && last !== this.#deed && last.before === this.#deed?.before
+    const last = lastDeed(useSession.getState().undoHistory)
+    return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before
   }
 
   #write(how: 'push' | 'replace', opened: Opened): void {
     const path = this.#pathOf(opened)
-    this.#deed = lastDeed(useSession.getState().deeds)
+    this.#lastUndoEntry = lastDeed(useSession.getState().undoHistory)
     try {
       if (how === 'push' && path !== pathInAddress()) history.pushState(null, '', `#${path}`)
       this.#replace(path)
     } catch {
       // The browser is throttling URL updates. Try again later with the current step.
-      this.#written = pathInAddress()
-      this.#waiting ??= setTimeout(() => this.flush(), 10 * WRITE_EVERY_ms)
+      this.#writtenPath = pathInAddress()
+      this.#writeTimer ??= setTimeout(() => this.flush(), 10 * WRITE_EVERY_ms)
     }
   }
 

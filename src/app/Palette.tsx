@@ -44,7 +44,7 @@ export function Palette({
   if (!isOpen) return null
   return (
     <Dialog title="Commands" titleIsHidden className={styles.dialog} onClose={close}>
-      {loaded !== undefined && <loaded.List labs={loaded.listed} ofLab={commands} onDone={close} />}
+      {loaded !== undefined && <loaded.List labs={loaded.listed} labCommands={commands} onDone={close} />}
     </Dialog>
   )
 }

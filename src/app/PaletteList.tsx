@@ -11,18 +11,21 @@ import { searchCommands } from './searchCommands.ts'
 
 export interface PaletteListProps {
   readonly labs: readonly ListedLab[]
-  readonly ofLab: readonly LabCommand[] | undefined
+  readonly labCommands: readonly LabCommand[] | undefined
   /** Called when the user chooses a command. */
   onDone(): void
 }
 
 /** The content of the command palette: a search field and the matching commands, in groups. */
-export function PaletteList({ labs, ofLab, onDone }: PaletteListProps) {
+export function PaletteList({ labs, labCommands, onDone }: PaletteListProps) {
   const [query, setQuery] = useState('')
   const input = useRef<HTMLInputElement>(null)
   // `autoFocus` would have no effect, because it runs before the dialog is shown.
   useEffect(() => input.current?.focus(), [])
-  const commands = useMemo(() => listCommands(labs, ofLab).filter(({ id }) => id !== 'palette'), [labs, ofLab])
+  const commands = useMemo(
+    () => listCommands(labs, labCommands).filter(({ id }) => id !== 'palette'),
+    [labs, labCommands],
+  )
   const found = searchCommands(commands, query)
   const groups = groupsOf(found, query)
 

@@ -25,8 +25,8 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   // The model checker's result appears in the invariants pane, wherever the user started the search.
   useEffect(
     () =>
-      useCanBreak.subscribe(({ asked }, before) => {
-        if (asked && !before.asked) useSidebar.getState().reveal('Checks')
+      useCanBreak.subscribe(({ target }, before) => {
+        if (target && !before.target) useSidebar.getState().reveal('Checks')
       }),
     [],
   )

@@ -12,7 +12,7 @@ const SIGNS: readonly Sign[] = [
       </>
     ),
     name: 'Circle',
-    means: 'a node; a double circle marks the selected node',
+    meaning: 'a node; a double circle marks the selected node',
   },
   {
     drawing: (
@@ -23,7 +23,7 @@ const SIGNS: readonly Sign[] = [
       </>
     ),
     name: 'Dashed or crossed circle',
-    means: 'a node that is joining (dashed) or has crashed (crossed)',
+    meaning: 'a node that is joining (dashed) or has crashed (crossed)',
   },
   {
     drawing: (
@@ -35,7 +35,7 @@ const SIGNS: readonly Sign[] = [
       </>
     ),
     name: 'Rounded label',
-    means: 'a message in flight; the dotted line leads to its receiver',
+    meaning: 'a message in flight; the dotted line leads to its receiver',
   },
   {
     drawing: (
@@ -48,7 +48,7 @@ const SIGNS: readonly Sign[] = [
       </>
     ),
     name: 'Yellow highlight',
-    means: 'a value that changes in this step (old → new)',
+    meaning: 'a value that changes in this step (old → new)',
   },
   {
     drawing: (
@@ -58,7 +58,7 @@ const SIGNS: readonly Sign[] = [
       </>
     ),
     name: 'Diamond or page icon',
-    means: 'a key or value (diamond), or a block of data (page)',
+    meaning: 'a key or value (diamond), or a block of data (page)',
   },
 ]
 
@@ -66,13 +66,13 @@ const SIGNS: readonly Sign[] = [
 export function Signs({ own }: { own: readonly Sign[] }) {
   return (
     <ul className={styles.signs}>
-      {[...SIGNS, ...own].map(({ drawing, name, means }) => (
+      {[...SIGNS, ...own].map(({ drawing, name, meaning }) => (
         <li key={name}>
           <svg width="64" height="32" viewBox="0 0 64 32" aria-hidden="true">
             {drawing}
           </svg>
           <span>
-            <b>{name}</b>: {means}
+            <b>{name}</b>: {meaning}
           </span>
         </li>
       ))}

@@ -18,7 +18,7 @@ export function Stuck({ opened, views, presenting }: { opened: Opened; views: La
   const { scenario } = tree.branch(branch)
   const { complete, length } = recording
   const fault = useMemo(
-    () => (complete ? protocol.ownFault?.(recording.frame(length)) : undefined),
+    () => (complete ? protocol.userCodeFailure?.(recording.frame(length)) : undefined),
     [complete, protocol, recording, length],
   )
   const atEnd = useMemo(
@@ -26,7 +26,7 @@ export function Stuck({ opened, views, presenting }: { opened: Opened; views: La
     [isAtEnd, protocol, frame, scenario],
   )
   const [first, ...others] = fault === undefined ? atEnd : [fault]
-  const breach = useBreach(opened, isAtEnd, views.breachWords)
+  const breach = useBreach(opened, isAtEnd, views.describeViolation)
   const labRemedy = first && views.remedy?.(opened)
   const remedy = labRemedy ?? first?.remedy
   const doIt = () => {

@@ -7,7 +7,7 @@ export const challengePane: Pane = {
   label: 'Goal',
   Content: ChallengePane,
   kind: 'state',
-  isFor: ({ goal }) => goal !== undefined,
+  appliesTo: ({ goal }) => goal !== undefined,
   tabbed: true,
-  projected: true,
+  showsInPresenterMode: true,
 }

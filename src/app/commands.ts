@@ -158,7 +158,7 @@ export function stepCommand(step: number): Command {
     group: 'steps',
     keys: [],
     run: () => seek(opened()?.recording.stopAt(step)),
-    enabled: () => step <= (opened()?.recording.placeOf(length()) ?? -1),
+    enabled: () => step <= (opened()?.recording.timelinePositionOf(length()) ?? -1),
   }
 }
 

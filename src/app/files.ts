@@ -41,11 +41,11 @@ export async function openFiles(files: readonly File[]): Promise<void> {
 }
 
 async function openFile(file: File, others: readonly File[], isWanted: () => boolean): Promise<void> {
-  const { show, leavePlace } = useNotices.getState()
+  const { show, clearPageNotices } = useNotices.getState()
   // Dismiss the errors about the previous file.
-  leavePlace()
+  clearPageNotices()
   const refuse = (lines: readonly string[]) =>
-    show({ kind: 'error', ofPlace: true, title: `Could not open ${file.name}`, lines })
+    show({ kind: 'error', clearsOnNavigation: true, title: `Could not open ${file.name}`, lines })
   let text: string
   let parsed: ParseResult | PagePlace
   try {
@@ -95,7 +95,7 @@ function replaceInput(scenario: Scenario): boolean {
   const { opened, edit } = useSession.getState()
   if (opened?.scenario.lab !== scenario.lab || useView.getState().page !== undefined) return false
   stopMotion()
-  useView.getState().follow(undefined)
+  useView.getState().followWord(undefined)
   return edit(() => scenario, 0, 'text').length === 0
 }
 
@@ -110,8 +110,8 @@ interface PagePlace {
 async function pageReading(file: File): Promise<PagePlace | undefined> {
   const { page } = useView.getState()
   for (const lab of await listLabs(labs)) {
-    for (const { id, ofFile } of lab.pages) {
-      const rest = await ofFile?.(file, page?.kind === 'lab' && page.lab === lab.id && page.id === id)
+    for (const { id, urlStateForFile } of lab.pages) {
+      const rest = await urlStateForFile?.(file, page?.kind === 'lab' && page.lab === lab.id && page.id === id)
       if (rest !== undefined) return { lab: lab.id, page: id, rest }
     }
   }
@@ -121,8 +121,8 @@ async function pageReading(file: File): Promise<PagePlace | undefined> {
 /** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
 async function pageFor(name: string, text: string): Promise<PagePlace | undefined> {
   for (const lab of await listLabs(labs)) {
-    for (const { id, ofText } of lab.pages) {
-      const rest = await ofText?.(name, text)
+    for (const { id, urlStateForText } of lab.pages) {
+      const rest = await urlStateForText?.(name, text)
       if (rest !== undefined) return { lab: lab.id, page: id, rest }
     }
   }
@@ -145,7 +145,7 @@ async function readText(name: string, text: string): Promise<ParseResult> {
   const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
   const { scenario: current, source } = useSession.getState().opened ?? {}
   const isBuiltIn = source?.builtIn !== undefined
-  const made = views.ofText?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
+  const made = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
   return made === undefined ? readScenario(text) : checkScenario(made, formats)
 }
 

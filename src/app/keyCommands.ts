@@ -89,11 +89,11 @@ function inLecture(side: -1 | 1, steps: Pick<Command, 'run' | 'enabled'>): Pick<
     !isAwaited() && ((besidePageBeat(side) ?? besideStop(side)) !== undefined || (side > 0 && isLastStop()))
   const isOver = () =>
     pageBeats() !== undefined ||
-    (side > 0 ? !player().isAhead() && (!steps.enabled() || player().beatsAreOver()) : !steps.enabled())
+    (side > 0 ? !player().isWaitingForRecording() && (!steps.enabled() || player().isPastKeySteps()) : !steps.enabled())
   return {
     run: () => (isOver() && leads() ? goOn(side) : steps.run()),
     // If the run is still being recorded, the command waits for the next step.
-    enabled: () => steps.enabled() || leads() || (side > 0 && player().isAhead()),
+    enabled: () => steps.enabled() || leads() || (side > 0 && player().isWaitingForRecording()),
   }
 }
 
@@ -146,15 +146,15 @@ export const keyCommands: readonly Command[] = [
     title: 'Next question',
     group: 'steps',
     keys: ['n'],
-    run: () => useAsking.getState().goOn?.(),
-    enabled: () => useAsking.getState().goOn !== undefined,
+    run: () => useAsking.getState().goToNextQuestion?.(),
+    enabled: () => useAsking.getState().goToNextQuestion !== undefined,
   },
   {
     id: 'pace',
     title: 'Switch mode: Key steps or All messages',
     group: 'steps',
     keys: ['b'],
-    run: () => player().setPace(player().pace === 'beats' ? 'events' : 'beats'),
+    run: () => player().setSteppingMode(player().steppingMode === 'beats' ? 'events' : 'beats'),
     enabled: hasBeats,
   },
   {
@@ -163,7 +163,7 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['Shift+ArrowRight'],
     repeats: true,
-    run: () => player().forwardOtherwise(),
+    run: () => player().forwardInOtherMode(),
     enabled: () => hasBeats() && canStepForward(),
   },
   {
@@ -172,7 +172,7 @@ export const keyCommands: readonly Command[] = [
     group: 'steps',
     keys: ['Shift+ArrowLeft'],
     repeats: true,
-    run: () => player().backOtherwise(),
+    run: () => player().backInOtherMode(),
     enabled: () => hasBeats() && cursor() > 0,
   },
   {
@@ -244,7 +244,7 @@ export const keyCommands: readonly Command[] = [
       'toEnd',
       () => seek(Number.POSITIVE_INFINITY),
       // The cursor may be at the last recorded step while the recording continues.
-      () => cursor() < length() || opened()?.recordingOn === true,
+      () => cursor() < length() || opened()?.isRecording === true,
     ),
   },
   {
@@ -254,7 +254,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Mod+z'],
     repeats: true,
     run: undo,
-    enabled: () => isOpen() && lastDeed(useSession.getState().deeds) !== undefined,
+    enabled: () => isOpen() && lastDeed(useSession.getState().undoHistory) !== undefined,
   },
   {
     id: 'redo',
@@ -263,7 +263,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Mod+Shift+z', 'Mod+y'],
     repeats: true,
     run: redo,
-    enabled: () => isOpen() && nextDeed(useSession.getState().deeds) !== undefined,
+    enabled: () => isOpen() && nextDeed(useSession.getState().undoHistory) !== undefined,
   },
   {
     id: 'futures',
@@ -359,8 +359,8 @@ export const keyCommands: readonly Command[] = [
     title: 'Stop following the word in MapReduce',
     group: 'view',
     keys: ['Escape'],
-    run: () => useView.getState().follow(undefined),
-    enabled: () => isOpen() && useView.getState().followed !== undefined,
+    run: () => useView.getState().followWord(undefined),
+    enabled: () => isOpen() && useView.getState().followedWord !== undefined,
   },
   {
     id: 'leave-layer',
@@ -426,7 +426,7 @@ export const keyCommands: readonly Command[] = [
     title: 'Reset zoom',
     group: 'view',
     keys: ['0'],
-    run: () => useCamera.getState().controls?.home(),
+    run: () => useCamera.getState().controls?.resetZoom(),
     enabled: canZoom,
   },
   {

@@ -76,7 +76,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
     return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
   }
-  const first = (isEmbedded && lab.firstInEmbed) || lab.first
+  const first = (isEmbedded && lab.firstInEmbed) || lab.firstScenario
   const name = link.scenario.kind === 'first' ? first : link.scenario.name
   const file = lab.scenarios.find((one) => one.name === name)
   if (file === undefined) return unknownScenario(lab, name)

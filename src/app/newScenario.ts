@@ -7,15 +7,15 @@ import { askFor } from './asked.ts'
 import { openScenario } from './openScenario.ts'
 
 /** Opens an almost empty custom scenario. Actions that the user performs at the end of the run are added to it. */
-export function newScenario({ blank }: Pick<LabContents, 'blank'>): Promise<void> {
+export function newScenario({ blankScenario }: Pick<LabContents, 'blankScenario'>): Promise<void> {
   return askFor(async (isWanted) => {
-    const loaded = await loadBuiltIn(blank)
+    const loaded = await loadBuiltIn(blankScenario)
     if (!isWanted()) return
     if (!loaded.ok) {
       useNotices.getState().show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })
       return
     }
-    usePlayer.getState().setPace('events')
+    usePlayer.getState().setSteppingMode('events')
     await openScenario(loaded.scenario, { builtIn: undefined })
   })
 }

@@ -45,14 +45,14 @@ export async function openScenario(
     const opening = useSession.getState().open(placed.scenario, source, place)
     // The selected node and the followed word belong to the previous scenario.
     useView.getState().select(undefined)
-    useView.getState().follow(undefined)
+    useView.getState().followWord(undefined)
     useView.getState().showPage(undefined)
     arrive()
     const opened = await opening
     if (placed.strays.length > 0 && useSession.getState().opened?.scenario === placed.scenario) {
       useNotices.getState().show({
         kind: 'info',
-        ofPlace: true,
+        clearsOnNavigation: true,
         title: 'Could not reproduce the saved run exactly',
         lines: placed.strays.map(
           ({ at_step }) =>

@@ -11,7 +11,7 @@ export async function openStoredScenario(written: Scenario, isWanted: () => bool
   void openLesson()
   if (lines.length > 0 && isWanted()) {
     const title = 'This file was converted from an earlier version of Clusterscope'
-    useNotices.getState().show({ kind: 'info', ofPlace: true, title, lines })
+    useNotices.getState().show({ kind: 'info', clearsOnNavigation: true, title, lines })
   }
   return true
 }

@@ -10,9 +10,9 @@ const view = () => useView.getState()
 
 /** Returns commands that bring a pane to the front or, in presenter mode, show it beside the figure. */
 export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
-  const canShow = ({ isFor }: Pane) => {
+  const canShow = ({ appliesTo }: Pane) => {
     const opened = shownRun()
-    const isMeant = opened !== undefined && (isFor?.(opened.scenario) ?? true)
+    const isMeant = opened !== undefined && (appliesTo?.(opened.scenario) ?? true)
     return isMeant && view().page === undefined && window.innerWidth >= WIDE
   }
   const show = (pane: Pane): LabCommand => ({
@@ -24,7 +24,8 @@ export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
       useSidebar.getState().reveal(pane.id)
     },
     enabled: () =>
-      canShow(pane) && (view().presenting ? pane.projected === true : pane.tabbed === true || pane.id === 'Checks'),
+      canShow(pane) &&
+      (view().presenting ? pane.showsInPresenterMode === true : pane.tabbed === true || pane.id === 'Checks'),
   })
-  return panes.filter(({ tabbed, projected }) => tabbed || projected).map(show)
+  return panes.filter(({ tabbed, showsInPresenterMode }) => tabbed || showsInPresenterMode).map(show)
 }

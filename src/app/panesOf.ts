@@ -16,8 +16,11 @@ export function panesOf(
   wanted: PaneId | undefined,
   isLayer: boolean,
 ): readonly Pane[] {
-  const own = views.panes.filter(({ isFor }) => isFor?.(scenario) ?? true)
-  if (presenting) return own.filter(({ id, kind, projected }) => id === wanted && (projected || kind === 'code'))
+  const own = views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true)
+  if (presenting)
+    return own.filter(
+      ({ id, kind, showsInPresenterMode }) => id === wanted && (showsInPresenterMode || kind === 'code'),
+    )
   // In a challenge the goal fills the sidebar, and the parameters are fixed.
   if (scenario.goal !== undefined) return own.map((pane) => ({ ...pane, tabbed: true }))
   return [

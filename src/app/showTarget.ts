@@ -28,21 +28,21 @@ export interface Followed {
 export async function showTarget(target: Target, change: (show: () => void) => boolean): Promise<Followed | Wrong> {
   const { link, scenario, source } = target
   const isMeant = (state: Snapshot) => isPartOf(target, state)
-  const { opened, deeds } = useSession.getState()
+  const { opened, undoHistory } = useSession.getState()
   const isOpen = opened !== undefined && isMeant(opened)
-  const isKept = opened && deeds.list.some(({ before, after }) => isMeant(before) || isMeant(after))
+  const isKept = opened && undoHistory.entries.some(({ before, after }) => isMeant(before) || isMeant(after))
   const place =
     isOpen || isKept
-      ? { ...(await withNames(link, source.builtIn, scenario)), hasStrays: false }
+      ? { ...(await withNames(link, source.builtIn, scenario)), hasUnmatchedActions: false }
       : await placeOf(link, scenario, source.builtIn)
   if ('kind' in place) return place
-  const { cursor, event, hasStrays } = place
+  const { cursor, event, hasUnmatchedActions } = place
   let opening: ReturnType<typeof openScenario> | undefined
   const isWanted = change(() => {
     if ('tree' in place) opening = openScenario(place.scenario, source, place)
     else {
       stopMotion()
-      if (!isOpen) useSession.getState().recall(isMeant)
+      if (!isOpen) useSession.getState().restoreSnapshot(isMeant)
       useSession.getState().switchTo(link.branch)
       useSession.getState().goTo(cursor)
       useView.getState().showPage(undefined)
@@ -62,15 +62,15 @@ export async function showTarget(target: Target, change: (show: () => void) => b
   if (now?.recording !== recording) return { hasMoved: false }
   if (found !== undefined && found !== cursor && now.cursor === reached) change(() => useSession.getState().goTo(found))
   await setMode(target)
-  if (found === undefined || hasStrays) sayThatRunHasChanged(found === undefined ? cursor : undefined)
+  if (found === undefined || hasUnmatchedActions) sayThatRunHasChanged(found === undefined ? cursor : undefined)
   else if (found > recording.length) sayThatStepIsMissing(found)
-  return { hasMoved: link.isOld && found !== undefined && found !== link.cursor }
+  return { hasMoved: link.usesV1Numbering && found !== undefined && found !== link.cursor }
 }
 
 async function setMode({ link, hasStep }: Target): Promise<void> {
   if (hasStep) return applyLinkedPace(link.pace)
   // A presenter in Key steps mode keeps that mode even in a short run. A lecture keeps either mode.
-  const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().pace === 'beats'
+  const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
   return isInLecture() || isPresentingKeySteps ? goToLessonStart() : openLesson()
 }
 
@@ -96,7 +96,7 @@ function recorded(recording: Recording<unknown>, step: number): Promise<void> {
   return new Promise((resolve) => {
     const isOver = () => {
       const { opened } = useSession.getState()
-      return recording.length >= step || opened?.recording !== recording || !opened.recordingOn
+      return recording.length >= step || opened?.recording !== recording || !opened.isRecording
     }
     if (isOver()) return resolve()
     const stop = useSession.subscribe(() => {
@@ -124,7 +124,7 @@ function sayThatRunHasChanged(step: number | undefined): void {
   const { cursor = 0, recording } = useSession.getState().opened ?? {}
   useNotices.getState().show({
     kind: 'info',
-    ofPlace: true,
+    clearsOnNavigation: true,
     title: 'Could not reproduce the linked run exactly',
     lines: [
       step === undefined
@@ -138,8 +138,8 @@ function sayThatStepIsMissing(step: number): void {
   const { length } = useSession.getState().opened ?? { length: 0 }
   useNotices.getState().show({
     kind: 'error',
-    ofPlace: true,
-    ofStep: true,
+    clearsOnNavigation: true,
+    clearsOnStep: true,
     title: `This run has no step ${step}`,
     lines: [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`],
     action: { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) },

@@ -8,7 +8,7 @@ import type { Opened } from '../store/opened.ts'
 export function useBreach(
   { recording, protocol, cursor, tree, branch }: Opened,
   isAtEnd: boolean,
-  breachWords: LabViews['breachWords'],
+  breachWords: LabViews['describeViolation'],
 ): { says: string; isBroken: boolean } | undefined {
   const isJudged = recording.complete && breachWords !== undefined
   const breaches = useMemo(

@@ -16,6 +16,8 @@ export function useKeyStepNotice(opened: Opened | undefined): void {
     if (recording === undefined || scenario?.beats === undefined || inheritsKeySteps(scenario)) return
     const lines = unresolvedKeyStepWarnings(recording, scenario.beats)
     if (lines.length === 0) return
-    useNotices.getState().show({ kind: 'info', title: 'Some key steps do not occur in this run', lines, ofPlace: true })
+    useNotices
+      .getState()
+      .show({ kind: 'info', title: 'Some key steps do not occur in this run', lines, clearsOnNavigation: true })
   }, [recording, scenario])
 }

@@ -35,7 +35,7 @@ export const openPage = (lab: string, id: string, rest = ''): void =>
 
 /** Saves the state of a lab page in the URL without adding a history entry. */
 export function keepInAddress(lab: string, id: string, rest: string): void {
-  sync?.keepPage(lab, id, rest)
+  sync?.savePageState(lab, id, rest)
 }
 
 /**

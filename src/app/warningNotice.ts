@@ -12,5 +12,5 @@ export function showWarningNotice(tree: BranchTree | undefined, source?: string)
   if (lines.length === 0) return
   useNotices
     .getState()
-    .show({ kind: 'info', title: 'This scenario has warnings', lines, ofPlace: true, isPersistent: true })
+    .show({ kind: 'info', title: 'This scenario has warnings', lines, clearsOnNavigation: true, isPersistent: true })
 }

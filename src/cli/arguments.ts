@@ -12,7 +12,7 @@ export interface Arguments {
 /** The description and default value of an option, as shown by `--help`. */
 export interface Option {
   readonly default?: string
-  readonly means: string
+  readonly description: string
 }
 
 /** Option values by option name, without the leading dashes. A missing value is undefined. */

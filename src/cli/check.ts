@@ -30,7 +30,7 @@ const MEANINGS: Readonly<Record<keyof Bounds, string>> = {
 }
 
 export const checkOptions: Readonly<Record<string, Option>> = {
-  property: { means: 'the invariant to check; by default, all safety invariants' },
+  property: { description: 'the invariant to check; by default, all safety invariants' },
   ...Object.fromEntries(
     Object.entries(MEANINGS).map(([name, means]) => [
       name,
@@ -65,7 +65,7 @@ export async function check(source: string, options: Options): Promise<number> {
   const checkHeap = heapGuard()
   const found = explore({ ...question, bounds: { ...bounds, memory } }, ({ states, depth }) => {
     checkHeap()
-    progress.at(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`)
+    progress.report(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`)
   })
   progress.end()
   await writeLine(found)

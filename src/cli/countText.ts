@@ -42,9 +42,9 @@ function threadOf(worker: Worker, how: How) {
     const message: ThreadTask = { ...task, how }
     worker.postMessage(message, memoryOf(task))
   })
-  worker.on('message', thread.hear)
-  worker.on('error', thread.fail)
-  return thread.work
+  worker.on('message', thread.onReply)
+  worker.on('error', thread.onError)
+  return thread.request
 }
 
 /**

@@ -10,7 +10,7 @@ import { Progress } from './progress.ts'
 /** The option that every experiment accepts in addition to its own parameters. */
 const SWEEP: Readonly<Record<string, Option>> = {
   sweep: {
-    means:
+    description:
       'which parameter sweep to run, by number; a sweep repeats the experiment with different values and prints one result per line',
   },
 }
@@ -31,7 +31,7 @@ export async function experiment(name: string, options: Options): Promise<number
   const points = sweep === undefined ? [checked.values] : sweptPoints(found, sweep, checked.values)
   const whole = new Progress()
   for (const [i, values] of points.entries()) {
-    const progress = (share: number) => whole.share((i + share) / points.length)
+    const progress = (share: number) => whole.reportFraction((i + share) / points.length)
     const result = await found.run(values, { progress, cancelled: () => false, read: readInput })
     whole.end()
     await writeLine(result)
@@ -47,7 +47,7 @@ export async function experimentOptions(name: string | undefined): Promise<Reado
     parameter.name,
     {
       default: String(parameter.default),
-      means: `${parameter.meaning.replace(/\.$/, '')} (${expected(parameter)})`,
+      description: `${parameter.meaning.replace(/\.$/, '')} (${expected(parameter)})`,
     },
   ])
   return { ...Object.fromEntries(own), ...SWEEP }

@@ -4,9 +4,9 @@ import { type Verb, verbs } from './verbs.ts'
 
 const INDENT = ' '.repeat(20)
 
-const described = Object.entries(verbs).map(([name, { operand, needsOperand, does }]) => {
+const described = Object.entries(verbs).map(([name, { operand, needsOperand, description }]) => {
   const call = operand === '' || needsOperand ? `${name} ${operand}` : `${name} [${operand}]`
-  return `  ${call.padEnd(INDENT.length - 2)}${does.join(`\n${INDENT}`)}`
+  return `  ${call.padEnd(INDENT.length - 2)}${description.join(`\n${INDENT}`)}`
 })
 
 export const USAGE: string = `Usage: ${command} VERB FILE
@@ -32,7 +32,7 @@ export function helpOf(
   ]
   const operands = verb.needsOperand || operand === undefined ? verb.operand : operand
   const usage = [command, name, operands, ...(lines.length > 0 ? ['[--option value ...]'] : [])]
-  return [`Usage: ${usage.filter((word) => word !== '').join(' ')}`, ...verb.does, ...lines].join('\n')
+  return [`Usage: ${usage.filter((word) => word !== '').join(' ')}`, ...verb.description, ...lines].join('\n')
 }
 
-const line = (option: string, { means }: Option) => `  ${option.padEnd(24)} ${means}`
+const line = (option: string, { description }: Option) => `  ${option.padEnd(24)} ${description}`

@@ -13,7 +13,7 @@ const BOUND = 2_000_000
 export const linearizableOptions = {
   initial: {
     default: 'null',
-    means: 'the value of a key before its first write, such as 0 (a number), a (a string) or null (no value)',
+    description: 'the value of a key before its first write, such as 0 (a number), a (a string) or null (no value)',
   },
 } satisfies Record<string, Option>
 
@@ -24,7 +24,7 @@ export async function linearizable(file: string, options: Options): Promise<numb
     await readInput(file, HISTORY_LIMITS.bytes),
     scalarFrom(options.initial ?? linearizableOptions.initial.default),
     ({ done, keys, configurations }) =>
-      progress.at(
+      progress.report(
         () =>
           `${done} of ${keys} keys checked; ${configurations.toLocaleString('en')} operation orders tried for the current key`,
       ),

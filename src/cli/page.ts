@@ -17,7 +17,7 @@ const FIRST_PAGE = '#/chord/chord-join-50'
 
 export const pageOptions = {
   // The default port is fixed, because the browser stores preferences and scenarios per origin.
-  port: { default: '4750', means: 'the port to listen on; if it is in use, a free port is chosen' },
+  port: { default: '4750', description: 'the port to listen on; if it is in use, a free port is chosen' },
 } satisfies Record<string, Option>
 
 const TYPES: Readonly<Record<string, string>> = {

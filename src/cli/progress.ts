@@ -33,7 +33,7 @@ export class Progress {
   }
 
   /** Reports the current progress. Calls `getText` only if a line is due. */
-  at(words: () => string): void {
+  report(words: () => string): void {
     const now_ms = performance.now()
     if (now_ms < this.#due_ms) return
     this.#pause_ms = this.#isTerminal ? CHANGE_ms : Math.min(MOST_ms, 2 * this.#pause_ms)
@@ -44,8 +44,8 @@ export class Progress {
   }
 
   /** Reports the completed fraction (0 to 1) as a percentage. */
-  share(share: number): void {
-    this.at(() => `${Math.floor(100 * share)}%`)
+  reportFraction(share: number): void {
+    this.report(() => `${Math.floor(100 * share)}%`)
   }
 
   /** Clears the progress line from the terminal when the work is done. */
@@ -68,11 +68,11 @@ const NODES_PER_REPORT = 4096
 export function withSetupProgress(protocol: AnyProtocol, progress: Progress): AnyProtocol {
   return {
     ...protocol,
-    *population(scenario, workload) {
+    *initialNodes(scenario, workload) {
       let count = 0
-      for (const node of protocol.population(scenario, workload)) {
+      for (const node of protocol.initialNodes(scenario, workload)) {
         yield node
-        if (++count % NODES_PER_REPORT === 0) progress.at(() => `${count.toLocaleString('en')} nodes created`)
+        if (++count % NODES_PER_REPORT === 0) progress.report(() => `${count.toLocaleString('en')} nodes created`)
       }
     },
   }

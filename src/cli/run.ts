@@ -13,7 +13,7 @@ export async function run(source: string, options: ViolationOptions): Promise<nu
   const progress = new Progress()
   const result = simulate(withSetupProgress(protocolOf(scenario.lab), progress), scenario, {
     ...options,
-    onProgress: ({ steps, now_us }) => progress.at(() => stepsDone(steps, now_us)),
+    onProgress: ({ steps, now_us }) => progress.report(() => stepsDone(steps, now_us)),
     onSkippedActions(skipped) {
       progress.end()
       warnOfSkippedActions(skipped)

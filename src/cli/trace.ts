@@ -31,7 +31,7 @@ export async function trace(source: string, isFull: boolean, options: ViolationO
     await lines.flush()
     if (isInterrupted) break
     // On a terminal, the trace lines already show the progress.
-    if (!process.stdout.isTTY) progress.at(() => stepsDone(step.index, step.time_us))
+    if (!process.stdout.isTTY) progress.report(() => stepsDone(step.index, step.time_us))
   }
   await lines.flush()
   progress.end()

@@ -10,7 +10,7 @@ export interface Verb {
   readonly operand: string
   readonly needsOperand: boolean
   /** The help text, one string per line. */
-  readonly does: readonly string[]
+  readonly description: readonly string[]
   /** Options with a value. */
   readonly options?: (operand: string | undefined) => Promise<Described>
   /** Options without a value. */
@@ -22,7 +22,7 @@ export interface Verb {
 const ofFile = { operand: 'FILE', needsOperand: true } as const
 
 const violations: Option = {
-  means: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
+  description: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
 }
 
 const violationOptions = (options: Options): ViolationOptions => ('violations' in options ? { violations: true } : {})
@@ -30,15 +30,15 @@ const violationOptions = (options: Options): ViolationOptions => ('violations' i
 export const verbs: Readonly<Record<string, Verb>> = {
   run: {
     ...ofFile,
-    does: ['runs a scenario and prints the result as one JSON object'],
+    description: ['runs a scenario and prints the result as one JSON object'],
     switches: { violations },
     run: async (file, options) => (await import('./run.ts')).run(await readInput(file), violationOptions(options)),
   },
   trace: {
     ...ofFile,
-    does: ['prints one JSON line per step, followed by the result of the run'],
+    description: ['prints one JSON line per step, followed by the result of the run'],
     switches: {
-      full: { means: 'print large state fields in full, not only the entries that changed' },
+      full: { description: 'print large state fields in full, not only the entries that changed' },
       violations,
     },
     run: async (file, options) =>
@@ -46,17 +46,17 @@ export const verbs: Readonly<Record<string, Verb>> = {
   },
   check: {
     ...ofFile,
-    does: [
+    description: [
       'runs the model checker: tries every order of events and prints the shortest trace that violates an invariant;',
       'exits with status 1 if it finds a violation',
     ],
     options: async () => (await import('./check.ts')).checkOptions,
-    switches: { settle: { means: 'let each action finish before the next one starts' } },
+    switches: { settle: { description: 'let each action finish before the next one starts' } },
     run: async (file, options) => (await import('./check.ts')).check(await readInput(file), options),
   },
   linearizable: {
     ...ofFile,
-    does: [
+    description: [
       'checks whether a history is linearizable. Give one JSON line per operation, with the fields "client", "do" (put, get, or cas for compare-and-set),',
       '"key", "value", "expect", "ok", "call" and "return"; or two events per operation, as JSON, EDN or Maelstrom’s history.txt.',
       '"return": null means that the outcome is unknown; "ok": false with a return time means that the operation had no effect',
@@ -66,23 +66,23 @@ export const verbs: Readonly<Record<string, Verb>> = {
   },
   wordcount: {
     ...ofFile,
-    does: ['counts the words of a file with the map, combine and reduce functions of the MapReduce lab'],
+    description: ['counts the words of a file with the map, combine and reduce functions of the MapReduce lab'],
     options: async () => (await import('./wordcount.ts')).wordcountOptions,
     run: async (file, options) => (await import('./wordcount.ts')).wordcount(file, options),
   },
   experiment: {
     operand: 'NAME',
     needsOperand: false,
-    does: ['runs an experiment and prints its result; without NAME, lists all experiments and their parameters'],
+    description: ['runs an experiment and prints its result; without NAME, lists all experiments and their parameters'],
     options: async (name) => (await import('./experiment.ts')).experimentOptions(name),
     run: async (name, options) => (await import('./experiment.ts')).experiment(name, options),
   },
   page: {
     operand: '',
     needsOperand: false,
-    does: ['serves the app on localhost and opens it in a browser'],
+    description: ['serves the app on localhost and opens it in a browser'],
     options: async () => (await import('./page.ts')).pageOptions,
-    switches: { 'no-open': { means: 'print the URL without opening a browser' } },
+    switches: { 'no-open': { description: 'print the URL without opening a browser' } },
     run: async (_, options) => (await import('./page.ts')).page(options),
   },
 }

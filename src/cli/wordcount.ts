@@ -22,18 +22,18 @@ const WORDS = { 'as-they-stand': 'asTheyStand', plain: 'plain' } as const
 const PARTITIONERS: readonly string[] = ['hash', 'text', 'firstLetter'] satisfies Partitioner[]
 
 export const wordcountOptions = {
-  reducers: { default: '1', means: 'number of reduce tasks' },
-  top: { default: '10', means: 'number of words to print, most frequent first' },
+  reducers: { default: '1', description: 'number of reduce tasks' },
+  top: { default: '10', description: 'number of words to print, most frequent first' },
   partitioner: {
     default: 'hash',
-    means: `how words are assigned to reduce tasks: ${PARTITIONERS.join(', ')}`,
+    description: `how words are assigned to reduce tasks: ${PARTITIONERS.join(', ')}`,
   },
   words: {
     default: 'as-they-stand',
-    means:
+    description:
       'how to find words: "as-they-stand" splits the text at whitespace; "plain" also ignores case and punctuation',
   },
-  'split-bytes': { default: String(BLOCK_BYTES), means: 'size of each map task’s input split, in bytes' },
+  'split-bytes': { default: String(BLOCK_BYTES), description: 'size of each map task’s input split, in bytes' },
 } satisfies Record<string, Option>
 
 interface Job {
@@ -107,7 +107,7 @@ async function countSource(source: Source, { reducers, top, splitBytes, words }:
     throw new InputError([fault('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers)])
   }
   const progress = new Progress()
-  const table = await countParallel(source, { splitBytes, splits, words }, (share) => progress.share(share))
+  const table = await countParallel(source, { splitBytes, splits, words }, (share) => progress.reportFraction(share))
   progress.end()
   if (table === undefined) return undefined
   return { bytes: source.size, splits, top: table.top(top), counters: table.counters(splits, reducers) }

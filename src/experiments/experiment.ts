@@ -160,7 +160,7 @@ export interface Experiment {
   readonly charts: readonly Chart[]
   readonly sweeps?: readonly Sweep[]
   /** Checks constraints between parameters. It is called only if each value is valid by itself. */
-  faults?(values: Values): readonly ParameterFault[]
+  validate?(values: Values): readonly ParameterFault[]
   /**
    * Runs the experiment. The same values give the same result. Rejects with `ExperimentCanceledError` if `control`
    * reports a cancellation.

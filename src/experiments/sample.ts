@@ -28,7 +28,7 @@ export class Sample {
   }
 
   /** Returns the fraction of the values that are at most x. */
-  share(x: number): number {
+  fractionAtMost(x: number): number {
     return this.#count(x) / this.size
   }
 

@@ -28,7 +28,7 @@ export function checkValues(
       })
     else values[parameter.name] = value
   }
-  if (faults.length === 0) faults.push(...(experiment.faults?.(values) ?? []))
+  if (faults.length === 0) faults.push(...(experiment.validate?.(values) ?? []))
   return faults.length > 0 ? { faults } : { values }
 }
 

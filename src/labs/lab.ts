@@ -27,9 +27,9 @@ export interface PageProps {
   /** The id of the page's lab. */
   readonly lab: string
   /** The part of the URL after the page's id. This is untrusted input. */
-  readonly rest: string
+  readonly urlState: string
   /** Stores the page's state in the URL, so that a link or a reload restores it. */
-  keep(rest: string): void
+  saveUrlState(rest: string): void
   /** The two runs to compare, copied from the page's `LabPageEntry`. */
   readonly runs?: PageEntry['runs']
 }
@@ -67,15 +67,15 @@ export interface PageEntry {
    */
   readonly runs?: readonly [string, string]
   /** Loads the page's key steps, if a lecture stops at this page. */
-  readonly loadBeats?: () => Promise<PageBeats>
+  readonly loadKeySteps?: () => Promise<PageBeats>
   /**
    * Lets the page read a file of any size itself, and returns the URL state that shows the file. Returns undefined if
    * the page does not handle the file. Throws an error with a message for the user if the file is unreadable. `isHere`
    * is true if the page is already open.
    */
-  readonly ofFile?: (file: File, isHere: boolean) => Promise<string | undefined>
+  readonly urlStateForFile?: (file: File, isHere: boolean) => Promise<string | undefined>
   /** Returns the URL state that shows the user's text on this page, or undefined if the page cannot show the text. */
-  readonly ofText?: (name: string, text: string) => Promise<string | undefined>
+  readonly urlStateForText?: (name: string, text: string) => Promise<string | undefined>
 }
 
 /**
@@ -86,7 +86,7 @@ export interface Lab {
   readonly id: string
   readonly title: string
   /** The built-in scenario that opens with the lab. */
-  readonly first: string
+  readonly firstScenario: string
   /** Loads the lists of the lab's scenarios and pages. */
   loadContents(): Promise<LabContents>
   /** Loads the components that show a run of the lab. */
@@ -101,7 +101,7 @@ export interface LabContents {
   /** The pages that are not runs, in the order of the scenario picker. */
   readonly pages: readonly PageEntry[]
   /** The file in `public/scenarios` that is the template for a user's new scenario. */
-  readonly blank: string
+  readonly blankScenario: string
   /**
    * The scenario that an embed shows if its URL names only the lab. Set it if the lab was released with a different
    * `firstScenario`.
@@ -139,7 +139,7 @@ export interface LabViews extends Explaining, LaneSource {
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */
-  readonly beside?: {
+  readonly compareView?: {
     /** The layers whose visibility differs from the default. */
     readonly layers?: Readonly<Record<string, boolean>>
     /** Controls for the parameters that the user would otherwise set in the sidebar. */
@@ -172,7 +172,7 @@ export interface LabViews extends Explaining, LaneSource {
    * Returns a clause that explains a property violation, for a lab whose figure does not show the violation. It appears
    * below the narration.
    */
-  readonly breachWords?: (property: string, frame: Frame<unknown>) => string | undefined
+  readonly describeViolation?: (property: string, frame: Frame<unknown>) => string | undefined
   /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */
   readonly panes: readonly Pane[]
   /**
@@ -180,9 +180,9 @@ export interface LabViews extends Explaining, LaneSource {
    * @param current the open scenario, if it belongs to this lab. Everything except its input is kept.
    * @param isBuiltIn whether `current` is an unedited built-in scenario.
    */
-  ofText?(name: string, text: string, current: Scenario | undefined, isBuiltIn: boolean): Scenario
+  createTextScenario?(name: string, text: string, current: Scenario | undefined, isBuiltIn: boolean): Scenario
   /** The legend entries for the shapes that only this lab draws. The help dialog shows them. */
-  readonly signs: readonly Sign[]
+  readonly legend: readonly Sign[]
   /** Extra commands for the command palette, in display order. */
   readonly commands?: readonly LabCommand[]
 }
@@ -192,7 +192,7 @@ export interface Sign {
   /** SVG content for an area of 64 by 32. */
   readonly drawing: ReactNode
   readonly name: string
-  readonly means: string
+  readonly meaning: string
 }
 
 /** One section of the sidebar. */
@@ -202,7 +202,7 @@ export interface Pane {
   readonly label: string
   readonly Content: ComponentType
   /** Returns whether the pane is relevant to a scenario. By default, it is shown for every scenario. */
-  isFor?(scenario: Scenario): boolean
+  appliesTo?(scenario: Scenario): boolean
   /**
    * Decides how the pane is sized. A `code` pane fills the remaining height, and a `state` pane keeps its own height.
    * Presenter mode shows the code only on request.
@@ -215,7 +215,7 @@ export interface Pane {
   /** Until the user has chosen a pane, this pane's button replaces the whole row of tabs and has this label. */
   readonly collapsedLabel?: string
   /** Whether presenter mode shows the pane beside the figure when the user has selected it. */
-  readonly projected?: true
+  readonly showsInPresenterMode?: true
 }
 
 /** A small drawing of a frame without text, for lecture pages and the scenario picker. It is rendered at build time. */

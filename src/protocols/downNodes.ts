@@ -31,14 +31,14 @@ export class DownNodes {
   }
 
   /** Records that the node is up again, for any reason. */
-  comesBack(name: unknown): void {
+  markUp(name: unknown): void {
     this.#down.delete(name)
   }
 
   /** Validates a `recover` action, which is allowed only for a node that is down, and marks the node as up. */
   recover(name: unknown, path: readonly (string | number)[]): Fault[] {
     const isFine = this.#down.has(name) || this.isUncertain(name)
-    this.comesBack(name)
+    this.markUp(name)
     return isFine ? [] : [fault(pathText(path), 'a node that has crashed earlier in the run', name)]
   }
 }

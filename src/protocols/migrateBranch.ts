@@ -179,7 +179,7 @@ function nearestPossibleStep(
   run.toEnd(earliest)
   do {
     if (nearest !== undefined && kernel.steps - expected > Math.abs(nearest - expected)) break
-    const isPossible = !protocol.skipsAction?.(action, kernel) && !protocol.objections?.(action, kernel).length
+    const isPossible = !protocol.skipsAction?.(action, kernel) && !protocol.checkPreconditions?.(action, kernel).length
     if (isPossible) nearest = kernel.steps
   } while (kernel.steps < MAX_STEPS && run.step())
   return nearest

@@ -12,7 +12,7 @@ export interface ReleasedNames {
   /** Returns the step that sent a message. */
   sentStep(id: MessageId): number | undefined
   /** Returns the name of the event at a position on the page that compares protocol variants. */
-  besideVariants(position: number): string | undefined
+  variantComparisonEvent(position: number): string | undefined
 }
 
 interface ReleasedRun {
@@ -50,7 +50,7 @@ export async function releasedNames(scenario: string): Promise<ReleasedNames | u
     event: (step) => events[step - 1],
     message: (id) => messages.get(id),
     sentStep: (id) => sentSteps[[...messages.keys()].indexOf(id)],
-    besideVariants: (position) => events[(positions[position - 1] ?? 0) - 1],
+    variantComparisonEvent: (position) => events[(positions[position - 1] ?? 0) - 1],
   }
 }
 
@@ -66,8 +66,8 @@ export function namesWithoutLater(
   step: number,
 ): Pick<ReleasedNames, 'event' | 'message'> | undefined {
   const protocol = protocolOf(scenario.lab)
-  if (protocol.isLater === undefined) return undefined
-  const isLater = (timer: unknown) => protocol.isLater?.(timer) === true
+  if (protocol.isTimerAddedAfterRelease === undefined) return undefined
+  const isLater = (timer: unknown) => protocol.isTimerAddedAfterRelease?.(timer) === true
   const later: MessageId[] = []
   const run = new Run(protocol, scenario)
   const outline = outlining(run, (seq, _, timer) => isLater(timer) && later.push(seq))

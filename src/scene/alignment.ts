@@ -39,7 +39,7 @@ export interface Alignment {
   /** Returns the step that run number `run` shows at a position. */
   cursorAt(run: number, position: number): number
   /** Whether a run has finished the current action and is waiting for the other runs. */
-  waitsAt(run: number, position: number): boolean
+  isWaitingAt(run: number, position: number): boolean
   /**
    * Returns the first position at which a run has reached step `cursor`, or the last position if that step is after the
    * run's last stop.
@@ -77,7 +77,7 @@ export function align(runs: readonly Parts[]): Alignment {
     length,
     starts,
     cursorAt,
-    waitsAt(run, position) {
+    isWaitingAt(run, position) {
       const part = partAt(position)
       return position - (starts[part] ?? 0) > (runs[run]?.[part]?.length ?? 0)
     },

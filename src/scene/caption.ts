@@ -38,5 +38,5 @@ export function openingOf({ summary, title }: { readonly summary: string; readon
 export function captionOf(frame: Frame<unknown>, names: Names, opening: string): Sentence {
   if (frame.last === undefined) return [opening]
   const narration = narrate(frame.last, names)
-  return frame.foretells ? narration : withQuestion(narration, frame)
+  return frame.revealsFuture ? narration : withQuestion(narration, frame)
 }

@@ -20,10 +20,10 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan)
   const firstOfKind = new Map(milestones.toReversed().map(({ kind, step }) => [kind, step]))
   const all = milestones.map(({ step }) => step)
   const addMostDistant = (candidates: readonly number[]): boolean => {
-    const places = [...chosen].map((step) => recording.placeOf(step))
+    const places = [...chosen].map((step) => recording.timelinePositionOf(step))
     let best = { step: start, distance: 0 }
     for (const step of candidates) {
-      const place = recording.placeOf(step)
+      const place = recording.timelinePositionOf(step)
       const distance = Math.min(...places.map((other) => Math.abs(other - place)))
       if (step > start && distance > best.distance) best = { step, distance }
     }
@@ -33,7 +33,11 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan)
   const sorted = () => [...chosen].sort((a, b) => a - b)
   const midpoints = () =>
     sorted().map((step, i, steps) =>
-      recording.stopAt(Math.round((recording.placeOf(step) + recording.placeOf(steps[i + 1] ?? recording.length)) / 2)),
+      recording.stopAt(
+        Math.round(
+          (recording.timelinePositionOf(step) + recording.timelinePositionOf(steps[i + 1] ?? recording.length)) / 2,
+        ),
+      ),
     )
   for (const candidates of [plan.preferred, all.slice(-1), [...firstOfKind.values()], all]) {
     while (chosen.size < plan.target && addMostDistant(candidates));

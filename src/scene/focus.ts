@@ -5,9 +5,9 @@ import { type Change, changesOf, type Step } from '../engine/record/step.ts'
 /** The event that a frame is about: its last step. The figure, the sentence and the code all describe this step. */
 export interface Focus {
   /** The step that produced this frame. */
-  readonly done: Step<unknown> | undefined
+  readonly lastStep: Step<unknown> | undefined
   /** The next step, if it is the arrival of a message and the user is not predicting it. */
-  readonly coming: Step<unknown> | undefined
+  readonly nextArrival: Step<unknown> | undefined
   /** The state changes made by the last step. */
   readonly changes: readonly Change[]
   /**
@@ -20,7 +20,7 @@ export interface Focus {
 export function focusOf(frame: Frame<unknown>): Focus {
   const { last: done, next } = frame
   const arrives = next !== undefined && (next.kind === 'message' || next.kind === 'lost')
-  const coming = arrives && frame.foretells ? next : undefined
+  const coming = arrives && frame.revealsFuture ? next : undefined
   // The creation of a node is already visible in the figure, so it is not listed as a change.
   const changes =
     done === undefined
@@ -39,7 +39,7 @@ export function focusOf(frame: Frame<unknown>): Focus {
   }
   if (done === undefined) add(next?.node)
   else for (const id of done.sent) add(frame.recording.message(id)?.to)
-  return { done, coming, changes, nodes: [...nodes] }
+  return { lastStep: done, nextArrival: coming, changes, nodes: [...nodes] }
 }
 
 /**

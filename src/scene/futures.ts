@@ -4,11 +4,11 @@ import { type Segment, type Sentence, wrong } from '../engine/kernel/role.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
 export interface Outcome {
-  readonly futures: readonly Future[]
+  readonly results: readonly Future[]
   /** The labels of the milestones that this outcome reaches and at least one other outcome does not. */
   readonly milestones: readonly string[]
   /** The labels of the properties that are violated at the end. */
-  readonly broken: readonly string[]
+  readonly violated: readonly string[]
 }
 
 /**
@@ -28,47 +28,47 @@ export function outcomesOf(
     .filter(({ name, kind }) => kind === 'eventually' && futures.every(({ broken }) => broken.includes(name)))
     .map(({ name }) => name)
   const milestoneLabels = new Map(futures.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
-  const groups = new Map<string, { futures: Future[]; milestones: string[]; broken: string[] }>()
+  const groups = new Map<string, { results: Future[]; milestones: string[]; violated: string[] }>()
   for (const future of futures) {
     // Only the set of milestones matters, not their order or how often they occur.
     const milestones = [...new Set(future.milestones.map(({ id }) => id))].sort()
     const broken = future.broken.filter((name) => !hidden.includes(name) && !undone.includes(name))
     const key = JSON.stringify([milestones, broken])
-    const group = groups.get(key) ?? { futures: [], milestones, broken }
-    group.futures.push(future)
+    const group = groups.get(key) ?? { results: [], milestones, violated: broken }
+    group.results.push(future)
     groups.set(key, group)
   }
   const all = [...groups.values()]
   const isShared = (milestone: string) => all.every(({ milestones }) => milestones.includes(milestone))
   return all
     .map((group) => ({
-      futures: group.futures,
+      results: group.results,
       milestones: group.milestones
         .filter((milestone) => !isShared(milestone))
         .map((id) => milestoneLabels.get(id) ?? id),
-      broken: group.broken.map((name) => labels.get(name) ?? name),
+      violated: group.violated.map((name) => labels.get(name) ?? name),
     }))
-    .sort((a, b) => a.broken.length - b.broken.length || b.futures.length - a.futures.length)
+    .sort((a, b) => a.violated.length - b.violated.length || b.results.length - a.results.length)
 }
 
 /** Returns a short name that distinguishes an outcome from the others. */
-export function nameOf({ milestones, broken }: Outcome, all: readonly Outcome[]): string {
+export function nameOf({ milestones, violated }: Outcome, all: readonly Outcome[]): string {
   if (milestones.length > 0) return milestones.join(', ')
-  if (broken.length > 0)
-    return `${broken.map((label) => `“${label}”`).join(', ')} ${broken.length === 1 ? 'is' : 'are'} violated`
+  if (violated.length > 0)
+    return `${violated.map((label) => `“${label}”`).join(', ')} ${violated.length === 1 ? 'is' : 'are'} violated`
   if (all.length === 1) return 'the same result'
-  return all.some((other) => other.broken.length > 0) ? 'no invariant is violated' : 'no notable event'
+  return all.some((other) => other.violated.length > 0) ? 'no invariant is violated' : 'no notable event'
 }
 
 /**
  * Returns the heading of an outcome: the events that distinguish it, or else the event that all its orders end with.
  */
 export function headingOf(outcome: Outcome, all: readonly Outcome[]): string {
-  const { milestones, futures, broken } = outcome
+  const { milestones, results, violated } = outcome
   if (milestones.length > 0) return milestones.join('; ')
-  const [lastEvent, ...others] = new Set(futures.map((future) => future.milestones.at(-1)?.label))
+  const [lastEvent, ...others] = new Set(results.map((future) => future.milestones.at(-1)?.label))
   if (lastEvent !== undefined && others.length === 0) return lastEvent
-  if (broken.length > 0) return 'An invariant is violated'
+  if (violated.length > 0) return 'An invariant is violated'
   if (all.length === 1) return 'The order does not change the result'
   const missing = all.find((other) => other.milestones.length > 0)?.milestones[0]
   return missing === undefined ? 'No invariant is violated' : `“${missing}” does not happen`
@@ -97,7 +97,7 @@ export function sentenceOf(
       : `${capital(inWords(moved))} of the ${moved + others} messages in flight are reordered. `
   const [first, second, ...more] = outcomes.map((outcome): Segment => {
     const name = nameOf(outcome, outcomes)
-    return outcome.broken.length > 0 ? wrong(name) : name
+    return outcome.violated.length > 0 ? wrong(name) : name
   })
   if (first === undefined) return [begin]
   if (second === undefined) {
@@ -109,9 +109,9 @@ export function sentenceOf(
     return [begin, `The ${total} delivery orders give ${inWords(outcomes.length)} different results.`]
   }
   if (outcomes.every(({ milestones }) => milestones.length === 0)) {
-    return [begin, `In ${outcomes[1]?.futures.length} of the ${total} delivery orders, `, second, '.']
+    return [begin, `In ${outcomes[1]?.results.length} of the ${total} delivery orders, `, second, '.']
   }
-  const [some, rest] = outcomes.map(({ futures }) => futures.length)
+  const [some, rest] = outcomes.map(({ results }) => results.length)
   return [
     begin,
     `The result is “`,

@@ -8,7 +8,7 @@ export interface Interval {
   /** Infinity if the operation has not finished. */
   readonly to: number
   /** The width of the label above the interval, in pixels. */
-  readonly room: number
+  readonly labelWidth: number
 }
 
 /** The position of an interval in the diagram. */
@@ -17,7 +17,7 @@ export interface IntervalMark {
   readonly x1: number
   readonly x2: number
   /** The left edge of the label: the start of the interval, or further left if the label would overflow the diagram. */
-  readonly words: number
+  readonly labelX: number
   /** The top of the interval's row, measured from the top of the diagram. */
   readonly y: number
 }
@@ -41,9 +41,9 @@ export interface IntervalLayout {
    * Returns the rank of a step among all interval endpoints, counted from 0. Steps between endpoints get fractional
    * ranks.
    */
-  placeOf(step: number): number
+  rankOf(step: number): number
   /** Returns the x coordinate of a rank. */
-  xOfPlace(place: number): number
+  xOfRank(place: number): number
 }
 
 /** The minimum distance between two endpoints, in pixels, so that their order is visible. */
@@ -69,9 +69,9 @@ export function layOutIntervals(
   const placeAt = (step: number) => places.get(step) as number
   const beside = spread(intervals, ends, placeAt, available)
   const fits = (beside.at(-1) ?? 0) + MARGIN <= available
-  const narrow = intervals.map((one) => ({ ...one, room: 0 }))
+  const narrow = intervals.map((one) => ({ ...one, labelWidth: 0 }))
   const xs = fits ? beside : spread(narrow, ends, placeAt, available)
-  const widest = Math.max(0, ...intervals.map(({ room }) => room))
+  const widest = Math.max(0, ...intervals.map(({ labelWidth }) => labelWidth))
   const width = Math.max(available, (xs.at(-1) ?? 0) + MARGIN, widest + 2 * MARGIN)
   const marks = new Map<number, IntervalMark>()
   const lanes: IntervalLane[] = []
@@ -79,12 +79,12 @@ export function layOutIntervals(
   for (const name of names) {
     const own = intervals
       .filter(({ lane }) => lane === name)
-      .map(({ id, from, to, room }) => {
+      .map(({ id, from, to, labelWidth }) => {
         const [x1, x2] = [xs[placeAt(from)] as number, xs[placeAt(to)] as number]
-        const words = Math.min(x1, width - room)
-        return { id, x1, x2, words, end: Math.max(x2, words + room) }
+        const words = Math.min(x1, width - labelWidth)
+        return { id, x1, x2, labelX: words, end: Math.max(x2, words + labelWidth) }
       })
-    const rows = rowsOf(own.map(({ words, end }) => ({ from: words, to: end })))
+    const rows = rowsOf(own.map(({ labelX, end }) => ({ from: labelX, to: end })))
     own.forEach(({ end: _end, ...mark }, i) => {
       marks.set(mark.id, { ...mark, y: y + (rows[i]?.row ?? 0) * rowHeight })
     })
@@ -94,7 +94,7 @@ export function layOutIntervals(
   }
   const placeOf = (step: number) => placeAmong(ends, step)
   const xOfPlace = (place: number) => between([0, ...xs, width], place + 1)
-  return { width, height: y, lanes, marks, placeOf, xOfPlace, x: (step) => xOfPlace(placeOf(step)) }
+  return { width, height: y, lanes, marks, rankOf: placeOf, xOfRank: xOfPlace, x: (step) => xOfPlace(placeOf(step)) }
 }
 
 /** Returns the x coordinate of each endpoint, from left to right. */
@@ -112,7 +112,7 @@ function spread(
   }
   const xs: number[] = []
   for (const step of ends) {
-    const least = (ending.get(step) ?? []).map(({ from, room }) => (xs[placeAt(from)] ?? 0) + room)
+    const least = (ending.get(step) ?? []).map(({ from, labelWidth }) => (xs[placeAt(from)] ?? 0) + labelWidth)
     xs.push(Math.max(xs.length === 0 ? MARGIN : (xs.at(-1) as number) + GAP, ...least))
   }
   const needed = (xs.at(-1) ?? 0) - MARGIN

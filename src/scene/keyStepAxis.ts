@@ -6,7 +6,7 @@ import type { StepAxis, StepPlaces } from './stepAxis.ts'
  * @param stops at least two steps, ascending.
  */
 export function keyStepAxis(stops: readonly number[], width: number, recording: StepPlaces): StepAxis {
-  const places = stops.map((step) => recording.placeOf(step))
+  const places = stops.map((step) => recording.timelinePositionOf(step))
   const intervals = stops.length - 1
   const interval = width / intervals
   const placeAt = (index: number) => places[index] as number
@@ -17,7 +17,7 @@ export function keyStepAxis(stops: readonly number[], width: number, recording: 
     keyStepInterval: interval,
     spacing: width / (placeAt(intervals) - placeAt(0)),
     x(step) {
-      const place = recording.placeOf(step)
+      const place = recording.timelinePositionOf(step)
       const reached = places.findLastIndex((one) => one <= place)
       if (reached === intervals) return width
       const i = Math.max(0, reached)

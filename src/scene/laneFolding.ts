@@ -18,7 +18,7 @@ export interface LaneRoom {
   /** Whether to hide idle lanes even if they would fit. */
   readonly hideIdle: boolean
   /** The nodes that have something to show on their lanes. Defaults to all nodes involved in the window's steps. */
-  readonly telling?: ReadonlySet<Address> | undefined
+  readonly nodesWithContent?: ReadonlySet<Address> | undefined
 }
 
 /** The node at which a step happens. For a drop it is the receiver, whose lane is needed to draw the lost message. */
@@ -72,7 +72,7 @@ export function foldLanes(
   cursor: number,
   room: LaneRoom,
 ): ShownLanes {
-  const tells = (address: Address) => room.telling?.has(address) ?? true
+  const tells = (address: Address) => room.nodesWithContent?.has(address) ?? true
   const taking = new Set([...participants(recording, window, cursor)].filter(tells))
   const active = lanes.filter((address) => taking.has(address))
   if (lanes.length <= room.lanes && !room.hideIdle) return sameOr(held, lanes, lanes, active)

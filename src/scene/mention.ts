@@ -39,7 +39,7 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
     return { nodes: [text], messages: [], steps, lines, fields: [] }
   }
   // A Predict question refers to the message that is about to arrive.
-  const asked = frame.foretells ? undefined : frame.inFlight.find(({ id }) => id === frame.next?.messageId)
+  const asked = frame.revealsFuture ? undefined : frame.inFlight.find(({ id }) => id === frame.next?.messageId)
   if (kind === 'call' && asked && names.label(asked.message) === text) {
     const { from, to, sentStep } = asked
     return {

@@ -20,7 +20,7 @@ export interface PlotRows {
   readonly overviewY: number
   readonly trackY: number
   /** The top of the track's draggable area, which is below the lowest lane. */
-  readonly gripTop: number
+  readonly dragAreaTop: number
 }
 
 /**
@@ -29,12 +29,12 @@ export interface PlotRows {
 export function plotRows({ height, overview, hint, scrubberOnly, touch }: PlotParts): PlotRows {
   if (scrubberOnly) {
     const trackY = overview ? 29.5 : 21.5
-    return { lanes: { top: 0, bottom: 0 }, hintY: 0, overviewY: 8.5, trackY, gripTop: overview ? 16 : 0 }
+    return { lanes: { top: 0, bottom: 0 }, hintY: 0, overviewY: 8.5, trackY, dragAreaTop: overview ? 16 : 0 }
   }
   const low = height < 165
   const trackY = height - (low && !touch ? 41 : 49)
   const overviewY = trackY - (low ? 14 : 16)
   const bottom = overview ? overviewY - (low ? 13 : 15) : trackY - (low ? 17 : 21)
   const top = hint ? 29 : low ? 13 : 18
-  return { lanes: { top, bottom }, hintY: 15, overviewY, trackY, gripTop: trackY - 15 }
+  return { lanes: { top, bottom }, hintY: 15, overviewY, trackY, dragAreaTop: trackY - 15 }
 }

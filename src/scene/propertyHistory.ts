@@ -13,7 +13,7 @@ export interface Turn {
 export function turnsOf(recording: Recording<unknown>, { kind }: Property, index: number): Turn[] {
   const turns: Turn[] = []
   let outcome = outcomeOf(recording.initialVerdicts[index] ?? HOLDS)
-  for (const step of recording.judged) {
+  for (const step of recording.verdictChanges) {
     // When several nodes crash at once, properties are checked only after the last crash.
     if (step.verdicts[index] === IN_BETWEEN) continue
     const now = outcomeOf(step.verdicts[index] ?? HOLDS)

@@ -10,7 +10,7 @@ export interface RingLayout {
   /** The scale factor for everything except the ring itself. */
   readonly zoom: number
   /** The radius when the whole ring is visible. Defaults to `radius`. */
-  readonly home?: number
+  readonly unzoomedRadius?: number
   /** The height of the figure, which pointers outside the ring must stay within. Undefined means no limit. */
   readonly height?: number
   /** Whether a letter is drawn between each node and its identifier. Nodes are then always drawn as dots. */
@@ -18,7 +18,7 @@ export interface RingLayout {
 }
 
 /** The distance of node letters from the ring and the space that they need, in pixels before zoom. */
-export const LETTERS = { outside: 27, room: 36 } as const
+export const LETTERS = { outside: 27, space: 36 } as const
 
 /** The width of the band that shows which node owns which keys, in pixels before zoom. */
 export const BAND = 15

@@ -24,9 +24,9 @@ interface Ticks {
  * Chooses one tick per identifier, up to 64 ticks, with a label every eighth of the ring. The number of ticks doubles
  * each time the zoom doubles.
  */
-function ticksOf({ size, radius, home = radius }: RingLayout): Ticks {
+function ticksOf({ size, radius, unzoomedRadius = radius }: RingLayout): Ticks {
   const fewest = Math.min(size, MAX_TICKS)
-  const closer = 2 ** Math.max(0, Math.floor(Math.log2(radius / home)))
+  const closer = 2 ** Math.max(0, Math.floor(Math.log2(radius / unzoomedRadius)))
   const count = Math.min(size, fewest * closer)
   return { count, step: size / count, labelled: count > fewest ? 8 : fewest / 8 }
 }

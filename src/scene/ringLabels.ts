@@ -16,7 +16,7 @@ export function labelWidth(id: number, zoom: number): number {
 export function labelPoint(layout: RingLayout, id: number, r: number): Point {
   const { zoom, lettered } = layout
   const { x, y } = polarOf(layout, id)
-  if (lettered) r = LETTERS.room * zoom
+  if (lettered) r = LETTERS.space * zoom
   const reach = (Math.abs(x) * labelWidth(id, zoom)) / 2 + (Math.abs(y) * LABEL.height * zoom) / 2
   return pointOf(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
 }

@@ -131,11 +131,11 @@ export function messageCurve(
 ): Curve {
   if (from !== to) return between(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
   const angle = angleOf(layout, from)
-  const { radius, home = radius } = layout
-  const half = (0.06 * home) / radius
+  const { radius, unzoomedRadius = radius } = layout
+  const half = (0.06 * unzoomedRadius) / radius
   return {
     from: polar(layout, angle - half, -rFrom),
-    control: polar(layout, angle, -home * (depth + 0.18)),
+    control: polar(layout, angle, -unzoomedRadius * (depth + 0.18)),
     to: polar(layout, angle + half, -rTo - 4 * layout.zoom),
   }
 }
@@ -148,8 +148,8 @@ export function messageCurve(
 function between(layout: RingLayout, a: number, b: number, cutFrom: number, cutTo: number, depth: number): Curve {
   const from = pointOf(layout, a)
   const to = pointOf(layout, b)
-  const { centre, radius, home = radius } = layout
-  const most = Math.min(1, Math.max(home, distance(from, to)) / radius)
+  const { centre, radius, unzoomedRadius = radius } = layout
+  const most = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
   const control = lerp(lerp(from, to, 0.5), centre, depth * most)
   return { from: shortOf(control, from, cutFrom), control, to: shortOf(control, to, cutTo) }
 }

@@ -8,7 +8,7 @@ export function zoomedLayout(layout: RingLayout, { k, x, y }: Camera): RingLayou
   if (k === 1 && x === 0 && y === 0) return layout
   const { centre, radius } = layout
   const moved = { x: centre.x * k + x, y: centre.y * k + y }
-  return { ...layout, centre: moved, radius: radius * k, home: radius, height: undefined }
+  return { ...layout, centre: moved, radius: radius * k, unzoomedRadius: radius, height: undefined }
 }
 
 /** Converts a camera from one layout to another so that the same point stays in the middle of the viewport. */

@@ -60,7 +60,7 @@ function formatInvariants(
   hidden: readonly string[],
 ): string {
   const { verdicts: final, config } = recording.frame(recording.length)
-  const history = [final, ...recording.judged.map(({ verdicts }) => verdicts)]
+  const history = [final, ...recording.verdictChanges.map(({ verdicts }) => verdicts)]
   const labelsWhere = (test: (property: Property, index: number) => boolean) =>
     properties.filter((property, i) => !hidden.includes(property.name) && test(property, i)).map(({ label }) => label)
   const violated = labelsWhere((property, i) =>

@@ -148,7 +148,7 @@ export interface Extent {
   /** The last recorded step. */
   readonly recorded: number
   /** Whether recording is still in progress. If so, message arrivals after `recorded` are not known yet. */
-  readonly recordingOn: boolean
+  readonly isRecording: boolean
 }
 
 /** More arrows than this in one window would be unreadable and slow to draw. */
@@ -316,7 +316,7 @@ function heightOnLine(
 
 function messageMark(
   record: MessageRecord,
-  { recorded, recordingOn }: Extent,
+  { recorded, isRecording }: Extent,
   heightOf: (node: Address, input: unknown) => number | undefined,
   axis: StepAxis,
   spacing: number,
@@ -327,7 +327,7 @@ function messageMark(
   if (y1 === undefined || y2 === undefined) return undefined
   const { id, sentStep } = record
   // An arrival that is not recorded yet may still change, so the line points to the first unrecorded step.
-  const endStep = recordingOn && record.endStep > recorded ? Number.POSITIVE_INFINITY : record.endStep
+  const endStep = isRecording && record.endStep > recorded ? Number.POSITIVE_INFINITY : record.endStep
   const arrival = Number.isFinite(endStep) ? endStep : Math.max(recorded, sentStep) + 1
   const from = { x: axis.x(sentStep), y: y1 }
   const arrives = { x: axis.x(Math.max(arrival, sentStep + 1)), y: y2 }

@@ -52,7 +52,7 @@ export function lineToDisable(
 export function stepWithFuture(recording: AnyRecording, cursor: number): number {
   const next = recording.stopAfter(cursor)
   if (cursor > 0 && recording.stopAfter(next) > next) return cursor
-  return recording.stopAt(Math.ceil(recording.placeOf(recording.length) / 2))
+  return recording.stopAt(Math.ceil(recording.timelinePositionOf(recording.length) / 2))
 }
 
 /**

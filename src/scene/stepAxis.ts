@@ -56,7 +56,7 @@ function sameOr(held: StepWindow | undefined, wanted: StepWindow): StepWindow {
  * them. `Recording` implements this interface.
  */
 export interface StepPlaces {
-  placeOf(step: number): number
+  timelinePositionOf(step: number): number
   /** Returns the step of stop number `number`. */
   stopAt(number: number): number
 }
@@ -76,7 +76,7 @@ export interface StepAxis extends StepWindow {
 }
 
 /** Treats every step as a stop. */
-const EVERY_STEP: StepPlaces = { placeOf: (step) => step, stopAt: (number) => number }
+const EVERY_STEP: StepPlaces = { timelinePositionOf: (step) => step, stopAt: (number) => number }
 
 /** @param openEnd whether to leave space for one more step, for messages that are still in flight at the end. */
 export function stepAxis(
@@ -85,12 +85,12 @@ export function stepAxis(
   openEnd = false,
   places: StepPlaces = EVERY_STEP,
   /** The position of the last step, which changes while background events are recorded after it. */
-  lastPlace = places.placeOf(last),
+  lastPlace = places.timelinePositionOf(last),
 ): StepAxis {
-  const start = places.placeOf(first)
+  const start = places.timelinePositionOf(first)
   const end = Math.max(start + 1, lastPlace + (openEnd ? 1 : 0))
   const spacing = width / (end - start)
-  const x = (step: number) => (places.placeOf(step) - start) * spacing
+  const x = (step: number) => (places.timelinePositionOf(step) - start) * spacing
   return {
     first,
     last,

@@ -5,7 +5,7 @@ import type { StepPlaces } from './stepAxis.ts'
  * is "8.2". Links, files and embed messages use the raw number instead.
  */
 export function formatStepNumber(places: StepPlaces, step: number): string {
-  const place = places.placeOf(step)
+  const place = places.timelinePositionOf(step)
   const whole = Math.floor(place)
   const number = whole.toLocaleString('en')
   return place === whole ? number : `${number}.${step - places.stopAt(whole)}`

@@ -16,7 +16,7 @@ const DEFAULT_KEY_STEPS = 8
 
 interface CacheEntry {
   readonly length: number
-  readonly recordingOn: boolean
+  readonly isRecording: boolean
   readonly beats: readonly PlacedBeat[]
 }
 
@@ -38,12 +38,12 @@ export function hasKeySteps(opened: Opened): boolean {
  */
 export function beatsOf(opened: Opened): readonly PlacedBeat[] {
   if (!hasKeySteps(opened)) return NONE
-  const { scenario, recording, length, recordingOn } = opened
+  const { scenario, recording, length, isRecording } = opened
   const known = cache.get(recording)
-  if (known?.length === length && known.recordingOn === recordingOn) return known.beats
-  const written = placeBeats(recording, scenario.beats ?? [], !recordingOn)
+  if (known?.length === length && known.isRecording === isRecording) return known.beats
+  const written = placeBeats(recording, scenario.beats ?? [], !isRecording)
   const beats = canDerive(opened) && !isWrittenForRun(opened) ? adapt(opened, written) : written
-  cache.set(recording, { length, recordingOn, beats })
+  cache.set(recording, { length, isRecording: isRecording, beats })
   return beats
 }
 
@@ -57,7 +57,7 @@ function isWrittenForRun({ scenario, branch }: Opened): boolean {
  * built-in scenario keeps only their positions, because a check does not cover every word of a headline.
  */
 function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedBeat[] {
-  const { scenario, protocol, recording, recordingOn, length } = opened
+  const { scenario, protocol, recording, isRecording, length } = opened
   const actions = userActionSteps(opened)
   const original = builtInNamed(scenario.basedOn)
   const isEdited = original !== undefined && inheritsKeySteps(scenario) && !runsAs(scenario, original)
@@ -68,7 +68,7 @@ function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedB
   }
   const reuse = (placed: PlacedBeat) => (isEdited ? derive(placed.step, placed.beat.at) : placed)
   // Key steps after an action depend on the rest of the run.
-  if (recordingOn) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
+  if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
   // The step of a user's action must describe that action, whatever else has become true with it.
   const kept = written.filter(
     ({ step, beat }) => !actions.includes(step) && claimHolds(beat, factsOf(protocol, recording.frame(step))),

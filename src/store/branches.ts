@@ -78,7 +78,7 @@ export class BranchTree {
   /**
    * Returns a tree with one more branch, which gets the highest id. Throws a RangeError if the parent does not exist.
    */
-  grow(origin: BranchOrigin): BranchTree {
+  addBranch(origin: BranchOrigin): BranchTree {
     const parent = this.branch(origin.parent)
     const { action, later = [], way } = origin
     const actions = [...branchedActions(parent.scenario, action, way?.begun), ...later]
@@ -141,12 +141,12 @@ export class BranchTree {
   /**
    * Returns the same branches without their recordings, to free memory. Each branch is recorded again when it is shown.
    */
-  unrecorded(): BranchTree {
+  withoutRecordings(): BranchTree {
     return new BranchTree(this.#protocol, this.branches, new WeakMap())
   }
 
   /** Returns the same branches with transformed scenarios, for display only. The result must not be recorded. */
-  seenAs(reword: (scenario: Scenario) => Scenario): BranchTree {
+  mapScenarios(reword: (scenario: Scenario) => Scenario): BranchTree {
     return this.#with(this.branches.map((branch) => ({ ...branch, scenario: reword(branch.scenario) })))
   }
 

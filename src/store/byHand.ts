@@ -19,7 +19,7 @@ export type Outcome =
       readonly ok: true
       readonly next: Snapshot
       /** Set if actions were removed because the messages that they apply to no longer exist. */
-      readonly leftOut?: LeftOut | undefined
+      readonly removedActions?: LeftOut | undefined
     }
   | { readonly ok: false; readonly faults: readonly Fault[] }
 
@@ -39,7 +39,7 @@ export function act(opened: Opened, actions: readonly Action[], steps: number): 
   if (first === undefined) return { ok: true, next: opened }
   const refused = refusals(opened, actions)
   if (refused.length > 0) return { ok: false, faults: refused }
-  const objections = protocol.objections?.(first, frame) ?? []
+  const objections = protocol.checkPreconditions?.(first, frame) ?? []
   if (isAtEndOfScenario(opened)) {
     if (objections.length > 0) return { ok: false, faults: objections }
     const added = [atTheEnd(first, opened), ...others]
@@ -54,7 +54,7 @@ export function act(opened: Opened, actions: readonly Action[], steps: number): 
   if (objections.length > 0) return { ok: false, faults: objections }
   const { action } = checked
   const branch = goesOn ? opened.branch : opened.tree.branches.length
-  const tree = goesOn ? opened.tree.extend(branch, [action]) : opened.tree.grow({ parent: opened.branch, action })
+  const tree = goesOn ? opened.tree.extend(branch, [action]) : opened.tree.addBranch({ parent: opened.branch, action })
   const next = { ...snapshotOf(opened), tree, branch, cursor: cursor + steps }
   return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
 }
@@ -73,7 +73,7 @@ function actWhenSettled(next: Snapshot, actions: readonly Action[]): Outcome {
     const before = tree.branch(branch).scenario.actions
     const checked = withAction(scenario, before, placed)
     if (!checked.ok) return checked
-    const faults = protocol.objections?.(placed, run.kernel) ?? []
+    const faults = protocol.checkPreconditions?.(placed, run.kernel) ?? []
     if (faults.length > 0) return { ok: false, faults }
     run.add(checked.action, before.length)
     run.step()
@@ -128,13 +128,13 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
   const leftOut = gone.length > 0 && isNews ? whoseIs(gone, scenario, script, tree) : undefined
   const { basedOn } = scenario
   const original = builtInNamed(basedOn)
-  if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), leftOut }
+  if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), removedActions: leftOut }
   // If all values match the original again, restore the original with its title and summary.
   if (runsAs(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
   // Generated key steps describe one run. Inherited ones are adapted to any run.
   const isOutdated = withGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !runsAs(scenario, shown)
   const edited = isOutdated ? { ...scenario, beats: original.beats ?? [] } : scenario
-  return { ok: true, next: next(inWords(protocol, edited, original), { builtIn: undefined }), leftOut }
+  return { ok: true, next: next(inWords(protocol, edited, original), { builtIn: undefined }), removedActions: leftOut }
 }
 
 /**
@@ -161,9 +161,9 @@ export function snapshotOf({ source, protocol, scenario, tree, branch, cursor }:
  * Whether the scenario is the user's own and the cursor is at or after its last action. Always false for a challenge,
  * which must not change.
  */
-function isAtEndOfScenario({ source, tree, recording, recordingOn, cursor, scenario }: Opened): boolean {
+function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scenario }: Opened): boolean {
   const isOwn = source.builtIn === undefined && scenario.until_ms === undefined && scenario.goal === undefined
-  if (!isOwn || tree.branches.length > 1 || recordingOn || !recording.complete) return false
+  if (!isOwn || tree.branches.length > 1 || isRecording || !recording.complete) return false
   const lastAction = recording.steps.findLastIndex(({ kind }) => !GOES_ON.includes(kind)) + 1
   return cursor >= lastAction
 }
@@ -182,5 +182,5 @@ function isAtEndOfBranch({ branch, recording, cursor }: Opened): boolean {
  */
 function atTheEnd(action: Action, { protocol, frame, cursor, recording }: Opened): Action {
   if (cursor < recording.length) return named({ ...action, at_step: cursor }, recording)
-  return protocol.unfinished === undefined ? action : { ...action, at_ms: Math.ceil(frame.now_us / 1000) }
+  return protocol.hasUnfinishedWork === undefined ? action : { ...action, at_ms: Math.ceil(frame.now_us / 1000) }
 }

@@ -10,7 +10,7 @@ export interface CameraControls {
   /** Zooms around the center of the viewport. A factor below 1 zooms out. */
   zoomBy(factor: number): void
   /** Shows the whole figure. */
-  home(): void
+  resetZoom(): void
   /**
    * Pans so that `point` (in unzoomed coordinates) appears at the screen position `place`. Does nothing if the point is
    * already visible.
@@ -21,7 +21,7 @@ export interface CameraControls {
 interface CameraStore {
   readonly camera: Camera
   /** The maximum zoom factor. 1 means that the visible figure cannot be zoomed. */
-  readonly closest: number
+  readonly maxZoom: number
   readonly controls: CameraControls | undefined
   /** Whether the camera keeps the node of the current event visible. */
   readonly following: boolean
@@ -34,11 +34,11 @@ interface CameraStore {
 /** The zoom and pan state of the visible figure. This state is not part of the run. */
 export const useCamera = create<CameraStore>()((set) => ({
   camera: HOME,
-  closest: 1,
+  maxZoom: 1,
   controls: undefined,
   following: false,
   move: (camera) => set({ camera }),
   attach: (controls, closest) =>
-    set(controls === undefined ? { controls, closest: 1, camera: HOME } : { controls, closest }),
+    set(controls === undefined ? { controls, maxZoom: 1, camera: HOME } : { controls, maxZoom: closest }),
   follow: (following) => set({ following }),
 }))

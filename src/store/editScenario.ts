@@ -12,7 +12,7 @@ import { goToLessonStart } from './steppingMode.ts'
 /** A run outside the session, with a callback that receives its edited version. */
 interface Borrower {
   readonly opened: Opened
-  take(next: Snapshot): void
+  onEdited(next: Snapshot): void
 }
 
 let borrower: Borrower | undefined
@@ -30,11 +30,12 @@ export function lendEdits(to: Borrower): () => void {
 /** Returns the run that parameter edits currently apply to. */
 export const editedRun = (): Opened | undefined => (borrower ?? useSession.getState()).opened
 
-function editBorrowed({ opened, take }: Borrower, change: (scenario: Scenario) => Scenario): readonly Fault[] {
+function editBorrowed({ opened, onEdited }: Borrower, change: (scenario: Scenario) => Scenario): readonly Fault[] {
   const outcome = edit(opened, change)
   if (!outcome.ok) return outcome.faults
-  take(outcome.next)
-  if (outcome.leftOut !== undefined) sayWhatIsLeftOut(outcome.leftOut, 'Click the run’s title to choose another run.')
+  onEdited(outcome.next)
+  if (outcome.removedActions !== undefined)
+    sayWhatIsLeftOut(outcome.removedActions, 'Click the run’s title to choose another run.')
   return []
 }
 
@@ -51,13 +52,14 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
     const lines = allowed === undefined ? [] : [`You may ${allowedWords(allowed)}.`]
     useNotices
       .getState()
-      .show({ kind: 'error', ofPlace: true, title: `You cannot change ${what} in a challenge`, lines })
+      .show({ kind: 'error', clearsOnNavigation: true, title: `You cannot change ${what} in a challenge`, lines })
     return
   }
   if (borrower === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old), builtIn)
-  const restarts = !borrower && !cursor && usePlayer.getState().pace === 'beats' && opened && hasKeySteps(opened)
+  const restarts =
+    !borrower && !cursor && usePlayer.getState().steppingMode === 'beats' && opened && hasKeySteps(opened)
   const faults = borrower
     ? editBorrowed(borrower, edited)
     : useSession.getState().edit(edited, restarts ? 0 : cursor, what)
@@ -65,7 +67,7 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
   if (faults.length === 0) return
   useNotices.getState().show({
     kind: 'error',
-    ofPlace: true,
+    clearsOnNavigation: true,
     title: `This value for ${what} is not valid in this scenario`,
     lines: faultSentences(faults),
   })

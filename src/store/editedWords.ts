@@ -77,7 +77,7 @@ function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Recor
 
 /** Returns the text for each disabled or mutated line of code, such as "without “succ.notify(n)”". */
 function bentLines(protocol: AnyProtocol, { without = [], instead = {}, ...whole }: Scenario): Record<string, string> {
-  const bends = protocol.format.bends ?? []
+  const bends = protocol.format.mutations ?? []
   if (without.length + Object.keys(instead).length === 0) return {}
   const lines = new Map(protocol.listing(whole).flatMap((one) => one.lines.map(({ id, text }) => [id, text])))
   const gone = without.map((line) => [line, `without “${lines.get(line) ?? line}”`])

@@ -18,12 +18,12 @@ export interface Pull {
 }
 
 interface Hand {
-  readonly thing: Thing | undefined
+  readonly item: Thing | undefined
   /** Undefined if the item is moved with keys or buttons instead of a pointer. */
-  readonly pull: Pull | undefined
+  readonly gesture: Pull | undefined
 }
 
-const EMPTY: Hand = { thing: undefined, pull: undefined }
+const EMPTY: Hand = { item: undefined, gesture: undefined }
 
 /** The drag in progress. The run does not change until the item is dropped. */
 export const useHand = create<Hand>()(() => EMPTY)
@@ -31,11 +31,11 @@ export const useHand = create<Hand>()(() => EMPTY)
 /** Starts dragging an item, and pauses playback. */
 export function takeHold(thing: Thing, pull?: Pull): void {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
-  useHand.setState({ thing, pull })
+  useHand.setState({ item: thing, gesture: pull })
 }
 
 export function giveUp(): void {
-  if (useHand.getState().thing !== undefined) useHand.setState(EMPTY)
+  if (useHand.getState().item !== undefined) useHand.setState(EMPTY)
 }
 
 useSession.subscribe(({ opened }, before) => {

@@ -17,5 +17,5 @@ export function shownRun(): Opened | undefined {
  */
 export function goInside(lens: Lens | undefined): void {
   if (lens !== useView.getState().lens)
-    useView.setState({ lens, selected: undefined, followed: undefined, posed: undefined })
+    useView.setState({ lens, selected: undefined, followedWord: undefined, posedQuestion: undefined })
 }

@@ -43,7 +43,7 @@ export const useLecture = create<FollowedLecture>()(
 
 /** Starts a lecture at stop number `at`, in Key steps mode. Stepping past the end of a run opens the next stop. */
 export function followLecture(lecture: string, stops: readonly LectureStop[], at: number): void {
-  usePlayer.getState().setPace('beats')
+  usePlayer.getState().setSteppingMode('beats')
   useLecture.setState({ lecture, stops, at, beat: 0 })
   open(stops[at], 0)
 }
@@ -83,7 +83,7 @@ function shownStop(): LectureStop | undefined {
  */
 export function pageBeats(): { readonly beats: readonly StopBeat[]; readonly now: number } | undefined {
   const beats = shownStop()?.beats
-  if (beats === undefined || usePlayer.getState().pace === 'events') return undefined
+  if (beats === undefined || usePlayer.getState().steppingMode === 'events') return undefined
   const shown = beats.findIndex(({ path }) => path === location.hash.slice(1))
   return { beats, now: shown === -1 ? useLecture.getState().beat : shown }
 }
@@ -92,7 +92,7 @@ export function goToPageBeat(beat: number): void {
   const path = pageBeats()?.beats[beat]?.path
   if (path === undefined) return
   useLecture.setState({ beat })
-  useNotices.getState().leaveStep()
+  useNotices.getState().clearStepNotices()
   // Like stepping through a run, this adds no browser history entry.
   location.replace(`#${path}`)
 }
@@ -113,7 +113,9 @@ export function goOn(side: -1 | 1): void {
   const page = pageBeats()
   if (page?.beats[page.now + side]) goToPageBeat(page.now + side)
   else if (side > 0 && isLastStop())
-    useNotices.getState().show({ kind: 'info', ofPlace: true, ofStep: true, title: LECTURE_ENDS, lines: [] })
+    useNotices
+      .getState()
+      .show({ kind: 'info', clearsOnNavigation: true, clearsOnStep: true, title: LECTURE_ENDS, lines: [] })
   else goToStop(side)
 }
 
@@ -135,7 +137,7 @@ function open(stop: LectureStop | undefined, beat: number): void {
 function showEndOfNext(): void {
   const before = useSession.getState().opened?.scenario
   const stop = useSession.subscribe(({ opened }) => {
-    if (opened === undefined || opened.scenario === before || opened.recordingOn) return
+    if (opened === undefined || opened.scenario === before || opened.isRecording) return
     stop()
     usePlayer.getState().seek(opened.length)
   })

@@ -52,7 +52,7 @@ export interface Link {
   readonly branches: readonly BranchOrigin[]
   readonly branch: BranchId
   /** Whether the link's step and message numbers are those of the first release. */
-  readonly isOld: boolean
+  readonly usesV1Numbering: boolean
   /** The layer to open. */
   readonly layer?: string
   /** The stepping mode, if the link names one. */
@@ -137,17 +137,17 @@ function read(path: string): LinkResult {
   if (name === undefined || name === '') return place(lab, { kind: 'first' })
   const { scenario, isOld } = readScenario(lab, name)
   const cursor = readCursor(step)
-  if (last === undefined || last === '') return place(lab, scenario, { cursor, isOld })
-  if (isEventMark(last)) return place(lab, scenario, { cursor, event: last, isOld: false })
+  if (last === undefined || last === '') return place(lab, scenario, { cursor, usesV1Numbering: isOld })
+  if (isEventMark(last)) return place(lab, scenario, { cursor, event: last, usesV1Numbering: false })
   return place(lab, scenario, { cursor, ...readBranches(last) })
 }
 
 function place(
   lab: string | undefined,
   scenario: LinkedScenario,
-  { cursor = 0, event, branches = [], branch = 0, isOld = true }: Partial<Link> = {},
+  { cursor = 0, event, branches = [], branch = 0, usesV1Numbering = true }: Partial<Link> = {},
 ): LinkResult {
-  return { ok: true, link: { lab, scenario, cursor, event, branches, branch, isOld } }
+  return { ok: true, link: { lab, scenario, cursor, event, branches, branch, usesV1Numbering } }
 }
 
 /** Parses the scenario segment. Also returns whether the link's step number appears to be from the first release. */
@@ -178,7 +178,7 @@ function readCursor(step: string | undefined): number {
   return Number(step)
 }
 
-function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event' | 'isOld'> {
+function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event' | 'usesV1Numbering'> {
   const { v, branches, current, event } = readPacked(packed, 'branches', ['branches', 'current'], ['event'])
   const origins = readOrigins(branches)
   if (typeof origins === 'string') throw new Refusal(problem('invalid', origins))
@@ -191,7 +191,7 @@ function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event
     branches: origins,
     branch: current as number,
     event: typeof event === 'string' && isEventMark(event) ? event : undefined,
-    isOld: v === 1,
+    usesV1Numbering: v === 1,
   }
 }
 

@@ -26,7 +26,7 @@ export interface LinkedPlace {
   /** The hash of the event to show. `cursor` is the step number that the event had when the link was created. */
   readonly event: string | undefined
   /** Whether an action refers to an event that no longer occurs. Such an action keeps its step number. */
-  readonly hasStrays: boolean
+  readonly hasUnmatchedActions: boolean
 }
 
 /**
@@ -49,9 +49,9 @@ export async function placeOf(
     const { scenario, strays } = placeActions(protocolOf(written.lab), written)
     const grown = grow(scenario, branches)
     if ('kind' in grown) return grown
-    const hasStrays = grown.hasStrays || strays.length > 0
+    const hasStrays = grown.hasUnmatchedActions || strays.length > 0
     const moved = event === undefined ? shift(link.branches, grown.tree, link.branch, cursor) : 0
-    return { ...grown, scenario, hasStrays, branch: link.branch, cursor: cursor + moved, event }
+    return { ...grown, scenario, hasUnmatchedActions: hasStrays, branch: link.branch, cursor: cursor + moved, event }
   } catch {
     return problem('invalid', 'The branches (alternative runs) in the link could not be simulated.')
   }
@@ -66,8 +66,8 @@ export async function withNames(
   builtIn: string | undefined,
   scenario: Scenario,
 ): Promise<Pick<Link, 'branches' | 'cursor' | 'event'>> {
-  const { branches, branch, cursor, isOld } = link
-  const hasOld = isOld && (cursor > 0 || branches.length > 0)
+  const { branches, branch, cursor, usesV1Numbering } = link
+  const hasOld = usesV1Numbering && (cursor > 0 || branches.length > 0)
   if (!hasOld) return link
   const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
   const names =
@@ -106,7 +106,7 @@ function shift(before: readonly BranchOrigin[], { branches }: BranchTree, id: Br
 function grow(
   scenario: Scenario,
   branches: readonly BranchOrigin[],
-): { tree: BranchTree; hasStrays: boolean } | LinkProblem {
+): { tree: BranchTree; hasUnmatchedActions: boolean } | LinkProblem {
   const protocol = protocolOf(scenario.lab)
   let tree = BranchTree.of(protocol, scenario)
   let hasStrays = false
@@ -114,7 +114,7 @@ function grow(
   for (const { parent, action, later = [], way } of branches) {
     const at_step =
       (action.at_step as number) + (action.at_event ? 0 : shift(branches, tree, parent, action.at_step as number))
-    const written = tree.grow({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
+    const written = tree.addBranch({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
     const checked = checkScenario(documentOf(written.branch(written.branches.length - 1).scenario), formats)
     if (!checked.ok) return problem('invalid', ...faultLines(checked.faults))
     const whole = withFiles(checked.scenario, scenario.files)
@@ -124,14 +124,14 @@ function grow(
     const end = budget < 0 ? at_step : lengthOf(tree.branch(parent).scenario, first.at_step as number)
     const isBeyond = end < (first.at_step as number)
     hasStrays ||= isBeyond || placed.strays.length > 0
-    tree = tree.grow({
+    tree = tree.addBranch({
       parent,
       action: isBeyond ? { ...first, at_step: end } : first,
       ...(others.length > 0 && { later: others }),
       ...(way && { way }),
     })
   }
-  return { tree, hasStrays }
+  return { tree, hasUnmatchedActions: hasStrays }
 }
 
 /** Returns the number of steps in a run, up to `max`. */

@@ -11,11 +11,11 @@ export interface Notice {
   /** The details, one per line: the problem, its location and the remedy. */
   readonly lines: readonly string[]
   /** Whether the notice is removed when another scenario or page opens. */
-  readonly ofPlace?: boolean
+  readonly clearsOnNavigation?: boolean
   /**
    * Whether the notice is removed when the step changes, such as the reason that an action was rejected at this step.
    */
-  readonly ofStep?: boolean
+  readonly clearsOnStep?: boolean
   /** Whether an info notice stays until it is dismissed, instead of disappearing after a few seconds. */
   readonly isPersistent?: boolean
   readonly action?: { readonly label: string; run(): void }
@@ -26,11 +26,11 @@ interface Notices {
   show: (notice: Omit<Notice, 'id'>) => void
   dismiss: (id: number) => void
   /** Removes the notices about the previous scenario or page. */
-  leavePlace: () => void
+  clearPageNotices: () => void
   /** Removes the notices about the previous step. Called when the step changes or the user performs an action. */
-  leaveStep: () => void
+  clearStepNotices: () => void
   /** Removes and returns the notice about a rejected action, so that a form can show the error itself. */
-  takeRefusal: () => Notice | undefined
+  takeStepError: () => Notice | undefined
 }
 
 let count = 0
@@ -43,16 +43,20 @@ export const useNotices = create<Notices>()((set, get) => ({
       notices: [...notices.filter((other) => other.title !== notice.title), { ...notice, id: ++count }].slice(-3),
     })),
   dismiss: (id) => set(({ notices }) => ({ notices: notices.filter((notice) => notice.id !== id) })),
-  leavePlace: () =>
+  clearPageNotices: () =>
     set(({ notices }) =>
-      notices.some(({ ofPlace }) => ofPlace) ? { notices: notices.filter(({ ofPlace }) => !ofPlace) } : {},
+      notices.some(({ clearsOnNavigation }) => clearsOnNavigation)
+        ? { notices: notices.filter(({ clearsOnNavigation }) => !clearsOnNavigation) }
+        : {},
     ),
-  leaveStep: () =>
+  clearStepNotices: () =>
     set(({ notices }) =>
-      notices.some(({ ofStep }) => ofStep) ? { notices: notices.filter(({ ofStep }) => !ofStep) } : {},
+      notices.some(({ clearsOnStep }) => clearsOnStep)
+        ? { notices: notices.filter(({ clearsOnStep }) => !clearsOnStep) }
+        : {},
     ),
-  takeRefusal() {
-    const last = get().notices.findLast(({ ofStep }) => ofStep)
+  takeStepError() {
+    const last = get().notices.findLast(({ clearsOnStep }) => clearsOnStep)
     if (last !== undefined) get().dismiss(last.id)
     return last
   },

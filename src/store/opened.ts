@@ -25,7 +25,7 @@ export interface Opened extends Snapshot {
   /** Number of steps recorded so far. */
   readonly length: number
   /** Whether recording is still in progress. */
-  readonly recordingOn: boolean
+  readonly isRecording: boolean
   readonly frame: Frame<unknown>
 }
 

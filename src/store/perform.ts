@@ -18,8 +18,8 @@ export function perform(action: Action | readonly Action[], steps = 1, context: 
   const lines = [...context, ...faultSentences(faults)]
   useNotices.getState().show({
     kind: 'error',
-    ofPlace: true,
-    ofStep: true,
+    clearsOnNavigation: true,
+    clearsOnStep: true,
     title: 'This action is not possible at this step',
     lines,
   })

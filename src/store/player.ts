@@ -29,25 +29,25 @@ const MOVES_BETWEEN_BEATS = 12
 interface Player {
   readonly playing: boolean
   readonly speed: number
-  readonly pace: Pace
+  readonly steppingMode: Pace
   /** The key step that the current animation is moving to. */
-  readonly heading: number | undefined
+  readonly targetKeyStep: number | undefined
   play: () => void
   pause: () => void
   toggle: () => void
   setSpeed: (speed: number) => void
-  setPace: (pace: Pace) => void
+  setSteppingMode: (pace: Pace) => void
   /** Animates to the next stop. If an animation is running, finishes it immediately first. */
   forward: () => void
   /** Jumps to the previous stop, without animation. */
   back: () => void
   /** Like `forward` and `back`, but in the stepping mode that is not selected. */
-  forwardOtherwise: () => void
-  backOtherwise: () => void
+  forwardInOtherMode: () => void
+  backInOtherMode: () => void
   /** Whether Key steps mode is on and the cursor is at or after the last key step. */
-  beatsAreOver: () => boolean
+  isPastKeySteps: () => boolean
   /** Whether recording is still in progress and has not reached the next stop yet. */
-  isAhead: () => boolean
+  isWaitingForRecording: () => boolean
   /** Whether there is no earlier step to go back to in the current mode. */
   isAtStart: () => boolean
   /** Jumps to the first key step in Key steps mode, and otherwise to step 0. */
@@ -64,13 +64,13 @@ let waiting: ReturnType<typeof setTimeout> | undefined
 
 function stopMotion(): void {
   clearTimeout(waiting)
-  if (usePlayer.getState().heading !== undefined) usePlayer.setState({ heading: undefined })
+  if (usePlayer.getState().targetKeyStep !== undefined) usePlayer.setState({ targetKeyStep: undefined })
   endMotion()
 }
 
 /** Returns the stops to animate up to and including a key step. Skips some stops if there are too many. */
 function stopsOnWay({ recording, cursor }: Opened, beat: number): number[] {
-  const [from, to] = [recording.placeOf(cursor), recording.placeOf(beat)]
+  const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(beat)]
   const count = Math.max(1, Math.min(MOVES_BETWEEN_BEATS, Math.floor(to - from)))
   const stops = Array.from({ length: count - 1 }, (_, i) =>
     recording.stopAt(Math.floor(from + ((i + 1) * (to - from)) / count)),
@@ -89,7 +89,7 @@ export const usePlayer = create<Player>()((set, get) => {
 
   function start(): number {
     const opened = shownRun()
-    return opened === undefined ? 0 : firstStop(opened, get().pace)
+    return opened === undefined ? 0 : firstStop(opened, get().steppingMode)
   }
 
   function commit(next: number): void {
@@ -135,7 +135,7 @@ export const usePlayer = create<Player>()((set, get) => {
     }
     const stops = stopsOnWay(opened, beat)
     const each_ms = BETWEEN_BEATS_ms / stops.length
-    set({ heading: beat })
+    set({ targetKeyStep: beat })
     const go = () => {
       const now = shownRun()
       const next = stops.shift()
@@ -174,7 +174,7 @@ export const usePlayer = create<Player>()((set, get) => {
     }
   }
 
-  const nextKeyStepToPlay = () => (isEmbedded ? undefined : beatFrom(1, get().pace))
+  const nextKeyStepToPlay = () => (isEmbedded ? undefined : beatFrom(1, get().steppingMode))
 
   function playOn(): void {
     const opened = shownRun()
@@ -183,12 +183,12 @@ export const usePlayer = create<Player>()((set, get) => {
     else travel(opened, beat)
   }
 
-  const otherPace = (): Pace => (get().pace === 'beats' ? 'events' : 'beats')
+  const otherPace = (): Pace => (get().steppingMode === 'beats' ? 'events' : 'beats')
 
   /** Finishes the current animation immediately. */
   function arrive(): void {
     const isLanding = currentMotion().phase === 'landing'
-    const beat = get().heading
+    const beat = get().targetKeyStep
     stopMotion()
     if (beat !== undefined) commit(beat)
     else if (isLanding) commit(shownRun()?.recording.stopAfter(cursor()) ?? cursor())
@@ -197,7 +197,7 @@ export const usePlayer = create<Player>()((set, get) => {
   function forwardBy(pace: Pace): void {
     arrive()
     set({ playing: false })
-    if (get().isAhead()) return forwardSoon(pace)
+    if (get().isWaitingForRecording()) return forwardSoon(pace)
     const opened = shownRun()
     const beat = beatFrom(1, pace)
     if (opened === undefined || beat === undefined) animateStep()
@@ -209,7 +209,7 @@ export const usePlayer = create<Player>()((set, get) => {
     stopWaiting()
     const asked = useSession.getState().opened?.tree
     stopWaiting = useSession.subscribe(({ opened }) => {
-      if (opened?.tree === asked && get().isAhead()) return
+      if (opened?.tree === asked && get().isWaitingForRecording()) return
       stopWaiting()
       if (opened?.tree === asked) forwardBy(pace)
     })
@@ -225,18 +225,18 @@ export const usePlayer = create<Player>()((set, get) => {
   return {
     playing: false,
     speed: 1,
-    pace: 'events',
-    heading: undefined,
+    steppingMode: 'events',
+    targetKeyStep: undefined,
     play() {
       arrive()
       const opened = shownRun()
-      if (opened !== undefined && atEnd()) commit(firstStop(opened, get().pace))
+      if (opened !== undefined && atEnd()) commit(firstStop(opened, get().steppingMode))
       set({ playing: true })
       playOn()
     },
     pause() {
       set({ playing: false })
-      if (get().heading !== undefined) arrive()
+      if (get().targetKeyStep !== undefined) arrive()
       clearTimeout(waiting)
     },
     toggle() {
@@ -246,23 +246,23 @@ export const usePlayer = create<Player>()((set, get) => {
     setSpeed(speed) {
       set({ speed })
     },
-    setPace(pace) {
-      set({ pace })
+    setSteppingMode(pace) {
+      set({ steppingMode: pace })
     },
-    forward: () => forwardBy(get().pace),
-    back: () => backBy(get().pace),
-    forwardOtherwise: () => forwardBy(otherPace()),
-    backOtherwise: () => backBy(otherPace()),
-    beatsAreOver() {
+    forward: () => forwardBy(get().steppingMode),
+    back: () => backBy(get().steppingMode),
+    forwardInOtherMode: () => forwardBy(otherPace()),
+    backInOtherMode: () => backBy(otherPace()),
+    isPastKeySteps() {
       const opened = shownRun()
-      if (opened === undefined || get().pace === 'events') return false
+      if (opened === undefined || get().steppingMode === 'events') return false
       const last = beatsOf(opened).at(-1)
-      return !opened.recordingOn && last !== undefined && last.step <= opened.cursor
+      return !opened.isRecording && last !== undefined && last.step <= opened.cursor
     },
-    isAhead() {
+    isWaitingForRecording() {
       const opened = shownRun()
-      if (opened?.recordingOn !== true) return false
-      const goesByBeats = get().pace === 'beats' && hasKeySteps(opened)
+      if (opened?.isRecording !== true) return false
+      const goesByBeats = get().steppingMode === 'beats' && hasKeySteps(opened)
       return goesByBeats ? beatFrom(1, 'beats') === undefined : atEnd()
     },
     isAtStart: () => cursor() <= start(),

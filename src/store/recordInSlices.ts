@@ -21,11 +21,11 @@ export interface RecordingListener {
    * Called after the first slice, periodically, when the awaited step is recorded, and at the end. The argument is
    * whether recording continues.
    */
-  progress(on: boolean): void
+  onProgress(on: boolean): void
   /** Returns the step that the user is waiting for, if known. */
-  awaited?(): number
+  awaitedStep?(): number
   /** Called if the simulation throws an error. */
-  failed(error: unknown): void
+  onError(error: unknown): void
 }
 
 /**
@@ -60,14 +60,14 @@ export function recordInSlices(
       }
     } catch (error) {
       stopped = true
-      listener.failed(error)
+      listener.onError(error)
       return
     }
     const on = !done && recording.length < maxSteps
-    const awaited = listener.awaited?.() ?? 0
+    const awaited = listener.awaitedStep?.() ?? 0
     const isThere = length < awaited && recording.length >= awaited
     if (!on || isThere || end >= wordDue) {
-      listener.progress(on)
+      listener.onProgress(on)
       said = performance.now()
     }
     if (on) soon(slice)

@@ -50,7 +50,7 @@ export interface Place {
 interface Session {
   readonly opened: Opened | undefined
   /** The user's actions and edits in the open scenario. */
-  readonly deeds: Deeds
+  readonly undoHistory: Deeds
   /** Opens a scenario at a position. Resolves once that position is recorded, and reports whether the step exists. */
   open: (scenario: Scenario, source: Source, place?: Place) => Promise<{ readonly stepExists: boolean }>
   /**
@@ -68,17 +68,17 @@ interface Session {
   /** Applies a user action after the current step and shows its result. See `applyUserActions`. */
   act: (action: Action | readonly Action[], steps?: number) => readonly Fault[]
   /** Adds a branch and opens it at its fork. */
-  grow: (origin: BranchOrigin) => void
+  addBranch: (origin: BranchOrigin) => void
   /** Undoes or redoes the user's latest change, and returns its undo entry. */
   undo: () => Deed | undefined
   redo: () => Deed | undefined
   /** Restores the latest state in the undo history that satisfies the predicate. Returns whether a state matched. */
-  recall: (isMeant: (state: Snapshot) => boolean) => boolean
+  restoreSnapshot: (isMeant: (state: Snapshot) => boolean) => boolean
   switchTo: (branch: BranchId) => void
   /** Stops recording, and keeps the steps recorded so far. */
   cancelRecording: () => void
   /** Continues a recording that was stopped or that reached the step limit. */
-  recordOn: () => void
+  resumeRecording: () => void
 }
 
 let cancel: (() => void) | undefined
@@ -113,7 +113,7 @@ const LEFT_OUT: Readonly<Record<LeftOut, string>> = {
 export function sayWhatIsLeftOut(leftOut: LeftOut, wayBack = 'Choose Undo to return to the previous run.'): void {
   useNotices.getState().show({
     kind: 'info',
-    ofPlace: true,
+    clearsOnNavigation: true,
     title: LEFT_OUT[leftOut],
     lines: [`These actions applied to messages that are never sent with the new settings. ${wayBack}`],
   })
@@ -153,23 +153,23 @@ const session = createStore<Session>()((set, get) => {
       const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
       const { length } = recording
       const place = { source, protocol, scenario, tree, branch, cursor }
-      set({ opened: { ...place, listing, recording, length, recordingOn, frame }, deeds })
+      set({ opened: { ...place, listing, recording, length, isRecording: recordingOn, frame }, undoHistory: deeds })
     }
     const isThere = () => recording.length >= shown.cursor
     return new Promise((resolve, reject) => {
       const stop = recordInSlices(recorder, maxSteps, {
-        awaited: () => wanted,
-        progress(on) {
+        awaitedStep: () => wanted,
+        onProgress(on) {
           publish(on)
           // Deferred, because the caller may still change the page, which clears the notices about the previous run.
           queueMicrotask(() => {
             // A user's move often leaves a later scripted action with nothing to do. That is no mistake in the file.
             if (get().opened?.recording === recording)
-              showSkippedActions(on || branch > 0 || deeds.at > 0 ? [] : recorder.skippedActions())
+              showSkippedActions(on || branch > 0 || deeds.position > 0 ? [] : recorder.skippedActions())
           })
           if (!on || isThere()) resolve(isThere())
         },
-        failed(error) {
+        onError(error) {
           publish(false)
           reject(error)
         },
@@ -182,30 +182,30 @@ const session = createStore<Session>()((set, get) => {
   }
 
   /** Shows the result of a user's action or edit, and adds it to the undo history. */
-  function finish(outcome: Outcome, what: Deed['what']): readonly Fault[] {
-    const { opened, deeds } = get()
+  function finish(outcome: Outcome, what: Deed['change']): readonly Fault[] {
+    const { opened, undoHistory } = get()
     if (!outcome.ok) return outcome.faults
     if (opened === undefined) return []
-    const { next, leftOut } = outcome
+    const { next, removedActions } = outcome
     const before = snapshotOf(opened)
     // An edited scenario shares no steps with the previous run, which may never be shown again, so free a large
     // recording.
     const isLarge = next.tree.branches.length === 1 && opened.length > MAX_KEPT_STEPS
     const deed = {
-      what,
-      before: isLarge ? { ...before, tree: before.tree.unrecorded() } : before,
+      change: what,
+      before: isLarge ? { ...before, tree: before.tree.withoutRecordings() } : before,
       after: next,
       done_ms: performance.now(),
     }
-    show(next, withDeed(deeds, deed)).catch(sayItFailed)
+    show(next, withDeed(undoHistory, deed)).catch(sayItFailed)
     // Show the notice after the new run, because showing a run clears the notices about the previous run.
-    if (leftOut !== undefined) sayWhatIsLeftOut(leftOut)
+    if (removedActions !== undefined) sayWhatIsLeftOut(removedActions)
     return []
   }
 
   return {
     opened: undefined,
-    deeds: NO_DEEDS,
+    undoHistory: NO_DEEDS,
 
     async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
       const protocol = protocolOf(scenario.lab)
@@ -233,8 +233,8 @@ const session = createStore<Session>()((set, get) => {
       if (opened === undefined) return
       const cursor = Math.min(Math.max(0, step), opened.recording.length)
       // If an edit made the run shorter and the user stays at its end, remember the step that was requested earlier.
-      if (cursor === opened.cursor && !opened.recordingOn) return
-      wanted = opened.recordingOn ? Math.max(0, step) : cursor
+      if (cursor === opened.cursor && !opened.isRecording) return
+      wanted = opened.isRecording ? Math.max(0, step) : cursor
       if (cursor === opened.cursor) return
       set({ opened: { ...opened, cursor, frame: frameOf(opened.recording, cursor) } })
     },
@@ -245,53 +245,56 @@ const session = createStore<Session>()((set, get) => {
       return opened === undefined ? [] : finish(act(opened, actions, steps), actions)
     },
 
-    grow(origin) {
+    addBranch(origin) {
       const { opened } = get()
       if (opened === undefined) return
       const { action, later = [] } = origin
-      const tree = opened.tree.grow(origin)
+      const tree = opened.tree.addBranch(origin)
       const place = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
       finish({ ok: true, next: { ...snapshotOf(opened), ...place } }, [action, ...later])
     },
 
     undo() {
-      const { deeds } = get()
-      const deed = lastDeed(deeds)
-      if (deed !== undefined) show(deed.before, { ...deeds, at: deeds.at - 1 }).catch(sayItFailed)
+      const { undoHistory } = get()
+      const deed = lastDeed(undoHistory)
+      if (deed !== undefined)
+        show(deed.before, { ...undoHistory, position: undoHistory.position - 1 }).catch(sayItFailed)
       return deed
     },
 
     redo() {
-      const { deeds } = get()
-      const deed = nextDeed(deeds)
-      if (deed !== undefined) show(deed.after, { ...deeds, at: deeds.at + 1 }).catch(sayItFailed)
+      const { undoHistory } = get()
+      const deed = nextDeed(undoHistory)
+      if (deed !== undefined)
+        show(deed.after, { ...undoHistory, position: undoHistory.position + 1 }).catch(sayItFailed)
       return deed
     },
 
-    recall(isMeant) {
-      const { deeds } = get()
-      const states = statesOf(deeds)
+    restoreSnapshot(isMeant) {
+      const { undoHistory } = get()
+      const states = statesOf(undoHistory)
       const at = states.findLastIndex(isMeant)
       const state = states[at]
-      if (state !== undefined) show(state, { ...deeds, at }).catch(sayItFailed)
+      if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(sayItFailed)
       return state !== undefined
     },
 
     switchTo(branch) {
-      const { opened, deeds } = get()
+      const { opened, undoHistory } = get()
       if (opened === undefined || branch === opened.branch) return
-      show({ ...opened, branch }, deeds).catch(sayItFailed)
+      show({ ...opened, branch }, undoHistory).catch(sayItFailed)
     },
 
     cancelRecording() {
       cancel?.()
       const { opened } = get()
-      if (opened !== undefined) set({ opened: { ...opened, recordingOn: false } })
+      if (opened !== undefined) set({ opened: { ...opened, isRecording: false } })
     },
 
-    recordOn() {
-      const { opened, deeds } = get()
-      if (opened !== undefined) show(opened, deeds, opened.length + stepsAtATime(opened.protocol)).catch(sayItFailed)
+    resumeRecording() {
+      const { opened, undoHistory } = get()
+      if (opened !== undefined)
+        show(opened, undoHistory, opened.length + stepsAtATime(opened.protocol)).catch(sayItFailed)
     },
   }
 })

@@ -12,7 +12,7 @@ export function showSkippedActions(skipped: readonly SkippedAction[]): void {
   if (skipped.length === 0) return
   show({
     kind: 'info',
-    ofPlace: true,
+    clearsOnNavigation: true,
     title: skipped.length === 1 ? 'An action had no effect' : `${skipped.length} actions had no effect`,
     lines: formatSkippedActions(skipped, MAX_LISTED_ACTIONS),
   })

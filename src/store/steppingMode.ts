@@ -24,8 +24,8 @@ export function impliedPace(opened: Opened): Pace {
 
 /** The mode that a link to the current step must name. Undefined if the step implies it. */
 export function paceForLink(opened: Opened): Pace | undefined {
-  const { pace } = usePlayer.getState()
-  return isEmbedded || !hasKeySteps(opened) || pace === impliedPace(opened) ? undefined : pace
+  const { steppingMode } = usePlayer.getState()
+  return isEmbedded || !hasKeySteps(opened) || steppingMode === impliedPace(opened) ? undefined : steppingMode
 }
 
 /** Calls `then` with the run on screen as soon as that run meets a condition. */
@@ -48,13 +48,13 @@ export function applyLinkedPace(named: Pace | undefined): void {
   const linked = useSession.getState().opened
   if (linked === undefined || isEmbedded) return
   const pace = named ?? impliedPace(linked)
-  usePlayer.getState().setPace(pace)
-  if (named !== undefined || !linked.recordingOn) return
+  usePlayer.getState().setSteppingMode(pace)
+  if (named !== undefined || !linked.isRecording) return
   const isUntouched = ({ recording, cursor }: Opened) =>
-    recording === linked.recording && cursor === linked.cursor && usePlayer.getState().pace === pace
+    recording === linked.recording && cursor === linked.cursor && usePlayer.getState().steppingMode === pace
   void when(
-    (opened) => !opened.recordingOn || !isUntouched(opened),
-    (opened) => isUntouched(opened) && usePlayer.getState().setPace(impliedPace(opened)),
+    (opened) => !opened.isRecording || !isUntouched(opened),
+    (opened) => isUntouched(opened) && usePlayer.getState().setSteppingMode(impliedPace(opened)),
   )
 }
 
@@ -64,10 +64,10 @@ export function applyLinkedPace(named: Pace | undefined): void {
  * @param replaced a run that is still on screen while its edited version is prepared.
  */
 export function goToLessonStart(replaced?: Opened): Promise<void> {
-  const isWanted = ({ cursor }: Opened) => cursor === 0 && usePlayer.getState().pace === 'beats' && !isEmbedded
+  const isWanted = ({ cursor }: Opened) => cursor === 0 && usePlayer.getState().steppingMode === 'beats' && !isEmbedded
   const isKnown = (opened: Opened) => {
     const first = beatsOf(opened)[0]
-    return !opened.recordingOn || (first !== undefined && first.beat.at === opened.scenario.beats?.[0]?.at)
+    return !opened.isRecording || (first !== undefined && first.beat.at === opened.scenario.beats?.[0]?.at)
   }
   return when(
     (opened) => opened.tree !== replaced?.tree && (!isWanted(opened) || isKnown(opened)),
@@ -77,11 +77,11 @@ export function goToLessonStart(replaced?: Opened): Promise<void> {
 
 /** Calls `then` as soon as the open run has been recorded. */
 export const whenRecorded = (then: (opened: Opened) => void): Promise<void> =>
-  when((opened) => !opened.recordingOn, then)
+  when((opened) => !opened.isRecording, then)
 
 /** Shows the run that was just opened in its default mode, from the start of its lesson. */
 export function openLesson(): Promise<void> {
   const { opened } = useSession.getState()
-  if (opened !== undefined && !isEmbedded) usePlayer.getState().setPace(defaultPace(opened))
+  if (opened !== undefined && !isEmbedded) usePlayer.getState().setSteppingMode(defaultPace(opened))
   return goToLessonStart()
 }

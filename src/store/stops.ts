@@ -8,14 +8,14 @@ export type Pace = 'events' | 'beats'
 /** The steps that → visits in Key steps mode: the key steps, then the end of the run. Empty without key steps. */
 export function keyStops(opened: Opened): number[] {
   const steps = beatsOf(opened).map(({ step }) => step)
-  const endsOnSummary = steps.length > 0 && !isEmbedded && !opened.recordingOn
+  const endsOnSummary = steps.length > 0 && !isEmbedded && !opened.isRecording
   return [...new Set(endsOnSummary ? [...steps, opened.length] : steps)]
 }
 
 /** The step that → visits next in All messages mode, or the cursor if there is none. An embed has no summary to go to. */
-export function nextStop({ recording, cursor, length, recordingOn }: Opened): number {
+export function nextStop({ recording, cursor, length, isRecording }: Opened): number {
   const next = recording.stopAfter(cursor)
-  return next > cursor || isEmbedded || recordingOn ? next : length
+  return next > cursor || isEmbedded || isRecording ? next : length
 }
 
 /** The step at which ← and Home stop. In Key steps mode they do not enter the setup before the first key step. */

@@ -32,7 +32,7 @@ interface View {
   /** Whether Predict mode is on. The next step is then hidden so that the user can predict it. */
   readonly predicting: boolean
   /** The step that the narration asks about, and the user's answer once it is given. */
-  readonly posed: { readonly step: number; readonly guess?: string } | undefined
+  readonly posedQuestion: { readonly step: number; readonly guess?: string } | undefined
   /** Undefined while the run is shown. */
   readonly page: Page | undefined
   /** The layer of the run that is shown in its own lab. Undefined means the whole run. */
@@ -40,9 +40,9 @@ interface View {
   /** The pane that the user chose among the panes that share one area. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
-  readonly said: Sentence | undefined
+  readonly narrationOverride: Sentence | undefined
   /** The word that the user follows through a run, such as a key of a job. */
-  readonly followed: string | undefined
+  readonly followedWord: string | undefined
   /** The figure layers that the user switched on or off, by lab-specific name. */
   readonly layers: Readonly<Record<string, boolean>>
   select: (address: Address | undefined) => void
@@ -51,8 +51,8 @@ interface View {
   present: (on: boolean) => void
   predict: (on: boolean) => void
   showPane: (pane: PaneId | undefined) => void
-  say: (sentence: Sentence | undefined) => void
-  follow: (word: string | undefined) => void
+  overrideNarration: (sentence: Sentence | undefined) => void
+  followWord: (word: string | undefined) => void
   showPage: (page: Page | undefined) => void
   setLayer: (name: string, on: boolean) => void
 }
@@ -65,12 +65,12 @@ const view = createStore<View>()((set) => ({
   markedMessages: NONE,
   presenting: false,
   predicting: false,
-  posed: undefined,
+  posedQuestion: undefined,
   page: undefined,
   lens: undefined,
   pane: undefined,
-  said: undefined,
-  followed: undefined,
+  narrationOverride: undefined,
+  followedWord: undefined,
   layers: {},
   select: (selected) => set({ selected }),
   hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
@@ -78,10 +78,10 @@ const view = createStore<View>()((set) => ({
   present: (presenting) => set({ presenting }),
   predict: (predicting) => set({ predicting }),
   showPane: (pane) => set({ pane }),
-  say: (said) => set({ said }),
+  overrideNarration: (said) => set({ narrationOverride: said }),
   // Stay in presenter mode for lab pages, because a lecture stop can be such a page.
   showPage: (page) => set(page && page.kind !== 'lab' ? { page, presenting: false } : { page }),
-  follow: (followed) => set({ followed }),
+  followWord: (followed) => set({ followedWord: followed }),
   setLayer: (name, on) => set(({ layers }) => ({ layers: { ...layers, [name]: on } })),
 }))
 

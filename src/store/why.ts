@@ -9,7 +9,7 @@ import { useView } from './view.ts'
 
 /** A question that the user asks about a step in the "Why?" panel. */
 export interface Question {
-  readonly side: 'causes' | 'effects' | 'values' | 'terms'
+  readonly tab: 'causes' | 'effects' | 'values' | 'terms'
   readonly step: number
   /** If set, the question is about the last step up to `step` that wrote this state value. */
   readonly value?: { readonly node: Address; readonly path: Path }
@@ -36,17 +36,17 @@ export const closeWhy = (): void => useWhy.setState(CLOSED)
 export function askWhy(question: Partial<Question> = {}): void {
   const step = useSession.getState().opened?.cursor ?? 0
   useAsked.getState().close()
-  useWhy.setState(({ questions }) => ({ questions: [...questions, { side: 'causes', step, ...question }] }))
+  useWhy.setState(({ questions }) => ({ questions: [...questions, { tab: 'causes', step, ...question }] }))
 }
 
 export const askBefore = (): void => useWhy.setState(({ questions }) => ({ questions: questions.slice(0, -1) }))
 
-export const turnTo = (side: Question['side']): void =>
+export const turnTo = (side: Question['tab']): void =>
   useWhy.setState(({ questions }) => ({
-    questions: questions.map((one) => (one === questions.at(-1) ? { ...one, side } : one)),
+    questions: questions.map((one) => (one === questions.at(-1) ? { ...one, tab: side } : one)),
   }))
 
-export const toggleWhy = (): void => (isAskingWhy() ? closeWhy() : askWhy({ word: useView.getState().followed }))
+export const toggleWhy = (): void => (isAskingWhy() ? closeWhy() : askWhy({ word: useView.getState().followedWord }))
 
 let visited: number | undefined
 

@@ -80,7 +80,7 @@ export function ActionForm({
       closeMenu?.()
     } else {
       // Show the reason for the rejection inside the form, next to the values that caused it.
-      setRefusal(useNotices.getState().takeRefusal()?.lines ?? [])
+      setRefusal(useNotices.getState().takeStepError()?.lines ?? [])
     }
   }
   const answer = (form: HTMLFormElement | null, field: string, value: string) => {

@@ -25,11 +25,11 @@ import { InvariantSummary } from './invariants/InvariantSummary.tsx'
  */
 export function Checks({
   hidden,
-  violatedAs,
+  formatViolation,
   explainedBy = {},
 }: {
   hidden?: readonly string[] | undefined
-  violatedAs?: (property: string, frame: Frame<unknown>, where: readonly Address[]) => string | undefined
+  formatViolation?: (property: string, frame: Frame<unknown>, where: readonly Address[]) => string | undefined
   explainedBy?: Readonly<Record<string, PaneId>>
 }) {
   const opened = useSession((session) => session.opened)
@@ -46,7 +46,7 @@ export function Checks({
     [recording, length, suite],
   )
   // While the user model-checks an invariant, the pane shows only that invariant and the result of the check.
-  const asked = useCanBreak((question) => question.asked?.property)
+  const asked = useCanBreak((question) => question.target?.property)
   const ends = useEnds(opened)
   if (opened === undefined) return null
   // Invariants that the user's changes to the code affect come first.
@@ -55,7 +55,7 @@ export function Checks({
       const verdict = opened.frame.verdicts[i] as Verdict
       const status = invariantStatus(property, verdict, opened.scenario.config)
       const violation =
-        status === 'violated' ? violatedAs?.(property.name, opened.frame, verdict.where ?? []) : undefined
+        status === 'violated' ? formatViolation?.(property.name, opened.frame, verdict.where ?? []) : undefined
       const end = asked === undefined ? ends?.[i] : undefined
       return { property, verdict, status, end, label: violation ?? property.label, turns: turns[i] ?? [] }
     })
@@ -73,7 +73,7 @@ export function Checks({
           key={row.property.name}
           {...row}
           cursor={opened.cursor}
-          foretells={opened.frame.foretells}
+          revealsFuture={opened.frame.revealsFuture}
           pane={explainedBy[row.property.name]}
         />
       ))}

@@ -58,19 +58,19 @@ export function Figure({
   selected,
   menuTitle = (id) => `Node ${id}`,
   menuOf,
-  still,
+  staticLayer,
   messages,
   zoom,
-  twin,
-  empty,
+  tableView,
+  emptyText,
   layers,
   actions,
-  actionsStay = false,
+  showActionsOnPhone = false,
   figureClass = '',
-  ground,
+  background,
   nodeUnder,
   onHover,
-  holdOf,
+  getDragBehavior,
   children,
 }: {
   /** Ref to the container element, whose size determines the layout. */
@@ -85,29 +85,29 @@ export function Figure({
   /** Returns the menu items that are currently available for a node. */
   menuOf(id: Address): readonly MenuItem[]
   /** The SVG content that does not move during a step. */
-  still: ReactNode
+  staticLayer: ReactNode
   messages: readonly DrawnMessage<Way>[]
   zoom: number
   /** The table that replaces the figure while the table view is on. */
-  twin: ReactNode
+  tableView: ReactNode
   /** The text to show when there is nothing to draw. */
-  empty?: string | undefined
+  emptyText?: string | undefined
   /** The entries of the View menu. */
   layers: readonly Layer[]
   /** The action buttons below the figure. */
   actions: ReactNode
   /** Keeps the action buttons on the stage on a phone, in a scrollable row. The figure must leave space for them. */
-  actionsStay?: boolean
+  showActionsOnPhone?: boolean
   /** An extra CSS class for the container element. */
   figureClass?: string | undefined
   /** HTML content that is rendered behind the SVG layers. */
-  ground?: ReactNode
+  background?: ReactNode
   /** Returns the node at a point. Needed when nodes are painted on a canvas and have no DOM elements. */
   nodeUnder?: ((at: At) => Address | undefined) | undefined
   /** Called with the node under the pointer, or undefined. Only needed when nodes are painted on a canvas. */
   onHover?: (id: Address | undefined) => void
   /** Defines how items other than messages are dragged. */
-  holdOf?: HoldOf
+  getDragBehavior?: HoldOf
   /** Additional content on the stage. */
   children?: ReactNode
 }) {
@@ -188,34 +188,34 @@ export function Figure({
           if (event.buttons === 0) onHover?.(nodeAt(event))
         }}
       >
-        {size && !twin && (
+        {size && !tableView && (
           <>
-            {ground}
+            {background}
             <svg width={size.width} height={size.height} aria-hidden="true">
-              {still}
+              {staticLayer}
             </svg>
             <svg className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
               <MessageLayer messages={messages} zoom={zoom} onOpen={openMessage} />
             </svg>
           </>
         )}
-        {twin}
-        {empty !== undefined && <p className={styles.empty}>{empty}</p>}
+        {tableView}
+        {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
       </div>
       {children}
       {!isEmbedded && (
         <Hands
           box={box}
-          messages={twin ? [] : messages}
+          messages={tableView ? [] : messages}
           zoom={zoom}
-          holdOf={layer ? undefined : holdOf}
+          getDragBehavior={layer ? undefined : getDragBehavior}
           nodeAt={nodeAt}
-          onTake={() => setMenu(undefined)}
+          onDragStart={() => setMenu(undefined)}
         />
       )}
       {!presenting && (
         <>
-          <div className={`${styles.actions} ${actionsStay ? styles.stay : ''}`} data-control>
+          <div className={`${styles.actions} ${showActionsOnPhone ? styles.stay : ''}`} data-control>
             {actions}
           </div>
           <ViewMenu layers={layers} />
@@ -233,7 +233,7 @@ export function Figure({
       {menu && 'message' in menu && (
         <MessageMenu
           {...menu}
-          words={messages.find(({ id }) => id === menu.message)?.words}
+          followableWords={messages.find(({ id }) => id === menu.message)?.words}
           onClose={() => setMenu(undefined)}
         />
       )}

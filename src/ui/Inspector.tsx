@@ -16,9 +16,9 @@ export function Inspector({
   address,
   tone,
   title,
-  words,
+  statusText,
   actions: own,
-  narrow,
+  smallScreenActions,
   below,
   children,
 }: {
@@ -27,14 +27,14 @@ export function Inspector({
   /** The heading, which says what kind of node this is. */
   title?: string
   /** A few words about the node's current activity. */
-  words?: string
+  statusText?: string
   /** The most common items of the node's menu, shown as buttons. */
   actions: readonly MenuItem[]
   /**
    * The lab's actions, shown when the stage is too small for them. They go below the fields so that the fields stay
    * visible.
    */
-  narrow?: ReactNode
+  smallScreenActions?: ReactNode
   /** Additional content below the fields. */
   below?: ReactNode
   /** The node's `InspectorField` elements. */
@@ -47,7 +47,7 @@ export function Inspector({
       <header className={styles.head}>
         <NodeId address={address} tone={tone} selected={address === chosen} />
         {title && <h2>{title}</h2>}
-        {words && <span className={styles.words}>{words}</span>}
+        {statusText && <span className={styles.words}>{statusText}</span>}
         <span className={styles.actions}>
           {actions.map((item) => (
             <Button key={item.label} title={item.hint} disabled={item.disabled ?? false} onClick={() => item.run()}>
@@ -63,7 +63,7 @@ export function Inspector({
         </Field>
       </dl>
       {below}
-      {narrow && <div className={styles.narrow}>{narrow}</div>}
+      {smallScreenActions && <div className={styles.narrow}>{smallScreenActions}</div>}
     </section>
   )
 }
@@ -75,7 +75,15 @@ const HEIGHT = { head: 34, field: 28 } as const
  * The inspector when no node is selected. It reserves the height of `fields` rows, so that selecting a node does not
  * shift the panes below.
  */
-export function EmptyInspector({ hint, narrow, fields = 0 }: { hint: string; narrow?: ReactNode; fields?: number }) {
+export function EmptyInspector({
+  hint,
+  smallScreenActions,
+  fields = 0,
+}: {
+  hint: string
+  smallScreenActions?: ReactNode
+  fields?: number
+}) {
   return (
     <section
       className={`${styles.pane} ${styles.node}`}
@@ -83,7 +91,7 @@ export function EmptyInspector({ hint, narrow, fields = 0 }: { hint: string; nar
       style={{ minHeight: HEIGHT.head + fields * HEIGHT.field }}
     >
       <p className={styles.hint}>{hint}</p>
-      {narrow && <div className={styles.narrow}>{narrow}</div>}
+      {smallScreenActions && <div className={styles.narrow}>{smallScreenActions}</div>}
     </section>
   )
 }

@@ -30,30 +30,30 @@ const PADDING = 12
 
 /** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
 export function Listing({
-  done,
+  lastStep,
   listing,
   toneOf,
-  standing,
+  nodesAtLine,
   idleProcedure,
 }: {
-  done: ListedStep | undefined
+  lastStep: ListedStep | undefined
   listing: readonly Procedure[]
   toneOf: (address: Address) => NodeTone
-  standing?: Standing | undefined
+  nodesAtLine?: Standing | undefined
   /** The name of the procedure to show in a step that runs no code. */
   idleProcedure?: string | undefined
 }) {
-  const lineId = done && runningLine(done)
+  const lineId = lastStep && runningLine(lastStep)
   const running = lineId === undefined ? undefined : procedureOf(listing, lineId)
   const shown = listing
-    .filter((procedure) => standing !== undefined || procedure.name === (running?.name ?? idleProcedure))
-    .map((procedure): Shown => ({ procedure, step: procedure === running ? done : undefined }))
+    .filter((procedure) => nodesAtLine !== undefined || procedure.name === (running?.name ?? idleProcedure))
+    .map((procedure): Shown => ({ procedure, step: procedure === running ? lastStep : undefined }))
   const box = useRef<HTMLElement>(null)
   const height = useSize(box)?.height
   // Scroll the running line into view if the pane is too short for the whole listing.
   useEffect(() => {
     const line = box.current?.querySelector<HTMLElement>('[aria-current]')
-    if (done === undefined || height === undefined || line == null || box.current === null) return
+    if (lastStep === undefined || height === undefined || line == null || box.current === null) return
     const { offsetTop, offsetHeight } = line
     const start = (line.closest<HTMLElement>('[data-procedure]')?.offsetTop ?? 0) - PADDING
     // Scroll to the start of the procedure if the running line is then visible. Otherwise show as many whole lines
@@ -62,11 +62,11 @@ export function Listing({
     const fits = offsetTop + offsetHeight - start <= room
     const above = Math.floor(room / offsetHeight) - 1
     box.current.scrollTop = fits ? start : offsetTop - above * offsetHeight
-  }, [done, height])
+  }, [lastStep, height])
   return (
     <section ref={box} className={styles.listing} aria-label="Pseudocode" data-listing>
       {shown.length === 0 && (
-        <p className={styles.idle}>{done === undefined ? 'No code has run yet.' : 'No code runs in this step.'}</p>
+        <p className={styles.idle}>{lastStep === undefined ? 'No code has run yet.' : 'No code runs in this step.'}</p>
       )}
       {shown.map(({ procedure, step }) => (
         <div key={procedure.name} data-procedure={procedure.name}>
@@ -77,7 +77,7 @@ export function Listing({
             )}
           </div>
           {procedure.lines.map((line) => (
-            <Line key={line.id} line={line} step={step} here={standing && (standing.get(line.id) ?? [])} />
+            <Line key={line.id} line={line} step={step} nodesHere={nodesAtLine && (nodesAtLine.get(line.id) ?? [])} />
           ))}
         </div>
       ))}
@@ -88,15 +88,15 @@ export function Listing({
 const Line = memo(function Line({
   line,
   step,
-  here,
+  nodesHere,
 }: {
   line: ListingLine
   step: ListedStep | undefined
-  here: readonly Address[] | undefined
+  nodesHere: readonly Address[] | undefined
 }) {
   const notes = step?.notes.filter((note) => note.line === line.id) ?? []
   const running = step !== undefined && runningLine(step) === line.id
-  const skipped = notes.length === 0 && here === undefined
+  const skipped = notes.length === 0 && nodesHere === undefined
   const tone = running ? styles.running : skipped ? styles.skipped : ''
   const bent = useBend(line.id)
   const text = bent === undefined ? line.text : textOf(bent.bend, bent.form, line.text)
@@ -114,10 +114,10 @@ const Line = memo(function Line({
         data-line={line.id}
       >
         <Text className={styles[`indent${line.indent}`]}>{text}</Text>
-        <Found note={notes.findLast((note) => note.value !== undefined)} beside={text} />
-        {here && here.length > 0 && (
+        <Found note={notes.findLast((note) => note.value !== undefined)} lineText={text} />
+        {nodesHere && nodesHere.length > 0 && (
           <span className={styles.here} title="These threads will run this line next, or are waiting at this line">
-            {here.map((name) => (
+            {nodesHere.map((name) => (
               <b key={name}>{name}</b>
             ))}
           </span>
@@ -129,9 +129,9 @@ const Line = memo(function Line({
 })
 
 /** Shows the value that a line computed. In a narrow pane, a condition shows only its outcome. */
-function Found({ note, beside }: { note: Note | undefined; beside: string }) {
+function Found({ note, lineText }: { note: Note | undefined; lineText: string }) {
   if (note?.value === undefined) return null
-  const value = shortValue(note.value, beside)
+  const value = shortValue(note.value, lineText)
   if (note.outcome === undefined) return <em>{value}</em>
   return (
     <em>

@@ -122,7 +122,7 @@ function Capsule({
   const capsule = useRef<SVGGElement>(null)
   const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
   const hoverMessage = useView((view) => view.hoverMessage)
-  const place = useAsked(({ order }) => order.indexOf(message.id))
+  const place = useAsked(({ previewedOrder }) => previewedOrder.indexOf(message.id))
   const { curve, tone, small } = message
   // A message that was lost at its receiver has its cross at the receiver instead of in the label.
   const crossed = tone === 'lost' && !message.lostAtReceiver

@@ -13,19 +13,19 @@ const DELAY_ms = 100
 export function MessageMenu({
   message,
   at,
-  words = [],
+  followableWords = [],
   instruction,
   onClose,
 }: {
   message: MessageId
   at: { x: number; y: number }
   /** The words in the message that the user can follow through the run. */
-  words?: readonly string[] | undefined
+  followableWords?: readonly string[] | undefined
   instruction?: string | undefined
   onClose(): void
 }) {
   const opened = useSession((session) => session.opened)
-  const follow = useView((view) => view.follow)
+  const follow = useView((view) => view.followWord)
   const record = opened?.recording.message(message)
   if (opened === undefined || record === undefined) return null
   const flying = opened.frame.inFlight.includes(record)
@@ -37,7 +37,7 @@ export function MessageMenu({
       instruction={instruction}
       onClose={onClose}
       items={[
-        ...words.map((word) => ({ label: `Follow the word “${word}”`, run: () => follow(word) })),
+        ...followableWords.map((word) => ({ label: `Follow the word “${word}”`, run: () => follow(word) })),
         { label: 'Deliver now', disabled: !flying, run: () => perform({ do: 'deliver', message }) },
         {
           label: `Delay by ${DELAY_ms} ms`,

@@ -7,7 +7,7 @@ const MOST_TICKS = 16
 /** A slider for an integer parameter, labeled with the parameter's letter and a description. */
 export function Slider({
   letter,
-  words,
+  description,
   value,
   min = 1,
   max,
@@ -15,7 +15,7 @@ export function Slider({
   onChange,
 }: {
   letter: string
-  words: string
+  description: string
   value: number
   min?: number
   max: number
@@ -27,7 +27,7 @@ export function Slider({
   return (
     <label className={styles.slider}>
       <b>{letter}</b>
-      <span>{words}</span>
+      <span>{description}</span>
       <span className={styles.control}>
         {max - min < MOST_TICKS && (
           <span className={styles.ticks} aria-hidden="true">
@@ -42,7 +42,7 @@ export function Slider({
           max={max}
           step={1}
           value={value}
-          aria-label={`${letter}, ${words}`}
+          aria-label={`${letter}, ${description}`}
           aria-valuetext={text}
           style={{ '--filled': `${((value - min) / steps) * 100}%` } as CSSProperties}
           onChange={(event) => onChange(Number(event.target.value))}

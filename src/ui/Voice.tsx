@@ -11,10 +11,10 @@ import { Narration } from './Narration.tsx'
  * user, the key step's headline, or a description of the event.
  */
 export function Voice({ opened }: { opened: Opened }) {
-  const said = useView((view) => view.said)
+  const said = useView((view) => view.narrationOverride)
   const asked = useAsking((asking) => asking.sentence)
-  const byBeats = usePlayer((player) => player.pace === 'beats')
-  const heading = usePlayer((player) => player.heading)
+  const byBeats = usePlayer((player) => player.steppingMode === 'beats')
+  const heading = usePlayer((player) => player.targetKeyStep)
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
   const claim = byBeats ? (claimAt(shown) ?? finalClaim(shown)) : undefined
@@ -26,5 +26,5 @@ export function Voice({ opened }: { opened: Opened }) {
 }
 
 function atStep(opened: Opened, cursor: number): Opened {
-  return { ...opened, cursor, frame: opened.recording.frame(cursor, opened.frame.foretells) }
+  return { ...opened, cursor, frame: opened.recording.frame(cursor, opened.frame.revealsFuture) }
 }

@@ -4,7 +4,7 @@ import styles from './ZoomButtons.module.css'
 
 /** The zoom controls of a figure. Renders nothing if the figure cannot be zoomed. */
 export function ZoomButtons() {
-  const { camera, closest, controls, following, follow } = useCamera()
+  const { camera, maxZoom, controls, following, follow } = useCamera()
   if (controls === undefined) return null
   return (
     <div className={styles.buttons} role="group" aria-label="Zoom" data-zoom={camera.k} data-control>
@@ -13,7 +13,7 @@ export function ZoomButtons() {
           type="button"
           aria-label="Zoom in"
           title="Zoom in (+)"
-          disabled={camera.k >= closest}
+          disabled={camera.k >= maxZoom}
           onClick={() => controls.zoomBy(CLOSER)}
         >
           <Plus size={18} aria-hidden="true" />
@@ -34,7 +34,7 @@ export function ZoomButtons() {
           aria-label="Reset zoom"
           title="Reset zoom (0)"
           disabled={camera.k <= 1}
-          onClick={() => controls.home()}
+          onClick={() => controls.resetZoom()}
         >
           <Maximize size={17} aria-hidden="true" />
         </button>

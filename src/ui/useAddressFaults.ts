@@ -12,7 +12,7 @@ export function useAddressFaults(
     if (faults.length === 0) return
     useNotices.getState().show({
       kind: 'error',
-      ofPlace: true,
+      clearsOnNavigation: true,
       title: 'Part of this link is invalid',
       lines: [...faults, advice],
     })

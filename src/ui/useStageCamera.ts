@@ -18,18 +18,18 @@ export interface StageCamera<L> {
   readonly size: Size | undefined
   readonly layout: L | undefined
   /** The maximum zoom factor. 1 disables zooming. */
-  readonly closest: number
+  readonly maxZoom: number
   /** Returns the camera that keeps the same content centered after the layout changes. */
-  carry(camera: Camera, before: Sized<L>, after: Sized<L>): Camera
+  mapToLayout(camera: Camera, before: Sized<L>, after: Sized<L>): Camera
   /** Keeps the camera on the content. Needed if the content does not fill the whole drawing. */
-  keep?(camera: Camera, layout: L): Camera
+  constrain?(camera: Camera, layout: L): Camera
   /**
    * Returns the point of the drawing that keys and buttons zoom toward while it is visible, and the screen position to
    * move it to.
    */
   anchor(): { readonly point: Point; readonly place: Point } | undefined
   /** Whether the element under the pointer handles double clicks itself. */
-  isTaken(event: MouseEvent | TouchEvent): boolean
+  handlesDoubleClick(event: MouseEvent | TouchEvent): boolean
 }
 
 export interface Sized<L> {
@@ -43,42 +43,42 @@ export interface Sized<L> {
  */
 export function useStageCamera<L>(
   box: RefObject<HTMLDivElement | null>,
-  { subject, size, layout, closest, carry, keep, anchor, isTaken }: StageCamera<L>,
+  { subject, size, layout, maxZoom, mapToLayout, constrain, anchor, handlesDoubleClick }: StageCamera<L>,
 ): Camera {
   const camera = useCamera((store) => store.camera)
-  const asked = useRef({ anchor, isTaken })
+  const asked = useRef({ anchor, isTaken: handlesDoubleClick })
   const shown = useRef<{ readonly subject: unknown; readonly sized: Sized<L> }>(undefined)
-  const movable = closest > 1 && size !== undefined
+  const movable = maxZoom > 1 && size !== undefined
 
   useLayoutEffect(() => {
-    asked.current = { anchor, isTaken }
+    asked.current = { anchor, isTaken: handlesDoubleClick }
   })
   useLayoutEffect(() => {
     const element = box.current
-    if (element === null || size === undefined || layout === undefined || closest <= 1) return
+    if (element === null || size === undefined || layout === undefined || maxZoom <= 1) return
     const { attach, move } = useCamera.getState()
     const target = select(element)
-    const behaviour = behaviourFor(size, closest, (event) => asked.current.isTaken(event))
-    if (keep !== undefined) keepInSight(behaviour, (seen) => keep(seen, layout))
+    const behaviour = behaviourFor(size, maxZoom, (event) => asked.current.isTaken(event))
+    if (constrain !== undefined) keepInSight(behaviour, (seen) => constrain(seen, layout))
     behaviour.on('zoom', ({ transform: { k, x, y } }: Zoomed) => move({ k, x, y }))
     target.call(behaviour)
     attach(
       controlsOf(element, behaviour, size, () => asked.current.anchor()),
-      closest,
+      maxZoom,
     )
     // Keep the same part of the drawing visible after a layout change. Show a new subject in full.
     const sized = { layout, size }
     const before = shown.current
     shown.current = { subject, sized }
     const isSame = before !== undefined && before.subject === subject
-    const { k, x, y } = isSame ? carry(zoomTransform(element), before.sized, sized) : HOME
-    behaviour.transform(target, zoomIdentity.translate(x, y).scale(Math.min(k, closest)))
+    const { k, x, y } = isSame ? mapToLayout(zoomTransform(element), before.sized, sized) : HOME
+    behaviour.transform(target, zoomIdentity.translate(x, y).scale(Math.min(k, maxZoom)))
     // A translation by zero makes d3 apply its constraints, which keep the view inside the drawing.
     behaviour.translateBy(target, 0, 0)
     return () => {
       target.on('.zoom', null)
     }
-  }, [box, size, layout, closest, subject, carry, keep])
+  }, [box, size, layout, maxZoom, subject, mapToLayout, constrain])
   useLayoutEffect(() => {
     if (!movable) return
     return () => useCamera.getState().attach(undefined, 1)
@@ -139,7 +139,7 @@ function controlsOf(
       behaviour.scaleBy(target, factor)
       if (isLooked) bring(to.point, to.place)
     },
-    home: () => behaviour.transform(target, zoomIdentity),
+    resetZoom: () => behaviour.transform(target, zoomIdentity),
     reveal(point, place) {
       if (!isInSight(point, IN_SIGHT)) bring(point, place)
     },

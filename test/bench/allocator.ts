@@ -32,7 +32,7 @@ function sorted({ parts, claims, total }: ReturnType<typeof cluster>): Map<strin
 function scanned({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
   const { drf } = allocators
   const standing = claims.map(({ framework }) => ({ framework, allocated: NOTHING, allocations: 0 }))
-  const figure = ({ allocated }: { allocated: Resources }) => drf.figure(allocated, 1, 0, total)
+  const figure = ({ allocated }: { allocated: Resources }) => drf.sortKey(allocated, 1, 0, total)
   for (const part of parts) {
     let least = standing[0] as (typeof standing)[number]
     for (const one of standing) {

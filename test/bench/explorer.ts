@@ -62,7 +62,7 @@ interface Plain {
  * JSON.
  */
 function plain(states: number): void {
-  const behaviour = quorum.behaviour(scenario) as Behaviour<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
+  const behaviour = quorum.behavior(scenario) as Behaviour<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
   const run = new Run(quorum, scenario)
   const { kernel } = run
   const nodes = Object.fromEntries(kernel.addresses.map((name) => [name, kernel.state(name) as QuorumState]))
@@ -123,7 +123,7 @@ function explored(states: number): void {
     property: 'Linearizable',
     bounds: { states },
   })
-  explorer.goOn()
+  explorer.search()
 }
 
 /** Measures how many times faster the model checker is than the baseline search, over the same number of states. */

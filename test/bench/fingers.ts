@@ -53,5 +53,5 @@ export function engineLookups({ kernel }: Ring, pairs: Pairs): Outcome {
 }
 
 export function randomPairs(ring: Ring, count: number): [from: number, key: number][] {
-  return Array.from({ length: count }, () => [ring.someone(), ring.identifier(BITS)])
+  return Array.from({ length: count }, () => [ring.randomNode(), ring.randomIdentifier(BITS)])
 }

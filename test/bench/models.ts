@@ -11,7 +11,7 @@ import { LONGEST_us } from './yardstick.ts'
  * receivers.
  */
 export interface BenchState {
-  dice: number
+  random: number
 }
 
 type Message = { readonly hops: number }
@@ -26,12 +26,12 @@ const delayOf = (dice: number) => (dice >>> 8) & (LONGEST_us - 1)
 const holding: Role<BenchState, Message, Timer, Command> = {
   onMessage() {},
   onTimer(state, _timer, ctx) {
-    state.dice = nextDice(state.dice)
-    ctx.setTimer('again', delayOf(state.dice), 'background')
+    state.random = nextDice(state.random)
+    ctx.setTimer('again', delayOf(state.random), 'background')
   },
   onCommand(state, _command, ctx) {
-    state.dice = nextDice(state.dice)
-    ctx.setTimer('again', delayOf(state.dice), 'background')
+    state.random = nextDice(state.random)
+    ctx.setTimer('again', delayOf(state.random), 'background')
   },
 }
 
@@ -39,13 +39,13 @@ const holding: Role<BenchState, Message, Timer, Command> = {
 function passing(nodes: number): Role<BenchState, Message, Timer, Command> {
   return {
     onMessage(state, message, _from, ctx) {
-      state.dice = nextDice(state.dice)
-      ctx.send((state.dice >>> 8) % nodes, { hops: message.hops + 1 })
+      state.random = nextDice(state.random)
+      ctx.send((state.random >>> 8) % nodes, { hops: message.hops + 1 })
     },
     onTimer() {},
     onCommand(state, _command, ctx) {
-      state.dice = nextDice(state.dice)
-      ctx.send((state.dice >>> 8) % nodes, { hops: 0 })
+      state.random = nextDice(state.random)
+      ctx.send((state.random >>> 8) % nodes, { hops: 0 })
     },
   }
 }
@@ -61,7 +61,7 @@ function behaviourOf(model: Model, nodes: number): Behaviour<BenchState, Message
 export function simulated(model: Model, pending: number): (events: number) => void {
   const latency_ms = model.name === 'messages' ? model.latency_ms : 10
   const kernel: BenchKernel = new Kernel(behaviourOf(model, pending), { latency_ms, loss: 0, duplication: 0 }, 1)
-  for (let node = 0; node < pending; node++) kernel.addNode(node, { dice: node })
+  for (let node = 0; node < pending; node++) kernel.addNode(node, { random: node })
   for (let node = 0; node < pending; node++) kernel.execute({ do: 'command', node, command: 'start' })
   return (events) => {
     for (let i = 0; i < events; i++) kernel.step()
@@ -77,15 +77,15 @@ export function benchProtocol(model: Model, nodes: number): Protocol<BenchState,
       [{ name: 'True', label: 'True', meaning: 'Always.', kind: 'always', check: () => HOLDS }],
     ),
     listing: () => [],
-    behaviour: () => behaviourOf(model, nodes),
-    *population(): Iterable<readonly [Address, BenchState]> {
-      for (let node = 0; node < nodes; node++) yield [node, { dice: node }]
+    behavior: () => behaviourOf(model, nodes),
+    *initialNodes(): Iterable<readonly [Address, BenchState]> {
+      for (let node = 0; node < nodes; node++) yield [node, { random: node }]
     },
     instructions: () =>
       Array.from({ length: nodes }, (_, node) => ({ do: 'command', node, command: 'start' as const })),
     label: () => 'message',
     result: () => ({}),
-    unfinished: () => true,
+    hasUnfinishedWork: () => true,
   }
 }
 

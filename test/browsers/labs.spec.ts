@@ -21,7 +21,7 @@ async function openAndStep(app: App, route: string): Promise<number[]> {
 }
 
 inEachBrowser(() => {
-  for (const { id, first } of labs) {
+  for (const { id, firstScenario } of labs) {
     test(`${id} steps, exports and presents as in Chromium, and has the same hash as in Node.js`, async ({
       app,
       reference,
@@ -29,13 +29,13 @@ inEachBrowser(() => {
       const apps = [app, reference]
 
       await test.step('arrow keys step through the run', async () => {
-        const [steps, expected] = await Promise.all(apps.map((one) => openAndStep(one, `${id}/${first}`)))
+        const [steps, expected] = await Promise.all(apps.map((one) => openAndStep(one, `${id}/${firstScenario}`)))
         expect(steps).toEqual(expected)
         expect(await app.text(selectors.narration)).toBe(await reference.text(selectors.narration))
       })
 
       await test.step('the hash is the same as in Node.js', async () => {
-        const hash = await hashOf(first)
+        const hash = await hashOf(firstScenario)
         await app.runCommand('about-run')
         expect(await app.text(selectors.runHash)).toBe(hash)
         await app.closeDialog()

@@ -14,8 +14,8 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the shortest trace from a step to a violation, and the branch that replays it. */
 function counterexample({ protocol, scenario }: RunModel, property: string, step: number) {
-  const { way } = new Search(protocol, { scenario, step, property, bounds: {} }).goOn(Number.POSITIVE_INFINITY)
-  const tree = BranchTree.of(protocol, scenario).grow({ parent: 0, ...way.origin })
+  const { way } = new Search(protocol, { scenario, step, property, bounds: {} }).runFor(Number.POSITIVE_INFINITY)
+  const tree = BranchTree.of(protocol, scenario).addBranch({ parent: 0, ...way.origin })
   return { way, branch: new RunModel(tree.branch(1).scenario) }
 }
 

@@ -206,7 +206,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
 
 test('parameters are in Settings, and the header does not overflow at 1200 px', async ({ page }) => {
   const chosen = { chord: 'chord-lookup-42', mesos: 'mesos-drf', quorum: 'quorum-overlap' }
-  for (const run of labs.map(({ id, first }) => `${id}/${chosen[id] ?? first}`)) {
+  for (const run of labs.map(({ id, firstScenario }) => `${id}/${chosen[id] ?? firstScenario}`)) {
     await test.step(run, async () => {
       await page.setViewportSize({ width: 1024, height: 768 })
       await open(page, `#/${run}/0`)

@@ -123,11 +123,11 @@ test('a link with invalid values shows an error and is corrected, and a reload k
   page,
 }) => {
   const query = 'nodes=-5&seed=4&shape=round'
-  const { wrong } = askedBy(`path-length/${query}`, [await loadExperiment('chord/path-length')])
-  expect(wrong.lines).toHaveLength(2)
+  const { error } = askedBy(`path-length/${query}`, [await loadExperiment('chord/path-length')])
+  expect(error.lines).toHaveLength(2)
   await openExperiment(page, `${place}/${query}`)
   const notice = page.getByRole('alert').or(page.locator('[data-kind="error"]')).first()
-  for (const line of wrong.lines) await expect(notice).toContainText(line)
+  for (const line of error.lines) await expect(notice).toContainText(line)
   await expect(page).toHaveURL(/nodes=1024&lookups=20000&bits=32&seed=4$/)
 
   await ui.field(page, 'nodes').fill('128')

@@ -60,9 +60,9 @@ async function expectEveryAction(page: Page) {
     bytes: 8,
     at_step: model.lastStep,
   })
-  const { use } = hdfsPictureOf(appended.recording.frame(appended.lastStep), model.scenario.config)
+  const { lastRequest } = hdfsPictureOf(appended.recording.frame(appended.lastStep), model.scenario.config)
   // The card may wrap the text at any space.
-  await expect(job.node(page, 'client')).toContainText(new RegExp(use.words.replaceAll(' ', ' ?')))
+  await expect(job.node(page, 'client')).toContainText(new RegExp(lastRequest.words.replaceAll(' ', ' ?')))
 
   const end = await lastStep(page)
   await clickMoreAction(page, hdfs.rebalance(page))

@@ -50,7 +50,7 @@ test('shortcuts start playback and prediction, but not while the user types in a
     await expectNarration(page, model, 10)
 
     await page.keyboard.press('q')
-    await expect(plainNarration(page)).toHaveText(plain((await questionBefore(model, 11)).asks))
+    await expect(plainNarration(page)).toHaveText(plain((await questionBefore(model, 11)).prompt))
     await expect(page.locator('main')).not.toContainText(SPOILERS['chord-join-50'])
     await pressTo(page, 'ArrowRight', 11)
     await expect(plainNarration(page)).toContainText(plain(narrateArrival(model.recording.step(11), model.protocol)))

@@ -24,7 +24,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
   const column = (name: string) => controls.column(page, name)
   const expectSentence = (race, step: number) => expect(plainNarration(page)).toHaveText(plain(sentenceAt(race, step)))
   const race = await modelAt({})
-  const pastry = race.trips.find(({ name }) => name === 'pastry')
+  const pastry = race.runs.find(({ name }) => name === 'pastry')
   await open(page, '#/overlays/compare')
   await expectSentence(race, 0)
 
@@ -58,7 +58,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     await page.keyboard.press('Escape')
     const halved = await modelAt({ nodes: 64, fail: 50, key: 'a/b & 5%+ü' })
     await expectSentence(halved, 0)
-    const [chordMeans] = await meansOf(halved.field, noRest)
+    const [chordMeans] = await meansOf(halved.networks, noRest)
     const percent = new RegExp(`(^|\\D)${percentRight(chordMeans)}\\s?%`)
     await expect(column('chord').locator('[data-count="right"]')).toContainText(percent)
     await common.tableViewToggle(page).check()
@@ -71,7 +71,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     const of40 = await modelAt({ key: '40' })
     await expectSentence(of40, 0)
     expect(of40).toMatchObject({ key: 40, from: 8 })
-    for (const trip of of40.trips.slice(0, 2)) {
+    for (const trip of of40.runs.slice(0, 2)) {
       await clickMoreAction(page, page.locator(`[data-open-run="${trip.name}"]`))
       await expect(page.getByRole('button', { name: scenarioOf(trip, 0).title })).toBeVisible()
       await page.goBack()

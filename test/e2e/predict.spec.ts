@@ -29,7 +29,7 @@ test('a wrong guess is shown beside the right answer, and the quiz continues by 
   const { right } = question
   // The predecessor of node 50 is nil, so the row on its card represents the pointer.
   const wrong = question.choices.findLast(({ label }) => label.includes('50'))
-  await expect(plainNarration(page)).toContainText(plain(question.asks))
+  await expect(plainNarration(page)).toContainText(plain(question.prompt))
   await expectNoViolations(page, 'a question')
   await page.locator(`[data-choice="${wrong.label}"] rect`).click()
   const verdict = predict.verdict(page)

@@ -54,7 +54,7 @@ test('the stack runs to get("rose") → 4 with the same hash as in Node.js, and 
   const costOf = (layer: string) => costAt(crashed, crashed.lastStep, layer)
   await expect(page.locator('[data-cost=mapreduce]')).toContainText(costOf('mapreduce').why)
   await page.locator('[data-cost=mesos]').getByRole('button').click()
-  const noticed = costOf('mesos').noticed.index
+  const noticed = costOf('mesos').detectionStep.index
   await expectNarration(page, crashed, noticed)
   await stack.restart.perform(page)
   const restarted = crashed.withActions({ do: 'recover', node: 'w5', at_step: noticed })

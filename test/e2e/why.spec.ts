@@ -12,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the causes or the effects of a step, as the pane lists them. */
 function explain({ protocol, scenario, recording }: RunModel, story: typeof causesOf, step: number) {
-  const causes = new Causes(recording, protocol.behaviour(scenario))
+  const causes = new Causes(recording, protocol.behavior(scenario))
   const run = { causes, recording, names: protocol, listing: protocol.listing(scenario) }
   return [...story(run, recording.step(step))].filter((link) => link !== undefined)
 }
@@ -32,7 +32,7 @@ test('hovering over a node in the sentence highlights it in the figure, code and
   await page.locator('[data-figure] [data-message]').click()
   await why.messageItem(page).click()
   const write = explain(await modelOf('chord-join-50'), causesOf, 15).find(({ step }) => step === 11)
-  await expect(why.pane(page)).toContainText(write.how)
+  await expect(why.pane(page)).toContainText(write.relation)
 })
 
 test('the keyboard shows the causes and effects of notify at node 58, and future effects are hidden during prediction', async ({
@@ -41,9 +41,9 @@ test('the keyboard shows the causes and effects of notify at node 58, and future
   await open(page, '#/chord/chord-join-50/11')
   await page.keyboard.press('y')
   const model = await modelOf('chord-join-50')
-  await expect(why.pane(page)).toContainText(explain(model, causesOf, 11)[1].how)
-  const [counterfactual] = explain(model, effectsOf, 11).flatMap(({ otherwise }) =>
-    otherwise ? [plain(otherwise)] : [],
+  await expect(why.pane(page)).toContainText(explain(model, causesOf, 11)[1].relation)
+  const [counterfactual] = explain(model, effectsOf, 11).flatMap(({ counterfactual }) =>
+    counterfactual ? [plain(counterfactual)] : [],
   )
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
   await expect(why.pane(page)).toContainText(counterfactual)

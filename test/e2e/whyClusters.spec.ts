@@ -114,7 +114,7 @@ test('S2: a component highlights its dependencies, stops when one is removed, an
   await expect(page).toHaveURL(/without=mr/)
   await stacks.mapReduceLink(page).click()
   await expect(stacks.scenarioMenu(page)).toContainText(
-    JSON.parse(publicText(partOf('mr').way.path.split('/')[1])).title,
+    JSON.parse(publicText(partOf('mr').labLink.path.split('/')[1])).title,
   )
   await page.goBack()
   await stacks.restore(page).click()

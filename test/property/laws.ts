@@ -200,7 +200,7 @@ export function engineLaws<S, M, T, C>(
     }),
 
     law(`${lab}: nothing in a message, a timer or an answer is a part of a state`, runs, scenarios, (scenario) => {
-      const frozen = { ...protocol, behaviour: (one: Scenario) => freezing(protocol.behaviour(one)) }
+      const frozen = { ...protocol, behaviour: (one: Scenario) => freezing(protocol.behavior(one)) }
       same(simulate(frozen, scenario), simulate(protocol, scenario), 'runs with and without frozen messages')
     }),
   ]

@@ -27,7 +27,7 @@ const placesIn = (names: readonly string[]) =>
     .map(({ built, isOwn, seed, title, interventions, branch, cursor }) => {
       const scenario = isOwn ? editedOf(built.scenario, seed, title) : built.scenario
       let tree = BranchTree.of(protocolOf(scenario.lab), scenario)
-      for (const one of interventions) tree = tree.grow(originOf(tree, one))
+      for (const one of interventions) tree = tree.addBranch(originOf(tree, one))
       return {
         source: { builtIn: isOwn ? undefined : built.name },
         scenario,

@@ -44,15 +44,15 @@ function quizOf(scenario: Scenario) {
  * decide.
  */
 function comesTrue(choice: Choice, { kind, step: index, choices }: Question, { recording }: Trace) {
-  const { label, line, marks } = choice
+  const { label, line, figureSelector } = choice
   const step = recording.step(index) as Step<Record<string, unknown>>
   const differs = (field = '') => !isDeepStrictEqual(step.before?.[field], step.after?.[field])
   const sent = recording.messages.filter(({ sentStep }) => sentStep === index)
-  const [, pointer, owner] = /data-pointer\^="(\w+) (\d+)/.exec(marks ?? '') ?? []
+  const [, pointer, owner] = /data-pointer\^="(\w+) (\d+)/.exec(figureSelector ?? '') ?? []
   const returned = recording.operationRecords.find(({ returnedStep }) => returnedStep === index)?.operation
   switch (kind) {
     case 'receiver':
-      return marks === undefined ? sent.length === 0 : sent.some(({ to }) => String(to) === label)
+      return figureSelector === undefined ? sent.length === 0 : sent.some(({ to }) => String(to) === label)
     case 'pointer':
       return pointer ? Number(owner) === step.node && differs(pointer) : !['successor', 'predecessor'].some(differs)
     case 'line':
@@ -121,7 +121,7 @@ test.each([
   const reason = reasonOf(question, trace)
   expect([question.kind, question.choices.indexOf(question.right)]).toEqual([kind, right])
   expect(reason).toMatch(facts)
-  expect([plain(question.asks), question.right.label, reason]).toMatchSnapshot()
+  expect([plain(question.prompt), question.right.label, reason]).toMatchSnapshot()
 })
 
 test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a quiz', (name) => {

@@ -61,7 +61,7 @@ function storm(seed, config, without = [], length = 90) {
 function weather(scenario) {
   const run = new Run(raft, scenario)
   const five = raft.suite.properties.slice(0, 5).map(({ name }) => name)
-  const brokenOf = (names) => names.find((name) => !raft.suite.judge(run.kernel, name).holds)
+  const brokenOf = (names) => names.find((name) => !raft.suite.checkProperty(run.kernel, name).holds)
   let broken: string | undefined
   while (broken === undefined && run.step()) broken = brokenOf(five)
   return { broken: broken ?? brokenOf(['Linearizable']), kernel: run.kernel }

@@ -32,7 +32,7 @@ export function* deedsIn(scenario: Scenario, start = 0): Generator<Action> {
               ? (WAYS[verb] ?? [{}]).map((way) => ({ do: verb, node, at_step, ...way }))
               : [],
           )
-      yield* deeds.filter((deed) => (protocol.objections?.(deed, kernel) ?? []).length === 0)
+      yield* deeds.filter((deed) => (protocol.checkPreconditions?.(deed, kernel) ?? []).length === 0)
     }
   } while (run.step())
 }

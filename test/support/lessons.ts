@@ -5,7 +5,7 @@ import { useSession } from '../../src/store/session.ts'
 import { publicScenario } from './scenarios.ts'
 
 const opened = () => useSession.getState().opened
-const recordingEnds = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 60_000 })
+const recordingEnds = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 
 /** Presses the button of a scenario's summary. Returns a function that reads a fact of the run that follows. */
 export async function factsAfterSuggestion({ byScenario }: Lessons, name: string) {

@@ -67,11 +67,11 @@ export const relay: RelayProtocol = {
       lines: [{ id: 'hear.note', indent: 1, text: 'heard += word' }],
     },
   ],
-  behaviour: (scenario) => ({
+  behavior: (scenario) => ({
     role: () => relayNode,
     spawn: () => ({ peers: namesOf(scenario), heard: [], work: 0, waiting: null }),
   }),
-  population: (scenario) =>
+  initialNodes: (scenario) =>
     namesOf(scenario).map((name) => [name, { peers: namesOf(scenario), heard: [], work: 0, waiting: null }]),
   instructions(action, world) {
     const { do: verb, node: at, at_ms: _time, at_step: _step, mark: _mark, ...rest } = action
@@ -82,8 +82,9 @@ export const relay: RelayProtocol = {
       command: { do: verb, ...rest } as unknown as RelayCommand,
     }))
   },
-  judge: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),
-  unfinished: (world) => world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
+  evaluateResult: (operation, world) => ({ heardThen: world.state(operation.node)?.heard.length ?? null }),
+  hasUnfinishedWork: (world) =>
+    world.addresses.some((at) => world.status(at) === 'up' && (world.state(at)?.work ?? 0) > 0),
   label: (message) => (message.kind === 'word' ? message.word : message.kind),
   result: (world) => ({
     heard: Object.fromEntries(world.addresses.map((at) => [at, world.state(at)?.heard])),
@@ -95,7 +96,7 @@ export const relay: RelayProtocol = {
   }),
 }
 
-const relayNode: ReturnType<ReturnType<RelayProtocol['behaviour']>['role']> = {
+const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {
   onCommand(state, command, ctx) {
     switch (command.do) {
       case 'say':

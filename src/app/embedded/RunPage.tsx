@@ -50,7 +50,7 @@ export function RunPage({ views, home, children }: Props) {
 function Run({ opened, views, home }: { opened: Opened; views: LabViews; home: ReactNode }) {
   const { cursor, length, recording, scenario } = opened
   const { back, forward } = usePlayer.getState()
-  const byBeats = usePlayer((player) => player.pace === 'beats')
+  const byBeats = usePlayer((player) => player.steppingMode === 'beats')
   const beats = byBeats ? beatsOf(opened) : []
   const isOver = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileAwaited()

@@ -23,10 +23,10 @@ interface Kind extends FileKind {
 
 const PAGE: Kind = {
   label: 'HTML file',
-  ending: 'html',
+  extension: 'html',
   type: 'text/html',
   make: async (opened) => [
-    pageWith(await loadPlayer(), withShownKeySteps(opened), opened.cursor, usePlayer.getState().pace),
+    pageWith(await loadPlayer(), withShownKeySteps(opened), opened.cursor, usePlayer.getState().steppingMode),
   ],
 }
 
@@ -39,13 +39,13 @@ async function loadPlayer(): Promise<string> {
 const FRAME: readonly Kind[] = [
   {
     label: 'SVG',
-    ending: 'svg',
+    extension: 'svg',
     type: 'image/svg+xml',
     make: async ({ scenario }) => [(await pictureOfStage(scenario.title, true)).svg],
   },
   {
     label: 'PNG',
-    ending: 'png',
+    extension: 'png',
     type: 'image/png',
     make: async ({ scenario }) => [await pngOf(await pictureOfStage(scenario.title, true))],
   },
@@ -62,7 +62,7 @@ const BEATS: readonly Kind[] = [
   },
   {
     label: 'PDF',
-    ending: 'pdf',
+    extension: 'pdf',
     type: 'application/pdf',
     make: async (opened, work) => {
       const [{ handoutOf }, pages] = await Promise.all([import('./handout.ts'), beatPages(opened, work)])
@@ -73,7 +73,7 @@ const BEATS: readonly Kind[] = [
 
 const animation = (from: number, to: number): Kind => ({
   label: 'GIF',
-  ending: 'gif',
+  extension: 'gif',
   type: 'image/gif',
   make: async (opened, work) => {
     const { gifOf } = await import('./gif.ts')
@@ -84,7 +84,7 @@ const animation = (from: number, to: number): Kind => ({
 
 const TRACE: Kind = {
   label: 'JSON Lines',
-  ending: 'jsonl',
+  extension: 'jsonl',
   type: 'application/jsonl',
   make: ({ protocol, tree, branch, length }, work) => traceOf(protocol, tree.branch(branch).scenario, length, work),
 }
@@ -113,7 +113,7 @@ export function TakeAlong() {
     kinds.map((kind) => (
       <Button
         key={kind.label}
-        data-export={kind.ending}
+        data-export={kind.extension}
         disabled={work.share !== undefined}
         onClick={() => void work.make(kind, opened.scenario.title, (work) => kind.make(opened, work))}
       >

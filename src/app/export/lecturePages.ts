@@ -10,11 +10,11 @@ import type { Work } from './work.ts'
 export async function lecturePages(lecture: Lecture, work: Work): Promise<readonly BeatPage[]> {
   const { default: pictures } = await import('virtual:lecture-pictures')
   const paths = lecture.stops.map(pathOf)
-  const runs = paths.filter((path) => pictures[path] && !pictures[path].ofPage)
+  const runs = paths.filter((path) => pictures[path] && !pictures[path].pageKeySteps)
   const pages: BeatPage[] = []
   try {
     for (const [i, path] of runs.entries()) {
-      const part: Work = { at: (share) => work.at((i + share) / runs.length) }
+      const part: Work = { report: (share) => work.report((i + share) / runs.length) }
       pages.push(...(await beatPages(await openRun(path, part), part)))
     }
   } finally {
@@ -29,11 +29,11 @@ async function openRun(path: string, work: Work): Promise<Opened> {
   location.replace(`#${path}`)
   for (;;) {
     await isPainted()
-    await work.at(0)
+    await work.report(0)
     const { opened } = useSession.getState()
     if (isAwaited()) continue
     if (opened === undefined || opened.source.builtIn !== name)
       throw new Error(`the scenario ${name} could not be opened.`)
-    if (!opened.recordingOn && document.querySelector(`main[data-lab="${lab}"]`)) return opened
+    if (!opened.isRecording && document.querySelector(`main[data-lab="${lab}"]`)) return opened
   }
 }

@@ -6,12 +6,12 @@ import styles from './TakeAlong.module.css'
 import { type Work, workUntil } from './work.ts'
 
 export interface FileKind {
-  readonly ending: string
+  readonly extension: string
   readonly type: string
 }
 
 export const SLIDES: FileKind = {
-  ending: 'pptx',
+  extension: 'pptx',
   type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
 }
 
@@ -23,7 +23,7 @@ export function useMaking() {
   const cancel = () => control.current?.abort()
   useEffect(() => () => control.current?.abort(), [])
   const make = async (
-    { ending, type }: FileKind,
+    { extension, type }: FileKind,
     title: string,
     partsOf: (work: Work) => Promise<readonly BlobPart[]>,
   ) => {
@@ -35,7 +35,7 @@ export function useMaking() {
     try {
       const parts = await partsOf(workUntil(signal, setShare))
       signal.throwIfAborted()
-      const name = fileName(title, ending)
+      const name = fileName(title, extension)
       download(name, type, ...parts)
       setSays(`Exported ${name}.`)
     } catch (error) {

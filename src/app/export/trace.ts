@@ -21,7 +21,7 @@ export async function traceOf(protocol: AnyProtocol, scenario: Scenario, steps: 
     lines.push(JSON.stringify(tell(next.step, next.sent)))
     if (lines.length < STEPS_AT_ONCE) continue
     gather()
-    await work.at(next.step.index / Math.max(steps, next.step.index))
+    await work.report(next.step.index / Math.max(steps, next.step.index))
   }
   lines.push(JSON.stringify(stream.result()))
   gather()

@@ -21,7 +21,7 @@ async function* picturesAt(
   work: Work,
 ): AsyncGenerator<{ readonly opened: Opened; readonly picture: Picture }> {
   const { seek } = usePlayer.getState()
-  useWalk.setState({ isWalking: true })
+  useWalk.setState({ isCapturing: true })
   try {
     for (const [i, step] of steps.entries()) {
       seek(step)
@@ -29,11 +29,11 @@ async function* picturesAt(
       const { opened } = useSession.getState()
       if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
       yield { opened: shownRun() ?? opened, picture: await pictureOfStage(scenario.title, withSentence) }
-      await work.at((i + 1) / steps.length)
+      await work.report((i + 1) / steps.length)
     }
   } finally {
     if (useSession.getState().opened?.scenario === scenario) seek(cursor)
-    useWalk.setState({ isWalking: false })
+    useWalk.setState({ isCapturing: false })
   }
 }
 

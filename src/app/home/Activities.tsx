@@ -28,7 +28,7 @@ export function Activities() {
         </a>
       </li>
       <li>
-        <button type="button" onClick={() => void newScenario({ blank: 'chord-new' })} data-activity="build">
+        <button type="button" onClick={() => void newScenario({ blankScenario: 'chord-new' })} data-activity="build">
           <Table2 size={20} aria-hidden="true" />
           <b>Build your own ring</b>
           <small>Use your own Chord nodes and keys.</small>

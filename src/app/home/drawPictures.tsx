@@ -71,7 +71,7 @@ async function entryOf({ lab, name }: Stop['place']) {
 }
 
 async function pageOf({ place }: Pictured): Promise<StopPicture | undefined> {
-  const page = await (await entryOf(place))?.loadBeats?.()
+  const page = await (await entryOf(place))?.loadKeySteps?.()
   const beats = page?.beats.filter(({ rest }) => rest.startsWith(place.rest ?? ''))
   const middle = beats?.[beats.length >> 1]
   if (page === undefined || beats === undefined || middle === undefined) return undefined
@@ -79,7 +79,7 @@ async function pageOf({ place }: Pictured): Promise<StopPicture | undefined> {
   return {
     svg: withoutStyles(drawing, place.name),
     beats: beats.length,
-    ofPage: beats,
+    pageKeySteps: beats,
   }
 }
 

@@ -16,7 +16,7 @@ export interface StopPicture {
   readonly svg: string
   readonly beats: number
   /** The key steps of a page. Absent for a run, whose scenario contains its key steps. */
-  readonly ofPage?: readonly PageBeat[]
+  readonly pageKeySteps?: readonly PageBeat[]
 }
 
 /** The size at which thumbnails are rendered, large enough for a lab's shapes. The page scales them down. */

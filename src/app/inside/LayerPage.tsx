@@ -9,7 +9,7 @@ import type { ShownLayer } from './useLayer.ts'
 /** Shows one layer of a run with the views of that layer's lab. The `lab` and `views` props belong to the whole run. */
 export function LayerPage({ lab, views: whole, layer }: { lab: Lab; views: LabViews; layer: ShownLayer }) {
   const { lens, views: own } = layer
-  const { views, Whole } = useMemo(() => layerViews(lens, own, whole), [lens, own, whole])
+  const { views, WholeRunScope: Whole } = useMemo(() => layerViews(lens, own, whole), [lens, own, whole])
   // The button that opened this layer was unmounted, so focus the page. On return, focus that button again.
   useEffect(() => {
     takeFocus('main')
@@ -18,7 +18,7 @@ export function LayerPage({ lab, views: whole, layer }: { lab: Lab; views: LabVi
   }, [lens])
   return (
     <Through lens={lens}>
-      <LabPage key={lens.id} lab={{ id: lens.lab, title: lens.title }} views={views} Whole={Whole}>
+      <LabPage key={lens.id} lab={{ id: lens.lab, title: lens.title }} views={views} WholeRunScope={Whole}>
         <LayerBar lens={lens} whole={lab.title} />
       </LabPage>
     </Through>

@@ -14,7 +14,7 @@ export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
   const source = { ...whole, glossary: { ...whole.glossary, ...own.glossary } }
 
   function Whole({ children }: { children: ReactNode }) {
-    const selected = useView((view) => (view.selected === undefined ? undefined : lens.part.outer(view.selected)))
+    const selected = useView((view) => (view.selected === undefined ? undefined : lens.part.toGlobal(view.selected)))
     return (
       <SessionOverride value={undefined}>
         <ViewOverride value={{ selected }}>
@@ -40,7 +40,7 @@ export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
         id: 'Checks',
         label: 'Invariants',
         kind: 'state',
-        projected: true,
+        showsInPresenterMode: true,
         Content: () => (
           <Whole>
             <Checks hidden={lens.hidden} />
@@ -49,5 +49,5 @@ export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
       },
     ],
   }
-  return { views, Whole }
+  return { views, WholeRunScope: Whole }
 }

@@ -12,7 +12,7 @@ import styles from './LectureBar.module.css'
  */
 export function LectureBar() {
   const { stops, at } = useLecture()
-  usePlayer(({ pace }) => pace)
+  usePlayer(({ steppingMode }) => steppingMode)
   const page = pageBeats()
   const [before, next] = [wordsBeside(-1), wordsBeside(1)]
   if (before === undefined && next === undefined) return null
@@ -23,7 +23,7 @@ export function LectureBar() {
       </Button>
       <span>{before}</span>
       {page ? (
-        <BeatTrack claims={page.beats.map(({ claim }) => claim)} now={page.now} onGo={goToPageBeat} />
+        <BeatTrack claims={page.beats.map(({ claim }) => claim)} currentIndex={page.now} onSelect={goToPageBeat} />
       ) : (
         <strong>{stops[at]?.question}</strong>
       )}

@@ -14,6 +14,6 @@ export async function giveFrom({ id, stops }: Lecture, stop: Stop): Promise<void
 
 function followed({ place, question }: Stop, picture: StopPicture | undefined): LectureStop {
   const path = `/${place.lab}/${place.name}`
-  const beats = picture?.ofPage?.map(({ rest, ...beat }) => ({ ...beat, path: `${path}/${rest}` }))
+  const beats = picture?.pageKeySteps?.map(({ rest, ...beat }) => ({ ...beat, path: `${path}/${rest}` }))
   return { path, question, ...(beats && { beats }) }
 }

@@ -34,7 +34,7 @@ async function start(): Promise<void> {
   await prepareScenario(scenario, { now: () => performance.now() })
   const views = await labs.find(({ id }) => id === lab)?.load()
   root.render(<RunPage views={views} home={NAME} />)
-  usePlayer.getState().setPace(run.pace)
+  usePlayer.getState().setSteppingMode(run.pace)
   await openScenario(scenario, { builtIn: undefined }, { cursor: run.step })
 }
 

@@ -163,7 +163,7 @@ function Code({ shown, run }: { shown: Shown; run: Presenting['run'] }) {
         <div>
           <h2>QR code for this step</h2>
           <p>Students can scan it and continue on their own.</p>
-          <Button onClick={() => run('qr')}>{shown.isCodeBig ? 'Hide from audience' : 'Show to audience'}</Button>
+          <Button onClick={() => run('qr')}>{shown.isQrFullScreen ? 'Hide from audience' : 'Show to audience'}</Button>
         </div>
       </QrCode>
     </section>

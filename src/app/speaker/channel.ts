@@ -6,7 +6,7 @@ type View = ReturnType<typeof useView.getState>
 /** The parts of the view state that a mirror copies from the presentation window. */
 export type Look = Pick<
   View,
-  'selected' | 'presenting' | 'predicting' | 'posed' | 'pane' | 'said' | 'followed' | 'layers'
+  'selected' | 'presenting' | 'predicting' | 'posedQuestion' | 'pane' | 'narrationOverride' | 'followedWord' | 'layers'
 >
 
 /**
@@ -24,12 +24,12 @@ export type Message =
 const NAME = 'clusterscope.speaker'
 
 export interface Channel {
-  say: (message: Message) => void
+  send: (message: Message) => void
   close: () => void
 }
 
 export function openChannel(hear: (message: Message) => void): Channel {
   const channel = new BroadcastChannel(NAME)
   channel.onmessage = ({ data }: MessageEvent<Message>) => hear(data)
-  return { say: (message) => channel.postMessage(message), close: () => channel.close() }
+  return { send: (message) => channel.postMessage(message), close: () => channel.close() }
 }

@@ -17,7 +17,7 @@ export function followWindow(name: string, isAhead: boolean): () => void {
     const { shown, look } = message
     if (shown.lecture === undefined) leaveLecture()
     else useLecture.setState(shown.lecture)
-    usePlayer.getState().setPace(shown.pace)
+    usePlayer.getState().setSteppingMode(shown.pace)
     useView.setState(look)
     const link = isAhead ? shown.ahead : shown.link
     if (link === undefined || link === at) return
@@ -25,6 +25,6 @@ export function followWindow(name: string, isAhead: boolean): () => void {
     // Do not add a history entry, because the mirror shares its history with the speaker view.
     location.replace(new URL(at).hash)
   })
-  channel.say({ kind: 'show', to: name })
+  channel.send({ kind: 'show', to: name })
   return channel.close
 }

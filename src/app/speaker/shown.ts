@@ -21,7 +21,7 @@ export interface Shown {
    */
   readonly ahead: string | undefined
   /** Whether the QR code covers the slide. */
-  readonly isCodeBig: boolean
+  readonly isQrFullScreen: boolean
   readonly pace: Pace
   readonly cursor: number
   /** The key steps of the run or lecture page. For a page, `cursor` is an index into this list. */

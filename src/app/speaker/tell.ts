@@ -21,20 +21,20 @@ import type { Shown } from './shown.ts'
 export function tellSpeaker(): () => void {
   let isFollowed = false
   const tell = () => {
-    if (isFollowed && !useWalk.getState().isWalking)
-      channel.say({ kind: 'shown', from: NAME, shown: shownNow(), look: lookNow() })
+    if (isFollowed && !useWalk.getState().isCapturing)
+      channel.send({ kind: 'shown', from: NAME, shown: shownNow(), look: lookNow() })
   }
   const channel = openChannel((message) => {
     if (!('to' in message)) return
-    if (message.kind === 'who' && message.to === '') return channel.say({ kind: 'here', from: NAME })
+    if (message.kind === 'who' && message.to === '') return channel.send({ kind: 'here', from: NAME })
     if (message.to !== NAME) return
     if (message.kind === 'run') return run(message.command)
     isFollowed = true
     if (message.kind === 'present' && useView.getState().page === undefined) useView.getState().present(true)
     tell()
   })
-  const leave = () => channel.say({ kind: 'left', from: NAME })
-  const arrive = () => channel.say({ kind: 'here', from: NAME })
+  const leave = () => channel.send({ kind: 'left', from: NAME })
+  const arrive = () => channel.send({ kind: 'here', from: NAME })
   window.addEventListener('pagehide', leave)
   window.addEventListener('pageshow', arrive)
   arrive()
@@ -49,7 +49,7 @@ export function tellSpeaker(): () => void {
 
 function run(id: string): void {
   // Ignore commands during an export, or a step would be missing from the captured images.
-  if (useWalk.getState().isWalking) return
+  if (useWalk.getState().isCapturing) return
   const { open, close } = useDialogs.getState()
   close()
   // A second press closes the QR code.
@@ -70,8 +70,8 @@ function shownNow(): Shown {
     title: opened?.scenario.title,
     link: currentLink(),
     ahead: ahead && linkTo(ahead),
-    isCodeBig: useDialogs.getState().open === 'qr',
-    pace: usePlayer.getState().pace,
+    isQrFullScreen: useDialogs.getState().open === 'qr',
+    pace: usePlayer.getState().steppingMode,
     cursor: opened?.cursor ?? ofPage?.now ?? 0,
     beats: opened ? beatsOf(opened) : (ofPage?.beats.map((beat, step) => ({ step, beat })) ?? []),
     claim: opened && claimAt(opened),
@@ -82,12 +82,13 @@ function shownNow(): Shown {
 /** Returns the path of the next key step of the run or page, or else of the next lecture stop. */
 function pathAhead(run: Opened | undefined): string | undefined {
   const beat = run && beatsOf(run).find(({ step }) => step > run.cursor)
-  if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().pace)
+  if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().steppingMode)
   const stop = besideStop(1)
   return besidePageBeat(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
 }
 
 function lookNow(): Look {
-  const { selected, presenting, predicting, posed, pane, said, followed, layers } = useView.getState()
-  return { selected, presenting, predicting, posed, pane, said, followed, layers }
+  const { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers } =
+    useView.getState()
+  return { selected, presenting, predicting, posedQuestion, pane, narrationOverride, followedWord, layers }
 }

@@ -28,7 +28,7 @@ export function usePresenting(): Presenting {
     const opened = openChannel((message) => {
       if (message.kind === 'here' && followed === undefined) {
         follow(message.from)
-        opened.say({ kind: 'present', to: message.from })
+        opened.send({ kind: 'present', to: message.from })
       } else if (message.kind === 'shown' && (followed ?? message.from) === message.from) {
         follow(message.from)
         setShown(message.shown)
@@ -38,12 +38,12 @@ export function usePresenting(): Presenting {
     })
     channel.current = opened
     const opener = new URLSearchParams(location.search).get('speaker') ?? ''
-    opened.say({ kind: opener === '' ? 'who' : 'present', to: opener })
+    opened.send({ kind: opener === '' ? 'who' : 'present', to: opener })
     return opened.close
   }, [])
   const run = useCallback(
     (command: string) => {
-      if (name !== undefined) channel.current?.say({ kind: 'run', to: name, command })
+      if (name !== undefined) channel.current?.send({ kind: 'run', to: name, command })
     },
     [name],
   )

@@ -15,7 +15,7 @@ export const SUMMARY: Pane = { id: 'Summary', label: 'Summary', Content: Summary
 export function useSummaryPlace(opened: Opened | undefined): HTMLElement | 'sidebar' | undefined {
   const slot = useSummarySlot(({ element }) => element)
   const predicting = useView((view) => view.predicting)
-  const isExporting = useWalk((walk) => walk.isWalking)
+  const isExporting = useWalk((walk) => walk.isCapturing)
   const isDue =
     opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && !predicting && !isExporting
   const isForSidebar = isDue && slot === null

@@ -80,7 +80,7 @@ function planCrash({ opened: { recording, cursor }, views }: FeatureContext): Pl
 }
 
 function planDisableLine({ opened: { recording, cursor, protocol, listing } }: FeatureContext): Plan {
-  const lines = (protocol.format.bends ?? []).filter(({ canGo }) => canGo).map(({ line }) => line)
+  const lines = (protocol.format.mutations ?? []).filter(({ canDisable: canGo }) => canGo).map(({ line }) => line)
   if (lines.length === 0) return undefined
   const point = findFromCursor(recording, cursor, (frame) => lineToDisable(frame, listing, lines))
   if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }
@@ -110,7 +110,7 @@ function planModelCheck({ opened: { recording, cursor, protocol, scenario }, vie
   return {
     start() {
       seek(step)
-      useCanBreak.getState().ask(property.name)
+      useCanBreak.getState().startCheck(property.name)
       useSidebar.getState().reveal('Checks')
     },
   }

@@ -28,7 +28,7 @@ export function planFeature(feature: Feature, context: FeatureContext): Entry | 
 
 function startInExample(feature: Feature, context: FeatureContext, { lab, name, step }: Example): void {
   const unsubscribe = useSession.subscribe(({ opened }) => {
-    if (opened === undefined || opened.tree === context.opened.tree || opened.recordingOn) return
+    if (opened === undefined || opened.tree === context.opened.tree || opened.isRecording) return
     unsubscribe()
     // Wait, because a run that has just opened first moves to its first key step.
     setTimeout(() => {

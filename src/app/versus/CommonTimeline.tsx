@@ -19,27 +19,27 @@ interface Props {
   readonly pairing: Pairing
   readonly position: number
   /** The last position that may be revealed. Predict mode hides later positions. */
-  readonly known: number
-  onGo(position: number): void
+  readonly revealedUntil: number
+  onSeek(position: number): void
 }
 
 /** A timeline that steps through both runs together. */
-export function CommonTimeline({ pairing, position, known, onGo }: Props) {
+export function CommonTimeline({ pairing, position, revealedUntil, onSeek }: Props) {
   const { length } = pairing.alignment
   const presenting = useView((view) => view.presenting)
   const [playing, setPlaying] = usePlaying(STEP_ms, () => {
-    onGo(Math.min(length, position + 1))
+    onSeek(Math.min(length, position + 1))
     return position + 1 < length
   })
   const go = (to: number) => {
     setPlaying(false)
-    onGo(to)
+    onSeek(to)
   }
   const play = () => {
-    if (position === length) onGo(0)
+    if (position === length) onSeek(0)
     setPlaying(!playing)
   }
-  const stops = [...pairing.apart.map(({ from }) => from), ...pairing.actions.map((action) => action.position)]
+  const stops = [...pairing.divergences.map(({ from }) => from), ...pairing.actions.map((action) => action.position)]
   const moves = movesAlong(
     length,
     stops.sort((a, b) => a - b),
@@ -57,7 +57,7 @@ export function CommonTimeline({ pairing, position, known, onGo }: Props) {
       <p className={styles.count} style={{ width: `${2 * grouped(length).length + 7}ch` }}>
         <b>Step {grouped(position)}</b> of {grouped(length)}
       </p>
-      <Track pairing={pairing} position={position} known={known} onGo={go} />
+      <Track pairing={pairing} position={position} revealedUntil={revealedUntil} onSeek={go} />
       <div className={styles.tools}>
         <Button
           weight="quiet"

@@ -15,17 +15,17 @@ import { summaryOf } from './words.ts'
 interface Props {
   readonly sides: Both<Side>
   /** The position in the URL. */
-  readonly wanted: number | undefined
-  onGo(position: number): void
+  readonly requestedPosition: number | undefined
+  onSeek(position: number): void
   onChoose(side: 0 | 1, path: string | undefined): void
 }
 
 /** Shows two recorded runs side by side at one position of their shared timeline. */
-export function Comparison({ sides, wanted, onGo, onChoose }: Props) {
+export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
   const foretells = useView((view) => !view.predicting)
   const pairing = useMemo(() => pair(sides), [sides])
   const { alignment } = pairing
-  const position = Math.min(alignment.length, wanted ?? alignment.positionOf(1, sides[1].opened.cursor))
+  const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
   const sessions = useMemo(
     () =>
       both(sides, ({ opened }, i) => {
@@ -53,9 +53,9 @@ export function Comparison({ sides, wanted, onGo, onChoose }: Props) {
                 side={side}
                 other={sides[i === 0 ? 1 : 0]}
                 opened={sessions[i].opened}
-                waits={alignment.waitsAt(i, position)}
+                waits={alignment.isWaitingAt(i, position)}
                 onChoose={(path) => {
-                  onGo(position)
+                  onSeek(position)
                   onChoose(i, path)
                 }}
               />
@@ -63,7 +63,7 @@ export function Comparison({ sides, wanted, onGo, onChoose }: Props) {
                 name={SIDES[i]}
                 views={side.views}
                 opened={sessions[i].opened}
-                waits={alignment.waitsAt(i, position)}
+                waits={alignment.isWaitingAt(i, position)}
                 marked={differences.nodes}
               />
             </OnSide>
@@ -77,8 +77,8 @@ export function Comparison({ sides, wanted, onGo, onChoose }: Props) {
       <CommonTimeline
         pairing={pairing}
         position={position}
-        known={foretells ? alignment.length : position}
-        onGo={onGo}
+        revealedUntil={foretells ? alignment.length : position}
+        onSeek={onSeek}
       />
     </div>
   )

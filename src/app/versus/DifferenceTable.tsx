@@ -32,7 +32,7 @@ export function DifferenceTable({
             </tr>
           </thead>
           <tbody>
-            {checks.map(({ label, standings: [a, b] }) => (
+            {checks.map(({ label, statuses: [a, b] }) => (
               <tr key={label}>
                 <Check standing={a} />
                 <th scope="row">{label}</th>

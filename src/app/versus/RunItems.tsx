@@ -16,7 +16,7 @@ export function RunItems({
   other: Side
   onChoose(path: string | undefined): void
 }) {
-  const deeds = useSession((session) => session.deeds)
+  const deeds = useSession((session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
   const edited = statesOf(deeds).filter(
     ({ source, tree }) => source.builtIn === undefined && tree.branches.length === 1,

@@ -27,7 +27,7 @@ interface Props {
 /** The header of one side: the run's title, a menu for choosing another run, and its settings. */
 export function SideHead({ name, side, other, opened, waits, onChoose }: Props) {
   const title = titleOf(side, other)
-  const isOver = opened.frame.foretells && opened.frame.next === undefined
+  const isOver = opened.frame.revealsFuture && opened.frame.next === undefined
   return (
     <div className={styles.head}>
       <DropdownMenu.Root modal={false}>
@@ -77,8 +77,8 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
 
 /** The lab's parameter controls. While they are open, edits apply to this side instead of the session. */
 function Settings({ side: { opened, views }, onChoose }: Pick<Props, 'side' | 'onChoose'>) {
-  useEffect(() => lendEdits({ opened, take: (next) => onChoose(pathToStart(next)) }), [opened, onChoose])
-  const Sliders = views.beside?.Sliders
+  useEffect(() => lendEdits({ opened, onEdited: (next) => onChoose(pathToStart(next)) }), [opened, onChoose])
+  const Sliders = views.compareView?.Sliders
   return (
     <>
       {Sliders && <Sliders />}

@@ -23,7 +23,7 @@ interface Props {
 /** The narration and figure of one side. The figure has no buttons, as in presenter mode. */
 export function SideStage({ name, views, opened, waits, marked }: Props) {
   const view = useMemo(
-    () => ({ ...useView.getInitialState(), presenting: true, layers: views.beside?.layers ?? {} }),
+    () => ({ ...useView.getInitialState(), presenting: true, layers: views.compareView?.layers ?? {} }),
     [views],
   )
   const stage = useRef<HTMLDivElement>(null)

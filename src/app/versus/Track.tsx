@@ -15,13 +15,13 @@ const LETTER = 7.2
 export function Track({
   pairing,
   position,
-  known,
-  onGo,
+  revealedUntil,
+  onSeek,
 }: {
   pairing: Pairing
   position: number
-  known: number
-  onGo(position: number): void
+  revealedUntil: number
+  onSeek(position: number): void
 }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useSize(box)?.width ?? 0
@@ -29,11 +29,11 @@ export function Track({
   const unit = Math.max(0, width - 2 * EDGE) / Math.max(1, length)
   const xOf = (at: number) => EDGE + at * unit
   const bend = Math.min(SPREAD, unit / 2)
-  const loops = pairing.apart
-    .filter(({ from }) => from <= known)
+  const loops = pairing.divergences
+    .filter(({ from }) => from <= revealedUntil)
     .map(({ from, to }) => {
-      const [left, right] = [xOf(from - 0.5), xOf(Math.min(to + 0.5, known))]
-      const close = to < known ? bend : 0
+      const [left, right] = [xOf(from - 0.5), xOf(Math.min(to + 0.5, revealedUntil))]
+      const close = to < revealedUntil ? bend : 0
       return `M${left} ${MIDDLE}l${bend} ${-SPREAD}H${right - close}l${close} ${SPREAD}l${-close} ${SPREAD}H${left + bend}z`
     })
   let free = 0
@@ -41,7 +41,7 @@ export function Track({
   for (const { position: at, label } of pairing.actions) {
     const room = label.length * LETTER
     const x = Math.min(xOf(at) - EDGE, width - room)
-    if (at > known || x < free) continue
+    if (at > revealedUntil || x < free) continue
     free = x + room + LETTER
     named.push({ at, label, x })
   }
@@ -65,7 +65,7 @@ export function Track({
         aria-label="Step in both runs"
         max={length}
         value={position}
-        onChange={({ target }) => onGo(Number(target.value))}
+        onChange={({ target }) => onSeek(Number(target.value))}
       />
     </div>
   )

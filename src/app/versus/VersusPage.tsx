@@ -18,16 +18,16 @@ import styles from './VersusPage.module.css'
  * Shows two runs side by side. It uses the runs in the URL, or else the page's default runs, or else the open run and
  * the run that it was derived from.
  */
-export function VersusPage({ lab, rest, keep, runs }: PageProps) {
+export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
   const [usual] = useState(() => runs ?? ofSession(lab))
   const read = useCallback((text: string) => readVersus(text, usual ?? [`/${lab}`, `/${lab}`]), [usual, lab])
   const format = useCallback((state: Versus) => formatVersus(state, runs), [runs])
-  const [versus, change] = useAddressState(rest, keep, read, format)
+  const [versus, change] = useAddressState(urlState, saveUrlState, read, format)
   // Write the runs to the URL, because someone who opens the link has a different session.
-  const nameRuns = useEffectEvent(() => (usual ? keep(format(read(''))) : sayTooLarge()))
+  const nameRuns = useEffectEvent(() => (usual ? saveUrlState(format(read(''))) : sayTooLarge()))
   useEffect(() => {
-    if (rest === '') nameRuns()
-  }, [rest])
+    if (urlState === '') nameRuns()
+  }, [urlState])
   const [a, b] = [useSide(versus.paths[0]), useSide(versus.paths[1])]
   const sides = useMemo(() => a.side && b.side && ([a.side, b.side] as const), [a.side, b.side])
   const lastChoice_ms = useRef(Number.NEGATIVE_INFINITY)
@@ -38,13 +38,13 @@ export function VersusPage({ lab, rest, keep, runs }: PageProps) {
     lastChoice_ms.current = performance.now()
     change((old) => ({ ...old, paths: both(old.paths, (kept, i) => (i === side ? path : kept)) }))
   }
-  const wrong = a.wrong ?? b.wrong
+  const wrong = a.error ?? b.error
   const progress = a.progress ?? b.progress
   if (wrong) {
     return (
       <div className={styles.wrong} role="alert">
         <h1>
-          {SIDES[a.wrong ? 0 : 1]}: {wrong.title}
+          {SIDES[a.error ? 0 : 1]}: {wrong.title}
         </h1>
         <p>{wrong.lines.join(' ')}</p>
         <a href={`#/${lab}`}>Open the lab</a>
@@ -57,8 +57,8 @@ export function VersusPage({ lab, rest, keep, runs }: PageProps) {
       {sides && (
         <Comparison
           sides={sides}
-          wanted={versus.position}
-          onGo={(position) => change((old) => ({ ...old, position }))}
+          requestedPosition={versus.position}
+          onSeek={(position) => change((old) => ({ ...old, position }))}
           onChoose={choose}
         />
       )}
@@ -80,16 +80,16 @@ const fits = (path: string | undefined): path is string => path !== undefined &&
  * Returns the paths of the open run's counterpart and of the open run, or undefined if they are too large for a link.
  */
 function ofSession(lab: string): Both<string> | undefined {
-  const { opened, deeds } = useSession.getState()
+  const { opened, undoHistory } = useSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
-  const [a, b] = [counterpartOf(opened, deeds), formatLink(opened)]
+  const [a, b] = [counterpartOf(opened, undoHistory), formatLink(opened)]
   return fits(a) && fits(b) ? [a, b] : undefined
 }
 
 function sayTooLarge(): void {
   useNotices.getState().show({
     kind: 'error',
-    ofPlace: true,
+    clearsOnNavigation: true,
     title: 'This run is too large to compare',
     lines: ['Both runs must fit into one link. Choose a smaller run.'],
   })

@@ -21,7 +21,7 @@ export interface Side extends ComparedRun {
 export interface SideLoad {
   /** The most recently recorded run. It stays on screen until the next one is ready. */
   readonly side?: Side | undefined
-  readonly wrong?: Wrong
+  readonly error?: Wrong
   /** Present while the run is being recorded. `stop` ends the recording and uses the steps recorded so far. */
   readonly progress?: { readonly steps: number; stop(): void }
 }
@@ -36,7 +36,7 @@ export function useSide(path: string): SideLoad {
     }
     record(path, wanted.signal, tell).then(tell, (error: unknown) =>
       tell({
-        wrong: {
+        error: {
           title: 'Could not show this run',
           lines: [error instanceof Error ? error.message : String(error)],
         },
@@ -49,7 +49,7 @@ export function useSide(path: string): SideLoad {
 
 async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) => void): Promise<SideLoad> {
   const target = await loadTarget(path, labs)
-  if ('title' in target) return { wrong: target }
+  if ('title' in target) return { error: target }
   const { link, source } = target
   const protocol = protocolOf(target.scenario.lab)
   refuseTooLarge(protocol, target.scenario)
@@ -59,7 +59,7 @@ async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) 
     loadLabViews(named),
     placeOf(link, target.scenario, source.builtIn),
   ])
-  if ('kind' in place) return { wrong: place }
+  if ('kind' in place) return { error: place }
   signal.throwIfAborted()
   const recorder = place.tree.recorder(place.branch)
   const { recording } = recorder
@@ -69,8 +69,8 @@ async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) 
       done()
     }
     const cancel = recordInSlices(recorder, stepsAtATime(protocol), {
-      progress: (on) => (on ? tell({ progress: { steps: recording.length, stop } }) : done()),
-      failed,
+      onProgress: (on) => (on ? tell({ progress: { steps: recording.length, stop } }) : done()),
+      onError: failed,
     })
     signal.addEventListener('abort', stop)
   })
@@ -78,6 +78,6 @@ async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) 
   const { length } = recording
   const cursor = Math.min(place.cursor, length)
   const shown = { length, cursor, frame: recording.frame(cursor), listing: protocol.listing(scenario) }
-  const opened = { ...place, ...shown, source, protocol, recording, recordingOn: false }
+  const opened = { ...place, ...shown, source, protocol, recording, isRecording: false }
   return { side: { lab, views, protocol, scenario, recording, opened } }
 }

@@ -21,13 +21,13 @@ export function titleOf(side: Side, other: Side): string {
 /** Describes where the runs diverge and how many invariants and nodes differ at the current step. */
 export function summaryOf(
   sides: Both<Side>,
-  { apart }: Pairing,
+  { divergences }: Pairing,
   position: number,
   { nodes, checks, isPartial }: Differences,
   foretells: boolean,
 ): string {
   const [a, b] = sides.map(({ scenario }) => valuesOf(scenario) + JSON.stringify(scenario.actions))
-  if (a === b && apart.length === 0)
+  if (a === b && divergences.length === 0)
     return 'Runs A and B are identical. Change the settings of one run, or click its title to choose another run.'
   const counts = [counted(checks.length, 'invariant'), counted(nodes.length, 'node')].flat().join(' and ')
   const none =
@@ -35,7 +35,7 @@ export function summaryOf(
       ? 'At the current step, the runs agree on every invariant that they both check.'
       : 'At the current step, no node or invariant differs.'
   const verb = nodes.length + checks.length === 1 ? 'differs' : 'differ'
-  const parting = apart[0]?.from
+  const parting = divergences[0]?.from
   const now = counts === '' ? none : `At the current step, ${counts} ${verb}.`
   const differsBeforeParting = counts !== '' && foretells && parting !== undefined && position < parting
   const state = differsBeforeParting
@@ -49,9 +49,9 @@ export function summaryOf(
 
 /** Describes the first invariant that holds in one run and is violated in the other. */
 function conclusionOf(checks: Differences['checks']): string {
-  const decided = checks.find(({ standings }) => standings.every(({ state }) => state !== 'pending'))
+  const decided = checks.find(({ statuses }) => statuses.every(({ state }) => state !== 'pending'))
   if (decided === undefined) return ''
-  const [keeps, breaks] = decided.standings[0].state === 'holds' ? ['A', 'B'] : ['B', 'A']
+  const [keeps, breaks] = decided.statuses[0].state === 'holds' ? ['A', 'B'] : ['B', 'A']
   return ` “${decided.label}” holds in run ${keeps} but is violated in run ${breaks}.`
 }
 

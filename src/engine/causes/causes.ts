@@ -39,11 +39,11 @@ const MOST_TRIED = 12
  */
 export class Causes {
   readonly #recording: Recording<unknown>
-  readonly #behaviour: Behaviour<unknown, unknown, unknown, unknown>
+  readonly #behavior: Behaviour<unknown, unknown, unknown, unknown>
 
   constructor(recording: Recording<unknown>, behaviour: Behaviour<unknown, unknown, unknown, unknown>) {
     this.#recording = recording
-    this.#behaviour = behaviour
+    this.#behavior = behaviour
   }
 
   /**
@@ -83,7 +83,7 @@ export class Causes {
    * Returns the step to show in place of a routine step: the step that receives its reply before step `until`, or else
    * the step that triggered it.
    */
-  #teller(routine: AnyStep, until: number): AnyStep | undefined {
+  #visibleStepFor(routine: AnyStep, until: number): AnyStep | undefined {
     const heard = routine.sent
       .map((id) => this.#recording.step(this.#recording.message(id)?.endStep ?? 0))
       .find((step) => step?.node === routine.from && step.index < until && !isRoutine(step))
@@ -91,7 +91,7 @@ export class Causes {
   }
 
   #writers(step: AnyStep, by: 'notes' | 'sent'): Writer[] {
-    const real = this.#try(step, step.before)
+    const real = this.#rerun(step, step.before)
     if (real === undefined) return []
     const writers: Writer[] = []
     let tried = 0
@@ -100,10 +100,10 @@ export class Causes {
       if (earlier.node !== step.node) continue
       const paths = takeWritten(real.reads, earlier.before, earlier.after)
       if (paths.length === 0) continue
-      const told = isRoutine(earlier) ? this.#teller(earlier, step.index) : earlier
+      const told = isRoutine(earlier) ? this.#visibleStepFor(earlier, step.index) : earlier
       if (told === undefined) continue
       tried++
-      const other = this.#try(step, undone(step.before, earlier.before, earlier.after))
+      const other = this.#rerun(step, undone(step.before, earlier.before, earlier.after))
       if (isSameData(other?.[by], real[by]) || writers.some((one) => one.step === told)) continue
       const stands = changesOf(earlier).every(
         ({ field, after }) =>
@@ -124,7 +124,7 @@ export class Causes {
    * because it is normal for replies to one request to overtake each other.
    */
   missed(step: AnyStep): Missed[] {
-    const real = this.#try(step, step.before)
+    const real = this.#rerun(step, step.before)
     if (real === undefined) return []
     const errand = this.#origin(step.index)
     return this.#recording.messages
@@ -135,7 +135,7 @@ export class Causes {
       .slice(-MOST_TRIED)
       .flatMap((record) => {
         if (record.endStep > step.index && this.#origin(record.sentStep) === errand) return []
-        const otherwise = this.#try(step, this.#after(record, step.before))?.notes
+        const otherwise = this.#rerun(step, this.#stateAfterDelivery(record, step.before))?.notes
         return otherwise === undefined || isSameData(otherwise, real.notes) ? [] : [{ record, otherwise }]
       })
   }
@@ -172,11 +172,11 @@ export class Causes {
    * Returns the state after delivering the message, or undefined if the role throws because it does not expect the
    * message now.
    */
-  #after({ from, to, message }: MessageRecord, state: unknown): unknown {
+  #stateAfterDelivery({ from, to, message }: MessageRecord, state: unknown): unknown {
     try {
       return nextState(
         state,
-        (draft) => void handleAgain(this.#behaviour, { kind: 'message', node: to, from, input: message }, draft),
+        (draft) => void handleAgain(this.#behavior, { kind: 'message', node: to, from, input: message }, draft),
       )
     } catch {
       return undefined
@@ -187,12 +187,12 @@ export class Causes {
    * Reruns the handler on `state` and returns its notes, sent messages and reads. Returns undefined if the handler
    * throws.
    */
-  #try(event: Handled, state: unknown) {
+  #rerun(event: Handled, state: unknown) {
     if (state === undefined) return undefined
     const { copy, reads } = watched(state)
     try {
       const sent: unknown[] = []
-      const notes = handleAgain(this.#behaviour, event, copy, (...message) => void sent.push(message))
+      const notes = handleAgain(this.#behavior, event, copy, (...message) => void sent.push(message))
       return { notes, sent, reads }
     } catch {
       return undefined

@@ -35,12 +35,12 @@ export class RegisterSearch {
   /** Operations called after this time played no part in any failed attempt. */
   blocked = Number.NEGATIVE_INFINITY
   #tried = 1
-  #looked = 0
+  #visited = 0
   readonly #operations: readonly RegisterOperation[]
   readonly #bound: number
   readonly #seen = new Set<string>()
   /** The same linearization as `order`, as positions in the linked list. */
-  readonly #places: number[] = []
+  readonly #positions: number[] = []
   /**
    * The operations that are not yet linearized, sorted by call time. They form a doubly linked list whose head is the
    * last array entry.
@@ -72,7 +72,7 @@ export class RegisterSearch {
 
   /** The cost of the search so far, in search states. It is at least 1. */
   get spent(): number {
-    return Math.max(this.#tried, Math.ceil(this.#looked / LOOKS_EACH))
+    return Math.max(this.#tried, Math.ceil(this.#visited / LOOKS_EACH))
   }
 
   /** Returns true if a linearization exists, false if none exists, and undefined if the search reached its limit. */
@@ -82,7 +82,7 @@ export class RegisterSearch {
     if (this.#required === 0) return true
     choices.push(this.#choice(null, absorbed, 0))
     while (choices.length > 0) {
-      if (this.#isOverspent()) return undefined
+      if (this.#isOverBudget()) return undefined
       const choice = choices.at(-1) as Choice
       const place = this.#nextCandidate(choice)
       if (place === undefined) {
@@ -101,7 +101,7 @@ export class RegisterSearch {
       this.#take(place)
       const furthest = this.#absorb(value, Math.max(before, place))
       if (this.#required === 0) return true
-      if (this.#isOverspent()) return undefined
+      if (this.#isOverBudget()) return undefined
       const configuration = this.#configuration(value, furthest)
       if (this.#seen.has(configuration)) {
         this.#undo(length)
@@ -116,8 +116,8 @@ export class RegisterSearch {
     return false
   }
 
-  #isOverspent(): boolean {
-    return this.#looked > LOOKS_EACH * this.#bound
+  #isOverBudget(): boolean {
+    return this.#visited > LOOKS_EACH * this.#bound
   }
 
   #at(place: number): RegisterOperation {
@@ -138,7 +138,7 @@ export class RegisterSearch {
       if (place === this.#head) return undefined
       const one = this.#at(place)
       if (one.call > choice.earliest) return undefined
-      this.#looked++
+      this.#visited++
       choice.place = place
       choice.earliest = Math.min(choice.earliest, one.return ?? Number.POSITIVE_INFINITY)
       if (changes(one, choice.value) && !this.#isIdle(one)) return place
@@ -177,7 +177,7 @@ export class RegisterSearch {
    */
   #takeAll(fits: (one: RegisterOperation, place: number) => boolean, from: number): number {
     let furthest = from
-    while (!this.#isOverspent()) {
+    while (!this.#isOverBudget()) {
       const fitting = this.#fitting(fits)
       if (fitting.length === 0) return furthest
       for (const place of fitting) {
@@ -198,7 +198,7 @@ export class RegisterSearch {
     for (let place = this.#next[this.#head] as number; place !== this.#head; place = this.#next[place] as number) {
       const one = this.#at(place)
       if (one.call > earliest) break
-      this.#looked++
+      this.#visited++
       if (fits(one, place)) places.push(place)
       if (one.return !== null) earliest = Math.min(earliest, one.return)
     }
@@ -212,7 +212,7 @@ export class RegisterSearch {
     this.#previous[after] = before
     this.#demand.remove(this.#at(place))
     if (this.#at(place).return !== null) this.#required--
-    this.#places.push(place)
+    this.#positions.push(place)
     this.order.push(this.#byCall[place] as number)
   }
 
@@ -220,7 +220,7 @@ export class RegisterSearch {
   #undo(length: number): void {
     while (this.order.length > length) {
       this.order.pop()
-      const place = this.#places.pop() as number
+      const place = this.#positions.pop() as number
       this.#next[this.#previous[place] as number] = place
       this.#previous[this.#next[place] as number] = place
       this.#demand.add(this.#at(place))
@@ -237,7 +237,7 @@ export class RegisterSearch {
     for (let place = this.#next[this.#head] as number; place < furthest; place = this.#next[place] as number) {
       left.push(place)
     }
-    this.#looked += left.length
+    this.#visited += left.length
     const wanted = !this.#demand.isWanted(value) ? '-' : value === null ? '' : `=${value}`
     return `${furthest}|${left.join(',')}|${wanted}`
   }

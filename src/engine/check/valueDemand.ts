@@ -3,13 +3,13 @@ import type { RegisterOperation } from './registerOperation.ts'
 /** How the remaining operations use one value of a register. */
 interface Counts {
   /** The number of operations that may read or depend on the value. */
-  wanted: number
+  possibleReads: number
   /** The number of operations that must read the value, because their results are known. */
-  needed: number
+  requiredReads: number
   /** The number of operations that may write the value. */
-  given: number
+  writes: number
   /** The call time of the last operation that must read the value. */
-  lastNeed: number
+  lastRequiredReadCall: number
 }
 
 /**
@@ -34,7 +34,7 @@ export class ValueDemand {
   }
 
   isWanted(value: string | null): boolean {
-    return this.#isAnyWanted || (this.#counts.get(value)?.wanted ?? 0) > 0
+    return this.#isAnyWanted || (this.#counts.get(value)?.possibleReads ?? 0) > 0
   }
 
   /**
@@ -45,28 +45,28 @@ export class ValueDemand {
     const counts = this.#counts.get(value)
     if (counts === undefined || next.value === value) return false
     const own = next.do === 'cas' && next.return !== null ? 1 : 0
-    return counts.needed > own && counts.given === 0
+    return counts.requiredReads > own && counts.writes === 0
   }
 
   /** Returns the call time of the last operation that must read the value, including operations that were removed. */
   lastNeedOf(value: string | null): number {
-    return this.#counts.get(value)?.lastNeed ?? Number.NEGATIVE_INFINITY
+    return this.#counts.get(value)?.lastRequiredReadCall ?? Number.NEGATIVE_INFINITY
   }
 
   #count(one: RegisterOperation, by: 1 | -1): void {
-    if (one.do !== 'get' && !(one.do === 'cas' && one.ok === false)) this.#of(one.value).given += by
+    if (one.do !== 'get' && !(one.do === 'cas' && one.ok === false)) this.#of(one.value).writes += by
     if (one.do === 'put' || (one.do === 'cas' && one.ok === false)) return
     const counts = this.#of(one.do === 'get' ? one.value : one.expect)
-    counts.wanted += by
+    counts.possibleReads += by
     if (one.return === null) return
-    counts.needed += by
-    counts.lastNeed = Math.max(counts.lastNeed, one.call)
+    counts.requiredReads += by
+    counts.lastRequiredReadCall = Math.max(counts.lastRequiredReadCall, one.call)
   }
 
   #of(value: string | null): Counts {
     let counts = this.#counts.get(value)
     if (counts === undefined) {
-      counts = { wanted: 0, needed: 0, given: 0, lastNeed: Number.NEGATIVE_INFINITY }
+      counts = { possibleReads: 0, requiredReads: 0, writes: 0, lastRequiredReadCall: Number.NEGATIVE_INFINITY }
       this.#counts.set(value, counts)
     }
     return counts

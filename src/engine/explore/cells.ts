@@ -52,10 +52,10 @@ export interface LocalStep {
   /** A unique id of this transition. */
   readonly number: number
   /** The interned id of the node's snapshot after the transition. */
-  readonly cell: number
+  readonly snapshot: number
   /** The interned ids of the sent messages, in sending order. */
   readonly sent: readonly number[]
-  readonly deeds: readonly Deed[]
+  readonly effects: readonly Deed[]
   /** The outcomes of `choose`, in call order. */
   readonly choices: readonly number[]
 }
@@ -86,13 +86,13 @@ const INPUTS = 2 ** 23
  * it runs once for each such pair, and the result is reused in every global state.
  */
 export class Cells<S, M, T, C> {
-  readonly cells: Interned<Cell<S>>
+  readonly snapshots: Interned<Cell<S>>
   readonly inputs: Interned<Input<M, T, C>>
   readonly memory: MemoryBudget
   readonly addresses: readonly Address[]
-  readonly #places: ReadonlyMap<Address, number>
-  readonly #behaviour: Behaviour<S, M, T, C>
-  readonly #exploring: Exploring<S, M, T>
+  readonly #nodeIndices: ReadonlyMap<Address, number>
+  readonly #behavior: Behaviour<S, M, T, C>
+  readonly #spec: Exploring<S, M, T>
   readonly #steps = new Map<number, readonly LocalStep[]>()
   #count = 0
 
@@ -102,30 +102,30 @@ export class Cells<S, M, T, C> {
     exploring: Exploring<S, M, T>,
     memory: MemoryBudget,
   ) {
-    this.cells = new Interned(memory)
+    this.snapshots = new Interned(memory)
     this.inputs = new Interned(memory)
     this.memory = memory
-    this.#behaviour = behaviour
+    this.#behavior = behaviour
     this.addresses = addresses
-    this.#places = new Map(addresses.map((address, place) => [address, place]))
-    this.#exploring = exploring
+    this.#nodeIndices = new Map(addresses.map((address, place) => [address, place]))
+    this.#spec = exploring
   }
 
   /** Returns the node's index in a state vector, or undefined for an unknown address. */
-  placeOf(address: Address): number | undefined {
-    return this.#places.get(address)
+  indexOfNode(address: Address): number | undefined {
+    return this.#nodeIndices.get(address)
   }
 
   numberOf({ status, state, timers, begun }: Cell<S>): number {
-    const essence = state && this.#exploring.essence?.(state)
-    const set = timers.filter((timer) => !this.#isInVain(timer)).sort((a, b) => a - b)
+    const essence = state && this.#spec.canonicalState?.(state)
+    const set = timers.filter((timer) => !this.#neverFires(timer)).sort((a, b) => a - b)
     const cell = { status, state: essence ?? state, timers: set, begun }
-    return this.cells.numberOf(cell)
+    return this.snapshots.numberOf(cell)
   }
 
-  #isInVain(timer: number): boolean {
+  #neverFires(timer: number): boolean {
     const input = this.inputs.get(timer) as TimerInput<T>
-    return this.#exploring.timing?.(input.timer) === 'never'
+    return this.#spec.classifyTimer?.(input.timer) === 'never'
   }
 
   /**
@@ -135,7 +135,7 @@ export class Cells<S, M, T, C> {
     const key = cell * INPUTS + input
     let steps = this.#steps.get(key)
     if (steps === undefined) {
-      steps = this.#tryAll(this.cells.get(cell), this.inputs.get(input), input)
+      steps = this.#tryAll(this.snapshots.get(cell), this.inputs.get(input), input)
       this.#steps.set(key, steps)
       this.memory.allocate(
         steps.reduce<number>((sum, { sent }) => sum + BYTES.localStep(sent.length), BYTES.cacheEntry),
@@ -151,7 +151,7 @@ export class Cells<S, M, T, C> {
       const tried = this.#run(cell, input, number, choices)
       if (tried === undefined) return []
       const { step, counts } = tried
-      const text = canonicalText([step.cell, step.sent, step.deeds])
+      const text = canonicalText([step.snapshot, step.sent, step.effects])
       if (!steps.has(text)) steps.set(text, { ...step, number: this.#count++ })
       choices = nextChoices(step.choices, counts)
     }
@@ -163,7 +163,7 @@ export class Cells<S, M, T, C> {
     const self = this.addresses[to] as Address
     let { status, state, timers, begun } = cell
     if (input.kind === 'command' && (status === 'absent' || status === 'stopped')) {
-      state = this.#behaviour.spawn(self, input.command)
+      state = this.#behavior.spawn(self, input.command)
       status = 'up'
     } else if (input.kind === 'recover' && status === 'crashed') status = 'up'
     else if (status !== 'up' || input.kind === 'recover') return undefined
@@ -172,14 +172,14 @@ export class Cells<S, M, T, C> {
     if (input.kind === 'timer') left.splice(left.indexOf(number), 1)
     const sent: number[] = []
     const deeds: Deed[] = []
-    const { forgetsOperations } = this.#exploring
+    const { ignoresOperations } = this.#spec
     const choices: number[] = []
     const counts: number[] = []
     let stops = false
     const context: Context<M, T> = {
       self,
       send: (address, message) => {
-        const receiver = this.#places.get(address)
+        const receiver = this.#nodeIndices.get(address)
         if (receiver !== undefined)
           sent.push(this.inputs.numberOf({ kind: 'message', from: to, to: receiver, message }))
       },
@@ -199,27 +199,27 @@ export class Cells<S, M, T, C> {
         return choice
       },
       begin: (description) => {
-        if (forgetsOperations) return operationName(to, 0)
+        if (ignoresOperations) return operationName(to, 0)
         begun++
         const operation = operationName(to, begun)
         deeds.push({ do: 'begin', operation, description })
         return operation
       },
       reply: (operation, result) => {
-        if (!forgetsOperations) deeds.push({ do: 'reply', operation, result })
+        if (!ignoresOperations) deeds.push({ do: 'reply', operation, result })
       },
       stop: () => {
         stops = true
       },
     }
-    const after = nextState(state, (draft) => handle(this.#behaviour.role(self), draft, input, this.addresses, context))
+    const after = nextState(state, (draft) => handle(this.#behavior.role(self), draft, input, this.addresses, context))
     const next = {
       status: stops ? ('stopped' as const) : status,
       state: after,
       timers: stops ? [] : left,
       begun,
     }
-    return { step: { cell: this.numberOf(next), sent, deeds, choices }, counts }
+    return { step: { snapshot: this.numberOf(next), sent, effects: deeds, choices }, counts }
   }
 
   #handleOf(timer: number): TimerId | undefined {

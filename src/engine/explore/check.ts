@@ -59,7 +59,7 @@ function search<S, M, T, C>(
     const { property } = question
     return { explored: { outcome: 'bounded', ...start, ...(property && { property }), limit: 'memory' } }
   }
-  const explored = explorer.goOn(report)
+  const explored = explorer.search(report)
   if (explored.outcome !== 'violated') return { explored }
   return { explored, counterexample: documentOf(counterexampleOf(question, explorer, explored)) }
 }
@@ -72,7 +72,7 @@ export function counterexampleOf<S, M, T, C>(
   explorer: Explorer<S, M, T, C>,
   { property }: Explored,
 ): Scenario {
-  const { may: _may, beats: _beats, ...scenario } = replayOf(question, explorer.wayToBreak()).scenario
+  const { may: _may, beats: _beats, ...scenario } = replayOf(question, explorer.counterexampleTrace()).scenario
   const found = question.protocol.suite.properties.find(({ name }) => name === property)
   return {
     ...scenario,
@@ -92,11 +92,11 @@ export function rulesOf<S, M, T, C>({
 }: Omit<Question<S, M, T, C>, 'run'>): string[] {
   const { may = [] } = scenario
   const {
-    alike = [],
+    symmetricNodes = [],
     rules = [],
     may: usual,
-    mayInWords,
-  } = protocol.exploring?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
+    mayDescription,
+  } = protocol.modelCheckSpec?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
   const { losses, duplicates, crashes, rounds } = { ...BOUNDS, ...bounds }
   const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
   const faults = [
@@ -111,7 +111,7 @@ export function rulesOf<S, M, T, C>({
     ...(may.length === 0
       ? []
       : [
-          `These actions may happen at any time and any number of times: ${(isSameData(may, usual) && mayInWords) || may.map(inWords).join(', ')}.`,
+          `These actions may happen at any time and any number of times: ${(isSameData(may, usual) && mayDescription) || may.map(inWords).join(', ')}.`,
         ]),
     'A request times out only when its reply can no longer arrive.',
     rounds === 0
@@ -122,9 +122,9 @@ export function rulesOf<S, M, T, C>({
       : `At most ${faults.join(', ')}. Messages in flight to a crashed node are lost.`,
     ...(settles === true ? ['If an action cannot finish, the search continues without waiting for it.'] : []),
     'Equivalent states are counted as one. For example, a late reply to a completed operation does not create a new state.',
-    ...(alike.length > 1
+    ...(symmetricNodes.length > 1
       ? [
-          `Nodes ${alike.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
+          `Nodes ${symmetricNodes.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
         ]
       : []),
     `If a random value, such as a message delay, has more than ${MOST_CHOICES} possible outcomes, the search tries only one of them.`,

@@ -24,7 +24,7 @@ export type Limit = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
 export interface Explored {
   /**
    * `holds`: the search finished, and no run within the bounds on faults and timeouts violates the property.
-   * `bounded`: the search stopped at a `limit`. `unfinished`: it was paused.
+   * `bounded`: the search stopped at a `limit`. `hasUnfinishedWork`: it was paused.
    */
   readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
   readonly states: number
@@ -44,7 +44,7 @@ export interface Explored {
 
 /** A state whose transitions are being tried. One state of a large system has thousands, so a search can pause here. */
 interface Expansion {
-  readonly place: number
+  readonly stateIndex: number
   readonly row: Row
   /** The transitions, as two lists of the same length. */
   readonly kinds: readonly Kind[]
@@ -55,7 +55,7 @@ interface Expansion {
 
 /** A sequence of transitions that starts at the initial state of a search. */
 export interface Way<M, T> {
-  readonly happenings: readonly Happening<M, T>[]
+  readonly transitions: readonly Happening<M, T>[]
   /** The outcomes of `choose`, in call order. */
   readonly choices: readonly number[]
   /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
@@ -72,23 +72,23 @@ export interface Way<M, T> {
  * as the bounds allow. Messages in flight to a node that crashes are lost.
  */
 export class Explorer<S, M, T, C> {
-  readonly #question: Question<S, M, T, C>
+  readonly #query: Question<S, M, T, C>
   #bounds: Bounds
   readonly #memory: MemoryBudget
   readonly #script: Script
-  readonly #rows: Rows<S, M, T, C>
+  readonly #stateCodec: Rows<S, M, T, C>
   readonly #successors: Successors<S, M, T, C>
-  readonly #sameness: Sameness<S, M, T, C>
+  readonly #symmetry: Sameness<S, M, T, C>
   readonly #seen = new StateSet()
   /** The breadth-first queue, indexed like `#seen`. An entry is cleared when its state is expanded. */
-  readonly #waiting: (Row | undefined)[] = []
-  #taken = 0
+  readonly #queue: (Row | undefined)[] = []
+  #nextToExpand = 0
   #expansion: Expansion | undefined
   /** Whether some path ended with work left that needs periodic timers, which the bounds do not let fire again. */
-  #isCut = false
+  #isLimitedByTimers = false
   #depth = 0
   #levelEnd = 1
-  #broken: { readonly place: number; readonly property: string } | undefined
+  #violation: { readonly place: number; readonly property: string } | undefined
   readonly #verdicts: VerdictCache<S, M, T, C>
   /** Defined if the property is a liveness property. */
   readonly #recovery: RecoveryGraph | undefined
@@ -106,24 +106,24 @@ export class Explorer<S, M, T, C> {
       property === undefined ? kind === 'always' : name === property,
     )
     if (asked.length === 0) throw new Error(`Unknown invariant: ${property}`)
-    this.#question = question
+    this.#query = question
     this.#bounds = { ...BOUNDS, ...bounds }
     this.#memory = new MemoryBudget(this.#bounds.memory, onWork)
-    const { script, rows, successors, sameness } = spaceOf(question, this.#memory)
+    const { script, stateCodec, successors, symmetry } = spaceOf(question, this.#memory)
     this.#script = script
-    this.#rows = rows
+    this.#stateCodec = stateCodec
     this.#successors = successors
-    this.#sameness = sameness
-    this.#verdicts = new VerdictCache(question, asked, rows, this.#memory)
+    this.#symmetry = symmetry
+    this.#verdicts = new VerdictCache(question, asked, stateCodec, this.#memory)
     if (asked.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#recovery = new RecoveryGraph()
-      this.#isCut = question.areTimersStopped === true
+      this.#isLimitedByTimers = question.areTimersStopped === true
       // The page shows every step, so a property that is false only during an operation is temporarily false too.
       successors.onIntermediate = (row) => {
         this.#wasFalse ||= this.#verdicts.findFalse(row) !== null
       }
     }
-    this.#add(this.#rows.start, -1, 0)
+    this.#add(this.#stateCodec.start, -1, 0)
   }
 
   get progress(): Pick<Explored, 'states' | 'depth'> {
@@ -134,109 +134,109 @@ export class Explorer<S, M, T, C> {
    * Searches until there is an outcome, or until `shouldPause` returns true. `shouldPause` is called after each
    * transition.
    */
-  goOn(shouldPause?: () => boolean): Explored {
-    if (this.#isOutOfMemory) return this.#explored('bounded', 'memory')
+  search(shouldPause?: () => boolean): Explored {
+    if (this.#isOutOfMemory) return this.#result('bounded', 'memory')
     try {
       return this.#search(shouldPause)
     } catch (error) {
       if (!(error instanceof MemoryLimitError)) throw error
       this.#isOutOfMemory = true
-      return this.#explored('bounded', 'memory')
+      return this.#result('bounded', 'memory')
     }
   }
 
   #search(shouldPause?: () => boolean): Explored {
-    while (this.#broken === undefined) {
+    while (this.#violation === undefined) {
       if (this.#expansion !== undefined) {
         this.#tryNext(this.#expansion)
-        if (this.#broken === undefined && shouldPause?.()) return this.#explored('unfinished')
+        if (this.#violation === undefined && shouldPause?.()) return this.#result('unfinished')
         continue
       }
-      const row = this.#waiting[this.#taken]
+      const row = this.#queue[this.#nextToExpand]
       if (row === undefined) return this.#conclude()
-      if (this.#taken === this.#levelEnd) {
+      if (this.#nextToExpand === this.#levelEnd) {
         this.#depth++
-        this.#levelEnd = this.#waiting.length
+        this.#levelEnd = this.#queue.length
       }
-      if (this.#depth >= this.#bounds.depth) return this.#explored('bounded', 'depth')
-      if (this.#seen.size >= this.#bounds.states) return this.#explored('bounded', 'states')
-      this.#waiting[this.#taken] = undefined
+      if (this.#depth >= this.#bounds.depth) return this.#result('bounded', 'depth')
+      if (this.#seen.size >= this.#bounds.states) return this.#result('bounded', 'states')
+      this.#queue[this.#nextToExpand] = undefined
       this.#memory.release(BYTES.queuedRow(row.length))
-      this.#expansion = this.#beginExpansion(row, this.#taken++)
+      this.#expansion = this.#beginExpansion(row, this.#nextToExpand++)
     }
-    return this.#explored('violated')
+    return this.#result('violated')
   }
 
   /** Returns the outcome once every reachable state has been expanded. */
   #conclude(): Explored {
-    if (this.#successors.isRestless) return this.#explored('bounded', 'settling')
-    if (this.#recovery === undefined) return this.#explored('holds')
+    if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
+    if (this.#recovery === undefined) return this.#result('holds')
     const trapped = this.#recovery.findTrapped(['true', 'waiting'])
     if (trapped !== undefined) {
-      this.#setViolation(trapped, this.#question.property as string)
-      return this.#explored('violated')
+      this.#setViolation(trapped, this.#query.property as string)
+      return this.#result('violated')
     }
-    this.#isCut ||= this.#recovery.findTrapped(['true']) !== undefined
-    return this.#isCut ? this.#explored('bounded', 'timers') : this.#explored('holds')
+    this.#isLimitedByTimers ||= this.#recovery.findTrapped(['true']) !== undefined
+    return this.#isLimitedByTimers ? this.#result('bounded', 'timers') : this.#result('holds')
   }
 
   /** Raises the depth and state limits, so that the search can resume where it stopped. */
-  widen(bounds: Pick<Bounds, 'depth' | 'states'>): void {
+  raiseLimits(bounds: Pick<Bounds, 'depth' | 'states'>): void {
     this.#bounds = { ...this.#bounds, ...bounds }
   }
 
   /** Returns the shortest trace to a state that violates the property. */
-  wayToBreak(): Way<M, T> {
+  counterexampleTrace(): Way<M, T> {
     const happenings: Happening<M, T>[] = []
     const choices: number[] = []
-    let row = this.#rows.start
-    for (const event of this.#broken === undefined ? [] : this.#seen.wayTo(this.#broken.place)) {
+    let row = this.#stateCodec.start
+    for (const event of this.#violation === undefined ? [] : this.#seen.pathTo(this.#violation.place)) {
       const { kind, branch, what } = readEvent(event)
       const next = this.#successors.after(row, kind, what)[branch] as Next
-      happenings.push(...this.#successors.happenings(row, kind, what, next))
+      happenings.push(...this.#successors.describeTransitions(row, kind, what, next))
       choices.push(...next.choices)
       row = next.row
     }
-    return { happenings, choices, addresses: this.#script.addresses }
+    return { transitions: happenings, choices, addresses: this.#script.addresses }
   }
 
-  #explored(outcome: Explored['outcome'], limit?: Limit): Explored {
+  #result(outcome: Explored['outcome'], limit?: Limit): Explored {
     const states = this.#seen.size
-    if (this.#broken !== undefined) {
-      const { place, property } = this.#broken
-      return { outcome, states, depth: this.#seen.wayTo(place).length, property }
+    if (this.#violation !== undefined) {
+      const { place, property } = this.#violation
+      return { outcome, states, depth: this.#seen.pathTo(place).length, property }
     }
-    const { property } = this.#question
+    const { property } = this.#query
     const isComplete = outcome === 'holds' || limit === 'timers'
     return {
       outcome,
       ...this.progress,
       ...(property !== undefined && { property }),
-      ...(isComplete && this.#isCut && { waitsForTimers: true }),
+      ...(isComplete && this.#isLimitedByTimers && { waitsForTimers: true }),
       ...(limit !== undefined && { limit }),
       ...(this.#wasFalse && { temporarilyFalse: true }),
     }
   }
 
   #setViolation(place: number, property: string): void {
-    this.#broken ??= { place, property }
+    this.#violation ??= { place, property }
     this.#memory.removeLimit()
   }
 
   /** Adds a state if it is new, and returns its index among the visited states. */
   #add(row: Row, before: number, event: number): number {
     const { size } = this.#seen
-    const place = this.#seen.add(this.#sameness.hashOf(row), before, event)
+    const place = this.#seen.add(this.#symmetry.hashOf(row), before, event)
     if (place < size) return place
     // A copy has no spare capacity, which can be larger than the state vector itself.
-    this.#waiting.push(row.slice())
+    this.#queue.push(row.slice())
     this.#memory.allocate(BYTES.state + BYTES.queuedRow(row.length))
     const falseProperty = this.#verdicts.findFalse(row)
     if (falseProperty === null) this.#recovery?.addState('true')
     else if (this.#recovery === undefined) this.#setViolation(place, falseProperty)
     else {
       this.#wasFalse = true
-      this.#recovery.addState(this.#question.areTimersStopped || this.#needsTimers(row) ? 'waiting' : 'false')
+      this.#recovery.addState(this.#query.areTimersStopped || this.#needsTimers(row) ? 'waiting' : 'false')
     }
     return place
   }
@@ -250,70 +250,70 @@ export class Explorer<S, M, T, C> {
       kinds.push(kind)
       targets.push(what)
     })
-    return { place, row, kinds, targets, tried: 0, isEnd: true }
+    return { stateIndex: place, row, kinds, targets, tried: 0, isEnd: true }
   }
 
   #tryNext(expansion: Expansion): void {
-    const { place, row, kinds, targets } = expansion
+    const { stateIndex, row, kinds, targets } = expansion
     const kind = kinds[expansion.tried]
     if (kind === undefined) return this.#endExpansion(expansion)
     const what = targets[expansion.tried++] as number
     const nexts = this.#successors.after(row, kind, what)
     for (let branch = 0; branch < nexts.length; branch++) {
-      const next = this.#add((nexts[branch] as Next).row, place, eventNumber(kind, branch, what))
+      const next = this.#add((nexts[branch] as Next).row, stateIndex, eventNumber(kind, branch, what))
       // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
-      if (next === place || kind === 'crash') continue
+      if (next === stateIndex || kind === 'crash') continue
       expansion.isEnd = false
-      if (this.#recovery === undefined || this.#recovery.statusOf(place) === 'true') continue
-      this.#recovery.addEdge(place, next)
+      if (this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true') continue
+      this.#recovery.addEdge(stateIndex, next)
       this.#memory.allocate(BYTES.edge)
     }
   }
 
-  #endExpansion({ place, row, isEnd }: Expansion): void {
+  #endExpansion({ stateIndex, row, isEnd }: Expansion): void {
     this.#expansion = undefined
     if (!isEnd) return
     // A liveness property must hold in every terminal state.
-    if (this.#recovery?.statusOf(place) === 'false') this.#setViolation(place, this.#question.property as string)
-    else this.#isCut ||= this.#needsTimers(row)
+    if (this.#recovery?.statusOf(stateIndex) === 'false') this.#setViolation(stateIndex, this.#query.property as string)
+    else this.#isLimitedByTimers ||= this.#needsTimers(row)
   }
 
   /** Whether work is left for periodic timers that the bounds do not let fire again. */
   #needsTimers(row: Row): boolean {
-    const isStopped = this.#rows.timersOf(row).periodic.length > 0 && !this.#isLeft(row, 'rounds')
-    return isStopped && this.#question.protocol.unfinished?.(this.#rows.momentOf(row)) === true
+    const isStopped = this.#stateCodec.timersOf(row).periodic.length > 0 && !this.#hasBudget(row, 'rounds')
+    return isStopped && this.#query.protocol.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true
   }
 
   #tryAll(row: Row, tryOne: (kind: Kind, what: number) => void): void {
-    const messages = row.slice(this.#rows.messagesAt)
-    const own = messages.find((one) => this.#rows.takesNoTime(one))
+    const messages = row.slice(this.#stateCodec.messagesAt)
+    const own = messages.find((one) => this.#stateCodec.takesNoTime(one))
     if (own !== undefined) return tryOne('deliver', own)
     const different = messages.filter((message, i) => message !== messages[i - 1])
     for (const message of different) tryOne('deliver', message)
-    if (this.#isLeft(row, 'losses')) for (const message of different) tryOne('drop', message)
-    if (this.#isLeft(row, 'duplicates')) for (const message of different) tryOne('duplicate', message)
-    const timers = this.#rows.timersOf(row)
+    if (this.#hasBudget(row, 'losses')) for (const message of different) tryOne('drop', message)
+    if (this.#hasBudget(row, 'duplicates')) for (const message of different) tryOne('duplicate', message)
+    const timers = this.#stateCodec.timersOf(row)
     for (const timer of timers.work) tryOne('fire', timer)
     this.#script.parts.forEach(({ node, actions }, part) => {
-      const isIdle = node === undefined || !this.#rows.histories.isBusy(row[HISTORY] as number, node)
+      const isIdle = node === undefined || !this.#stateCodec.histories.isBusy(row[HISTORY] as number, node)
       if ((row[PARTS + part] as number) < actions.length && isIdle) tryOne('act', part)
     })
     for (const i of this.#script.may.keys()) tryOne('may', i)
-    if (this.#isLeft(row, 'crashes')) for (const i of this.#script.addresses.keys()) tryOne('crash', i)
+    if (this.#hasBudget(row, 'crashes')) for (const i of this.#script.addresses.keys()) tryOne('crash', i)
     if (messages.length > 0) return
     if (timers.work.length === 0) for (const timer of timers.timeout) tryOne('fire', timer)
     if (timers.timeout.length > 0) return
-    if (timers.watch.length > 0 && !this.#question.settles) tryOne('watch', 0)
-    if (this.#isLeft(row, 'rounds')) for (const timer of timers.periodic) tryOne('fire', timer)
+    if (timers.watch.length > 0 && !this.#query.settles) tryOne('watch', 0)
+    if (this.#hasBudget(row, 'rounds')) for (const timer of timers.periodic) tryOne('fire', timer)
   }
 
   /** Whether the bound allows one more transition of its kind. */
-  #isLeft(row: Row, bound: keyof typeof SPENT_ON): boolean {
+  #hasBudget(row: Row, bound: keyof typeof SPENT_ON): boolean {
     return spentOf(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MOST_SPENT)
   }
 
   #isAllAnswered(row: Row): boolean {
-    const { operations } = this.#rows.histories.get(row[HISTORY] as number)
+    const { operations } = this.#stateCodec.histories.get(row[HISTORY] as number)
     return (
       this.#script.may.length === 0 &&
       this.#script.parts.every(({ actions }, part) => row[PARTS + part] === actions.length) &&

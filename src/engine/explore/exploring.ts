@@ -16,38 +16,38 @@ export type Timing = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
 export interface Exploring<S, M, T> {
   /** By default, foreground timers are `timeout` and background timers are `periodic`. */
-  timing?(timer: T): Timing
+  classifyTimer?(timer: T): Timing
   /** Whether a message is a heartbeat for the `watch` timers. */
-  isSign?(message: M): boolean
+  isHeartbeat?(message: M): boolean
   /**
    * Whether a message is delivered at once, because it only confirms what the receiver expects and its timing is
    * irrelevant.
    */
-  confirms?(message: M): boolean
+  arrivesImmediately?(message: M): boolean
   /**
    * Whether delivering a message can still have an effect. Irrelevant messages are removed from the state. `isDone`
    * reports whether an operation has returned.
    */
-  matters?(message: M, sender: S, receiver: S, isDone: (operation: OperationId) => boolean): boolean
+  isMessageRelevant?(message: M, sender: S, receiver: S, isDone: (operation: OperationId) => boolean): boolean
   /** Returns the node's state without data that no longer matters, such as operations that have returned. */
-  essence?(state: S): S
+  canonicalState?(state: S): S
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
-  recalls?(operation: Operation): unknown
+  relevantResult?(operation: Operation): unknown
   /** Whether the property depends only on node states, so the history of user operations is not tracked. */
-  readonly forgetsOperations?: boolean
+  readonly ignoresOperations?: boolean
   /** Interchangeable nodes. Two states count as one if they differ only by a permutation of these nodes. */
-  readonly alike?: readonly Address[]
+  readonly symmetricNodes?: readonly Address[]
   /** Whether an unscripted action, such as a crash, may be tried in this state. By default, every action may. */
   allows?(action: Action, world: World<S>): boolean
   /**
    * Whether a scripted action only selects the order of events. Such actions are omitted, because the search tries
    * every order.
    */
-  onlyOrders?(action: Action): boolean
+  isOrderingOnly?(action: Action): boolean
   /** Actions that may happen at any time, such as maintenance. Used if the scenario has no `may` field. */
   readonly may?: readonly Action[]
   /** A short description of `may`, for lists that are too long to show. */
-  readonly mayInWords?: string
+  readonly mayDescription?: string
   /**
    * An action that stops all timers. Before the search starts, it is applied as a user action and all messages in
    * flight are delivered.

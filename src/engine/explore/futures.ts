@@ -43,7 +43,7 @@ const MOST_STEPS = 5_000
  */
 export class Futures<S, M, T, C> {
   /** The messages that are reordered, sorted by arrival time. */
-  readonly travellers: readonly Traveller[]
+  readonly messages: readonly Traveller[]
   /** The number of other messages in flight. They keep the scenario's normal delays. */
   readonly others: number
   readonly total: number
@@ -57,7 +57,7 @@ export class Futures<S, M, T, C> {
     this.#scenario = { ...scenario, actions: actionsUpTo(scenario, step) }
     this.#step = step
     const { kernel } = this.#runToStep()
-    const behaviour = protocol.behaviour(scenario)
+    const behaviour = protocol.behavior(scenario)
     const all: (Traveller & { readonly due_us: number; readonly isAwaited: boolean })[] = []
     kernel.eachPending((event) => {
       if (event.kind !== 'message' || event.from === event.to) return
@@ -68,11 +68,11 @@ export class Futures<S, M, T, C> {
     })
     all.sort((a, b) => a.due_us - b.due_us || a.id - b.id)
     const awaited = all.filter(({ isAwaited }) => isAwaited)
-    this.travellers = (awaited.length > 1 ? awaited : all)
+    this.messages = (awaited.length > 1 ? awaited : all)
       .slice(0, MOST_TRAVELLERS)
       .map(({ id, from, to, label, kind }) => ({ id, from, to, label, kind }))
-    this.others = all.length - this.travellers.length
-    const every = orders(this.travellers)
+    this.others = all.length - this.messages.length
+    const every = orders(this.messages)
     this.total = every.length
     this.#orders = every.values()
   }

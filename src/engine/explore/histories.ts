@@ -28,7 +28,7 @@ export class Histories {
   readonly #known: Interned<History>
   readonly start: number
 
-  readonly #recalls: (operation: Operation) => unknown
+  readonly #relevantResult: (operation: Operation) => unknown
 
   /** @param relevantResult Returns the part of an operation's result that matters later. */
   constructor(
@@ -37,7 +37,7 @@ export class Histories {
     recalls: (operation: Operation) => unknown = ({ result, judgement }) => [result, judgement],
   ) {
     this.#known = new Interned(memory)
-    this.#recalls = recalls
+    this.#relevantResult = recalls
     this.start = this.numberOf(operations.map((operation) => ({ name: operation.id, after: [], operation })))
   }
 
@@ -101,7 +101,7 @@ export class Histories {
           name,
           after.toSorted((a, b) => a - b),
           operation.description,
-          operation.returned_us === undefined ? null : this.#recalls(operation),
+          operation.returned_us === undefined ? null : this.#relevantResult(operation),
         ])
         .sort(([a], [b]) => (a as number) - (b as number)),
     )

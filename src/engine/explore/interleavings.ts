@@ -53,12 +53,12 @@ export class Interleavings<S, M, T, C> {
   readonly #endingOf: (world: World<S>) => Ending
   readonly #seen = new StateSet()
   readonly #states: State[] = []
-  #taken = 0
+  #nextToExpand = 0
 
   constructor(question: Question<S, M, T, C>, endingOf: (world: World<S>) => Ending) {
     this.#space = spaceOf(question)
     this.#endingOf = endingOf
-    this.#add(this.#space.rows.start, -1, 0)
+    this.#add(this.#space.stateCodec.start, -1, 0)
   }
 
   get states(): number {
@@ -66,22 +66,26 @@ export class Interleavings<S, M, T, C> {
   }
 
   /** Expands up to `states` more states. Returns true once all states are expanded. */
-  goOn(states = Number.POSITIVE_INFINITY): boolean {
-    const { rows, successors } = this.#space
-    for (const end = this.#taken + states; this.#taken < Math.min(end, this.states); this.#taken++) {
-      const state = this.#states[this.#taken] as State
-      for (const timer of rows.timersOf(state.row).work) {
-        const node = rows.cells.inputs.get(timer).to
+  search(states = Number.POSITIVE_INFINITY): boolean {
+    const { stateCodec, successors } = this.#space
+    for (
+      const end = this.#nextToExpand + states;
+      this.#nextToExpand < Math.min(end, this.states);
+      this.#nextToExpand++
+    ) {
+      const state = this.#states[this.#nextToExpand] as State
+      for (const timer of stateCodec.timersOf(state.row).work) {
+        const node = stateCodec.nodeTransitions.inputs.get(timer).to
         for (const { row } of successors.after(state.row, 'fire', timer))
-          state.turns.push({ node: rows.address(node), to: this.#add(row, this.#taken, node) })
+          state.turns.push({ node: stateCodec.address(node), to: this.#add(row, this.#nextToExpand, node) })
       }
-      if (state.turns.length === 0) state.ending = this.#endingOf(rows.momentOf(state.row))
+      if (state.turns.length === 0) state.ending = this.#endingOf(stateCodec.worldOf(state.row))
     }
-    return this.#taken === this.states
+    return this.#nextToExpand === this.states
   }
 
   #add(row: Row, before: number, node: number): State {
-    const place = this.#seen.add(this.#space.sameness.hashOf(row), before, node)
+    const place = this.#seen.add(this.#space.symmetry.hashOf(row), before, node)
     this.#states[place] ??= { row, level: (this.#states[before]?.level ?? -1) + 1, turns: [] }
     return this.#states[place]
   }
@@ -100,7 +104,7 @@ export class Interleavings<S, M, T, C> {
     const results = [...new Set(ends.map(({ ending }) => ending?.words))].map((words): Result => {
       const own = ends.filter(({ ending }) => ending?.words === words)
       const first = own[0] as State
-      const shortest = this.#seen.wayTo(states.indexOf(first)).map((node) => this.#space.rows.address(node))
+      const shortest = this.#seen.pathTo(states.indexOf(first)).map((node) => this.#space.stateCodec.address(node))
       const sum = sumOf(own)
       return {
         ...(first.ending as Ending),

@@ -18,9 +18,9 @@ export class Moment<S> implements LiveWorld<S> {
     readonly message: unknown
   }[]
   /** Whether the clock has been read. The next two flags record the same for the nodes and the messages in flight. */
-  sawClock = false
-  sawNodes = false
-  sawMessages = false
+  wasClockRead = false
+  wereNodesRead = false
+  wereMessagesRead = false
 
   constructor(parts: {
     readonly config: unknown
@@ -47,12 +47,12 @@ export class Moment<S> implements LiveWorld<S> {
   }
 
   get now_us(): Microseconds {
-    this.sawClock = true
+    this.wasClockRead = true
     return this.#now_us
   }
 
   get addresses(): readonly Address[] {
-    this.sawNodes = true
+    this.wereNodesRead = true
     return this.#addresses
   }
 
@@ -61,18 +61,18 @@ export class Moment<S> implements LiveWorld<S> {
   }
 
   state(address: Address): S | undefined {
-    this.sawNodes = true
+    this.wereNodesRead = true
     return this.#cells.get(address)?.state
   }
 
   status(address: Address): NodeStatus | undefined {
-    this.sawNodes = true
+    this.wereNodesRead = true
     const status = this.#cells.get(address)?.status
     return status === 'absent' ? undefined : status
   }
 
   messagesInFlight(node?: Address): readonly unknown[] {
-    this.sawMessages = true
+    this.wereMessagesRead = true
     return this.#messages().flatMap(({ from, to, message }) =>
       node === undefined || from === node || to === node ? [message] : [],
     )

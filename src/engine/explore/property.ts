@@ -102,9 +102,9 @@ export interface PropertySuite<S> {
   /** Returns the verdicts in the order of `properties`. */
   check(world: World<S>): readonly Verdict[]
   /** Returns the verdict of one property without evaluating the others. */
-  judge(world: World<S>, name: string): Verdict
+  checkProperty(world: World<S>, name: string): Verdict
   /** Creates a checker that follows a run step by step, for systems so large that checking the whole state is slow. */
-  follow?(world: LiveWorld<S>): RunningJudge
+  createIncrementalChecker?(world: LiveWorld<S>): RunningJudge
 }
 
 /**
@@ -127,12 +127,12 @@ export function propertySuite<S, V>(
 ): PropertySuite<S> {
   return {
     properties,
-    ...(follow === undefined ? {} : { follow }),
+    ...(follow === undefined ? {} : { createIncrementalChecker: follow }),
     check(world) {
       const view = survey(world)
       return properties.map((property) => property.check(view))
     },
-    judge(world, name) {
+    checkProperty(world, name) {
       const property = properties.find((one) => one.name === name)
       if (property === undefined) throw new Error(`Unknown invariant: ${name}`)
       return property.check(survey(world))

@@ -17,7 +17,7 @@ export function usualIn<S, M, T, C>(
   property: string | undefined,
 ): Pick<Exploring<S, M, T>, 'may' | 'settles' | 'first' | 'move'> {
   const { may } = scenario
-  return may === undefined ? (protocol.exploring?.(scenario, property, BOUNDS) ?? {}) : { may }
+  return may === undefined ? (protocol.modelCheckSpec?.(scenario, property, BOUNDS) ?? {}) : { may }
 }
 
 /**
@@ -39,11 +39,11 @@ export function questionAt<S, M, T, C>(
   run.toEnd(step)
   if (first === undefined) return { protocol, scenario: whole, run, settles, ...asked }
   // Finish the pending user actions first, because they could restart the timers.
-  while (run.stepByHand());
+  while (run.stepUserAction());
   const stop = { ...first, at_step: run.kernel.steps }
   const before = actionsUpTo(whole, Math.min(step, stop.at_step))
   run.add(stop, before.length)
-  while (run.stepByHand() || run.kernel.step());
+  while (run.stepUserAction() || run.kernel.step());
   return {
     protocol,
     scenario: { ...whole, actions: [...before, stop] },

@@ -17,18 +17,18 @@ export class Renaming<S, M, T, C> {
   readonly #histories: Histories
   readonly #known = { cells: [] as number[], inputs: [] as number[], histories: [] as number[] }
   /** The index of each node after the permutation. */
-  readonly places: readonly number[]
+  readonly nodeIndices: readonly number[]
 
   constructor(names: ReadonlyMap<Address, Address>, cells: Cells<S, M, T, C>, histories: Histories) {
     this.#names = names
     this.#cells = cells
     this.#histories = histories
-    this.places = cells.addresses.map((address) => cells.placeOf(names.get(address) ?? address) as number)
+    this.nodeIndices = cells.addresses.map((address) => cells.indexOfNode(names.get(address) ?? address) as number)
   }
 
   cell(number: number): number {
     return remembered(this.#known.cells, number, () => {
-      const { state, timers, ...rest } = this.#cells.cells.get(number)
+      const { state, timers, ...rest } = this.#cells.snapshots.get(number)
       const renamed = timers.map((timer) => this.input(timer))
       return this.#cells.numberOf({ ...rest, state: this.#rename(state) as S | undefined, timers: renamed })
     })
@@ -37,7 +37,7 @@ export class Renaming<S, M, T, C> {
   input(number: number): number {
     return remembered(this.#known.inputs, number, () => {
       const input = this.#rename(this.#cells.inputs.get(number)) as Input<M, T, C>
-      const place = (at: number) => this.places[at] as number
+      const place = (at: number) => this.nodeIndices[at] as number
       const moved = { ...input, to: place(input.to), ...('from' in input ? { from: place(input.from) } : {}) }
       return this.#cells.inputs.numberOf(moved as Input<M, T, C>)
     })

@@ -41,12 +41,12 @@ export function replayOf<S, M, T, C>(
   const perform = (wanted: Action) => {
     const action: Action = { ...wanted, at_step: kernel.steps }
     run.add(action, actions.length)
-    if (!run.stepByHand()) return
+    if (!run.stepUserAction()) return
     actions.push(action)
-    while (run.stepByHand());
+    while (run.stepUserAction());
     while (settles === true && !run.isSettled && run.step());
   }
-  for (const happening of way.happenings) {
+  for (const happening of way.transitions) {
     perform(actual.actionOf(happening))
     // The model checker permanently discards messages to a crashed or unreachable node, so the replay must drop them
     // too.

@@ -20,9 +20,9 @@ const TICK_us = 1000
  * timers.
  */
 export class Rows<S, M, T, C> {
-  readonly cells: Cells<S, M, T, C>
+  readonly nodeTransitions: Cells<S, M, T, C>
   readonly histories: Histories
-  readonly cuts = new Interned<NetworkPartition | undefined>()
+  readonly partitions = new Interned<NetworkPartition | undefined>()
   /** The actions that read the clock, such as a put. */
   readonly timed = new Set<Action>()
   /** The index of the first node in a state vector. `messagesAt` is the index of the first message. */
@@ -33,13 +33,13 @@ export class Rows<S, M, T, C> {
   readonly #config: unknown
   readonly #start_us: Microseconds
   readonly #script: Script
-  readonly #exploring: Exploring<S, M, T>
+  readonly #spec: Exploring<S, M, T>
 
   constructor(cells: Cells<S, M, T, C>, kernel: Kernel<S, M, T, C>, script: Script, exploring: Exploring<S, M, T>) {
-    this.cells = cells
-    this.histories = new Histories(kernel.operations, cells.memory, exploring.recalls)
+    this.nodeTransitions = cells
+    this.histories = new Histories(kernel.operations, cells.memory, exploring.relevantResult)
     this.#script = script
-    this.#exploring = exploring
+    this.#spec = exploring
     this.#config = kernel.config
     this.#start_us = kernel.now_us
     this.nodesAt = PARTS + script.parts.length
@@ -48,13 +48,13 @@ export class Rows<S, M, T, C> {
   }
 
   #read(kernel: Kernel<S, M, T, C>): Row {
-    const { inputs, addresses } = this.cells
+    const { inputs, addresses } = this.nodeTransitions
     const timers = new Map<Address, number[]>()
     const messages: number[] = []
     kernel.eachPending((event) => {
-      const to = this.cells.placeOf(event.to) as number
+      const to = this.nodeTransitions.indexOfNode(event.to) as number
       if (event.kind === 'message') {
-        const from = this.cells.placeOf(event.from) as number
+        const from = this.nodeTransitions.indexOfNode(event.from) as number
         messages.push(inputs.numberOf({ kind: 'message', from, to, message: event.message as M }))
         return
       }
@@ -66,28 +66,28 @@ export class Rows<S, M, T, C> {
       timers.set(event.to, [...(timers.get(event.to) ?? []), timer])
     })
     const nodes = addresses.map((address) =>
-      this.cells.numberOf({
+      this.nodeTransitions.numberOf({
         status: kernel.status(address) ?? 'absent',
         state: kernel.state(address),
         timers: timers.get(address) ?? [],
         begun: 0,
       }),
     )
-    const cut = this.cuts.numberOf(kernel.networkPartition)
+    const cut = this.partitions.numberOf(kernel.networkPartition)
     const parts = this.#script.parts.map(() => 0)
     return [this.histories.start, 0, cut, ...parts, ...nodes, ...messages.sort((a, b) => a - b)]
   }
 
   node(row: Row, place: number): Cell<S> {
-    return this.cells.cells.get(row[this.nodesAt + place] as number)
+    return this.nodeTransitions.snapshots.get(row[this.nodesAt + place] as number)
   }
 
   message(number: number): MessageInput<M> {
-    return this.cells.inputs.get(number) as MessageInput<M>
+    return this.nodeTransitions.inputs.get(number) as MessageInput<M>
   }
 
   address(place: number): Address {
-    return this.cells.addresses[place] as Address
+    return this.nodeTransitions.addresses[place] as Address
   }
 
   /** Only actions that read the clock advance it. Otherwise the time would distinguish states that are equivalent. */
@@ -100,19 +100,19 @@ export class Rows<S, M, T, C> {
   }
 
   /** Returns the state as a `World` that properties and protocols can read. */
-  momentOf(
+  worldOf(
     row: Row,
     operations: readonly Operation[] = this.histories.get(row[HISTORY] as number).operations,
   ): Moment<S> {
     const cells = new Map<Address, Cell<S>>()
-    this.cells.addresses.forEach((address, place) => {
+    this.nodeTransitions.addresses.forEach((address, place) => {
       const cell = this.node(row, place)
       if (cell.status !== 'absent') cells.set(address, cell)
     })
     return new Moment({
       config: this.#config,
       now_us: this.timeOf(row),
-      networkPartition: this.cuts.get(row[CUT] as number),
+      networkPartition: this.partitions.get(row[CUT] as number),
       cells,
       operations,
       messages: () =>
@@ -132,7 +132,7 @@ export class Rows<S, M, T, C> {
       watch: [],
     }
     for (let at = this.nodesAt; at < this.messagesAt; at++) {
-      for (const timer of this.cells.cells.get(row[at] as number).timers) {
+      for (const timer of this.nodeTransitions.snapshots.get(row[at] as number).timers) {
         const kind = timers[this.timingOf(timer) as Exclude<Timing, 'never'>]
         if (!kind.includes(timer)) kind.push(timer)
       }
@@ -141,18 +141,18 @@ export class Rows<S, M, T, C> {
   }
 
   timingOf(timer: number): Timing {
-    const input = this.cells.inputs.get(timer) as TimerInput<T>
-    return this.#exploring.timing?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
+    const input = this.nodeTransitions.inputs.get(timer) as TimerInput<T>
+    return this.#spec.classifyTimer?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
   }
 
   /** Whether a message is delivered at once: a node sends it to itself, or it is only a confirmation. */
   takesNoTime(number: number): boolean {
     const { from, to, message } = this.message(number)
-    return from === to || this.#exploring.confirms?.(message) === true
+    return from === to || this.#spec.arrivesImmediately?.(message) === true
   }
 
-  isSign(number: number): boolean {
-    return this.#exploring.isSign?.(this.message(number).message) === true
+  isHeartbeat(number: number): boolean {
+    return this.#spec.isHeartbeat?.(this.message(number).message) === true
   }
 
   /** Whether a message can reach its receiver and still have an effect. */
@@ -160,17 +160,17 @@ export class Rows<S, M, T, C> {
     const { from, to, message } = this.message(number)
     const receiver = this.node(row, to)
     if (receiver.status !== 'up') return false
-    if (separates(this.cuts.get(row[CUT] as number), this.address(from), this.address(to))) return false
-    const { matters } = this.#exploring
-    if (matters === undefined) return true
+    if (separates(this.partitions.get(row[CUT] as number), this.address(from), this.address(to))) return false
+    const { isMessageRelevant } = this.#spec
+    if (isMessageRelevant === undefined) return true
     const [sender, history] = [this.node(row, from), row[HISTORY] as number]
-    return matters(message, sender.state as S, receiver.state as S, (operation) =>
+    return isMessageRelevant(message, sender.state as S, receiver.state as S, (operation) =>
       this.histories.isDone(history, operation),
     )
   }
 
   /** Removes the messages that cannot arrive or can no longer have an effect. */
-  swept(row: Row): Row {
+  withoutIrrelevantMessages(row: Row): Row {
     const left = row.slice(this.messagesAt).filter((message) => this.matters(message, row))
     return [...row.slice(0, this.messagesAt), ...left]
   }

@@ -9,31 +9,31 @@ import { RowHash } from './stateSet.ts'
  * same hash.
  */
 export class Sameness<S, M, T, C> {
-  readonly #rows: Rows<S, M, T, C>
-  readonly #renamings: readonly Renaming<S, M, T, C>[]
+  readonly #stateCodec: Rows<S, M, T, C>
+  readonly #permutations: readonly Renaming<S, M, T, C>[]
 
   /** @param symmetricNodes The interchangeable nodes. */
   constructor(rows: Rows<S, M, T, C>, alike: readonly Address[]) {
-    this.#rows = rows
-    this.#renamings = exchanges(alike).map((names) => new Renaming(names, rows.cells, rows.histories))
+    this.#stateCodec = rows
+    this.#permutations = exchanges(alike).map((names) => new Renaming(names, rows.nodeTransitions, rows.histories))
   }
 
   /** Returns the smallest hash over all permutations of the state. */
   hashOf(row: Row): RowHash {
-    const { cuts, nodesAt, messagesAt } = this.#rows
+    const { partitions, nodesAt, messagesAt } = this.#stateCodec
     // A network partition names specific nodes, so the nodes are not interchangeable while it lasts.
-    if (this.#renamings.length <= 1 || cuts.get(row[CUT] as number) !== undefined) {
+    if (this.#permutations.length <= 1 || partitions.get(row[CUT] as number) !== undefined) {
       const hash = new RowHash()
       for (let at = 0; at < row.length; at++) hash.add(Math.min(at, messagesAt), row[at] as number)
       return hash
     }
     let least: RowHash | undefined
-    for (const renaming of this.#renamings) {
+    for (const renaming of this.#permutations) {
       const hash = new RowHash()
       hash.add(HISTORY, renaming.history(row[HISTORY] as number))
       for (let at = SPENT; at < nodesAt; at++) hash.add(at, row[at] as number)
       for (let at = nodesAt; at < messagesAt; at++)
-        hash.add(nodesAt + (renaming.places[at - nodesAt] as number), renaming.cell(row[at] as number))
+        hash.add(nodesAt + (renaming.nodeIndices[at - nodesAt] as number), renaming.cell(row[at] as number))
       for (let at = messagesAt; at < row.length; at++) hash.add(messagesAt, renaming.input(row[at] as number))
       if (least === undefined || hash.isLess(least)) least = hash
     }

@@ -30,27 +30,27 @@ export interface Question<S, M, T, C> {
 /** The states that are reachable from a run, with everything that a search needs to traverse them. */
 export interface Space<S, M, T, C> {
   readonly script: Script
-  readonly rows: Rows<S, M, T, C>
+  readonly stateCodec: Rows<S, M, T, C>
   readonly successors: Successors<S, M, T, C>
-  readonly sameness: Sameness<S, M, T, C>
+  readonly symmetry: Sameness<S, M, T, C>
 }
 
 export function spaceOf<S, M, T, C>(question: Question<S, M, T, C>, memory = new MemoryBudget()): Space<S, M, T, C> {
   const { protocol, scenario, run, property, bounds, settles = false } = question
-  const exploring = protocol.exploring?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
+  const exploring = protocol.modelCheckSpec?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
   const { kernel } = run
   // The nodes' startup steps cannot be postponed, so they run before the search.
   while (run.isIntervening) run.step()
-  const planned = run.planned.filter((action) => exploring.onlyOrders?.(action) !== true)
+  const planned = run.planned.filter((action) => exploring.isOrderingOnly?.(action) !== true)
   const script = new Script(planned, scenario.may ?? [], kernel.addresses, (action) =>
     Array.from(instructionsOf(action, protocol, scenario, kernel), (one) => ('node' in one ? [one.node] : [])).flat(),
   )
-  const cells = new Cells(protocol.behaviour(scenario), script.addresses, exploring, memory)
+  const cells = new Cells(protocol.behavior(scenario), script.addresses, exploring, memory)
   const rows = new Rows(cells, kernel, script, exploring)
   return {
     script,
-    rows,
+    stateCodec: rows,
     successors: new Successors(protocol, scenario, exploring, script, rows, settles),
-    sameness: new Sameness(rows, exploring.alike ?? []),
+    symmetry: new Sameness(rows, exploring.symmetricNodes ?? []),
   }
 }

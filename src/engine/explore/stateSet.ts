@@ -30,7 +30,7 @@ export class StateSet {
   #low = new Int32Array(1024)
   #high = new Int32Array(1024)
   /** The parent of each state. `#event` holds the transition from the parent. */
-  #before = new Int32Array(1024)
+  #parent = new Int32Array(1024)
   #event = new Uint32Array(1024)
   /** An open-addressing hash table of state indices plus one. 0 marks a free slot. */
   #table = new Int32Array(4096)
@@ -51,17 +51,17 @@ export class StateSet {
     if (place === this.#low.length) this.#grow()
     this.#low[place] = low
     this.#high[place] = high
-    this.#before[place] = before
+    this.#parent[place] = before
     this.#event[place] = event
     this.#table[slot] = place + 1
-    if (this.#size * 2 > this.#table.length) this.#spread()
+    if (this.#size * 2 > this.#table.length) this.#rehash()
     return place
   }
 
   /** Returns the transitions from the initial state to this state, in order. */
-  wayTo(place: number): number[] {
+  pathTo(place: number): number[] {
     const events: number[] = []
-    for (let at = place; (this.#before[at] as number) >= 0; at = this.#before[at] as number)
+    for (let at = place; (this.#parent[at] as number) >= 0; at = this.#parent[at] as number)
       events.push(this.#event[at] as number)
     return events.reverse()
   }
@@ -74,11 +74,11 @@ export class StateSet {
     const length = 2 * this.#low.length
     this.#low = longer(this.#low, new Int32Array(length))
     this.#high = longer(this.#high, new Int32Array(length))
-    this.#before = longer(this.#before, new Int32Array(length))
+    this.#parent = longer(this.#parent, new Int32Array(length))
     this.#event = longer(this.#event, new Uint32Array(length))
   }
 
-  #spread(): void {
+  #rehash(): void {
     const table = new Int32Array(4 * this.#table.length)
     const mask = table.length - 1
     for (let place = 0; place < this.#size; place++) {

@@ -22,7 +22,7 @@ export function statedBoundsOf<S, M, T, C>(question: Omit<Question<S, M, T, C>, 
     ownBounds = [],
     restrictions = [],
     move = 'operation',
-  } = protocol.exploring?.(scenario, property, bounds) ?? {}
+  } = protocol.modelCheckSpec?.(scenario, property, bounds) ?? {}
   const { crashes, losses, duplicates, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
     count === 0 ? `no ${many}` : `at most ${formatCount(count, one, many)}`

@@ -39,19 +39,19 @@ const MOST_INPUTS = 5_000
 export class Successors<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
-  readonly #exploring: Exploring<S, M, T>
+  readonly #spec: Exploring<S, M, T>
   readonly #script: Script
-  readonly #rows: Rows<S, M, T, C>
+  readonly #stateCodec: Rows<S, M, T, C>
   readonly #settles: boolean
   /** Whether an action was abandoned because it did not finish. */
-  isRestless = false
+  hasUnfinishedAction = false
   /** Called with each state in the middle of an operation, if only whole operations count as transitions. */
   onIntermediate: ((row: Row) => void) | undefined
   /**
    * Caches the next history for each pair of history and node transition, unless the result depends on nodes or
    * messages.
    */
-  readonly #heard = new Map<number, number>()
+  readonly #historyCache = new Map<number, number>()
   /** Caches the instructions of actions that do not depend on the state. */
   readonly #instructions = new Map<string, readonly Instruction<C>[]>()
 
@@ -65,32 +65,32 @@ export class Successors<S, M, T, C> {
   ) {
     this.#protocol = protocol
     this.#scenario = scenario
-    this.#exploring = exploring
+    this.#spec = exploring
     this.#script = script
-    this.#rows = rows
+    this.#stateCodec = rows
     this.#settles = settles
   }
 
   /** Decodes a transition into the events that it consists of. */
-  happenings(row: Row, kind: Kind, what: number, { inputs }: Next): readonly Happening<M, T>[] {
-    if (kind !== 'watch') return [this.#happening(row, kind, what)]
-    const isTimer = (input: number) => this.#rows.cells.inputs.get(input).kind === 'timer'
-    return (inputs ?? []).map((input) => this.#happening(row, isTimer(input) ? 'fire' : 'deliver', input))
+  describeTransitions(row: Row, kind: Kind, what: number, { inputs }: Next): readonly Happening<M, T>[] {
+    if (kind !== 'watch') return [this.#describeTransition(row, kind, what)]
+    const isTimer = (input: number) => this.#stateCodec.nodeTransitions.inputs.get(input).kind === 'timer'
+    return (inputs ?? []).map((input) => this.#describeTransition(row, isTimer(input) ? 'fire' : 'deliver', input))
   }
 
-  #happening(row: Row, kind: Exclude<Kind, 'watch'>, what: number): Happening<M, T> {
+  #describeTransition(row: Row, kind: Exclude<Kind, 'watch'>, what: number): Happening<M, T> {
     switch (kind) {
       case 'act':
       case 'may':
       case 'crash':
         return { do: 'act', action: this.#timed(row, this.#actionOf(row, kind, what)) }
       case 'fire': {
-        const { to, timer } = this.#rows.cells.inputs.get(what) as TimerInput<T>
-        return { do: 'fire', node: this.#rows.address(to), timer }
+        const { to, timer } = this.#stateCodec.nodeTransitions.inputs.get(what) as TimerInput<T>
+        return { do: 'fire', node: this.#stateCodec.address(to), timer }
       }
       default: {
-        const { from, to, message } = this.#rows.message(what)
-        return { do: kind, from: this.#rows.address(from), to: this.#rows.address(to), message }
+        const { from, to, message } = this.#stateCodec.message(what)
+        return { do: kind, from: this.#stateCodec.address(from), to: this.#stateCodec.address(to), message }
       }
     }
   }
@@ -101,22 +101,22 @@ export class Successors<S, M, T, C> {
    */
   #timed(row: Row, action: Action): Action {
     const { at_ms: _scripted, ...now } = action
-    if (this.#settles || !this.#rows.timed.has(action)) return now
-    return { ...now, at_ms: this.#rows.timeOf(row) / 1000 }
+    if (this.#settles || !this.#stateCodec.timed.has(action)) return now
+    return { ...now, at_ms: this.#stateCodec.timeOf(row) / 1000 }
   }
 
   #actionOf(row: Row, kind: 'act' | 'may' | 'crash', what: number): Action {
-    if (kind === 'crash') return { do: 'crash', node: this.#rows.address(what) }
+    if (kind === 'crash') return { do: 'crash', node: this.#stateCodec.address(what) }
     const { parts, may } = this.#script
     return (kind === 'may' ? may[what] : parts[what]?.actions[row[PARTS + what] as number]) as Action
   }
 
   /** Returns the successor for each outcome of a transition. The list is empty if the transition is not enabled. */
   after(row: Row, kind: Kind, what: number): readonly Next[] {
-    const { messagesAt } = this.#rows
+    const { messagesAt } = this.#stateCodec
     switch (kind) {
       case 'deliver':
-        return this.#take(row, what, true).flatMap((next) => this.#settled(next))
+        return this.#applyInput(row, what, true).flatMap((next) => this.#runUntilSettled(next))
       case 'drop': {
         const without = row.toSpliced(row.indexOf(what, messagesAt), 1)
         return [{ row: spend(without, 'drop'), choices: [] }]
@@ -127,15 +127,15 @@ export class Successors<S, M, T, C> {
         return [{ row: spend(twice, 'duplicate'), choices: [] }]
       }
       case 'fire': {
-        const nexts = this.#take(row, what).flatMap((next) => this.#settled(next))
-        if (this.#rows.timingOf(what) !== 'periodic') return nexts
+        const nexts = this.#applyInput(row, what).flatMap((next) => this.#runUntilSettled(next))
+        if (this.#stateCodec.timingOf(what) !== 'periodic') return nexts
         // A periodic timer that changes nothing does not count against the bound.
         return nexts.map((next) => (isSame(next.row, row) ? next : { ...next, row: spend(next.row, 'fire') }))
       }
       case 'crash': {
-        const allows = this.#exploring.allows?.(this.#actionOf(row, kind, what), this.#rows.momentOf(row))
+        const allows = this.#spec.allows?.(this.#actionOf(row, kind, what), this.#stateCodec.worldOf(row))
         const crashed = allows === false ? undefined : this.#crash(row, what)
-        return crashed === undefined ? [] : this.#settled({ row: spend(crashed, 'crash'), choices: [] })
+        return crashed === undefined ? [] : this.#runUntilSettled({ row: spend(crashed, 'crash'), choices: [] })
       }
       case 'watch':
         return this.#watch(row)
@@ -147,17 +147,17 @@ export class Successors<S, M, T, C> {
 
   /** Fires every failure detector timer once and delivers the heartbeats. Any other messages stay in flight. */
   #watch(row: Row): readonly Next[] {
-    const { messagesAt } = this.#rows
+    const { messagesAt } = this.#stateCodec
     const done: Next[] = []
     const open = [{ row, choices: [] as readonly number[], inputs: [] as readonly number[] }]
-    const timers = this.#rows.timersOf(row).watch
+    const timers = this.#stateCodec.timersOf(row).watch
     for (let one = open.pop(); one !== undefined; one = open.pop()) {
       const { inputs } = one
       const timer = timers[inputs.length]
-      const input = timer ?? one.row.slice(messagesAt).find((message) => this.#rows.isSign(message))
+      const input = timer ?? one.row.slice(messagesAt).find((message) => this.#stateCodec.isHeartbeat(message))
       if (input === undefined) done.push(one)
       else
-        for (const next of joined(one, this.#take(one.row, input, timer === undefined)))
+        for (const next of joined(one, this.#applyInput(one.row, input, timer === undefined)))
           open.push({ ...next, inputs: [...inputs, input] })
     }
     return done
@@ -170,47 +170,53 @@ export class Successors<S, M, T, C> {
     let nexts: readonly Next[] = [{ row: begun, choices: [] }]
     for (const instruction of instructions)
       nexts = nexts.flatMap((next) => joined(next, this.#execute(next.row, instruction)))
-    return nexts.flatMap((next) => this.#settled(next))
+    return nexts.flatMap((next) => this.#runUntilSettled(next))
   }
 
   /** Returns the instructions of an action in this state, or undefined if the action is not enabled. */
   #instructionsOf(row: Row, kind: 'act' | 'may', what: number): readonly Instruction<C>[] | undefined {
-    const key = `${kind} ${what} ${kind === 'act' ? row[PARTS + what] : ''} ${this.#rows.timeOf(row)}`
+    const key = `${kind} ${what} ${kind === 'act' ? row[PARTS + what] : ''} ${this.#stateCodec.timeOf(row)}`
     const known = this.#instructions.get(key)
     if (known !== undefined) return known
     const action = this.#actionOf(row, kind, what)
-    const moment = this.#rows.momentOf(row)
+    const moment = this.#stateCodec.worldOf(row)
     // An action waits until its preconditions hold. For example, a node cannot join through a node that does not exist
     // yet.
-    if ((this.#protocol.objections?.(action, moment) ?? []).length > 0) return undefined
-    if (kind === 'may' && this.#exploring.allows?.(action, moment) === false) return undefined
+    if ((this.#protocol.checkPreconditions?.(action, moment) ?? []).length > 0) return undefined
+    if (kind === 'may' && this.#spec.allows?.(action, moment) === false) return undefined
     const found = [...instructionsOf(action, this.#protocol, this.#scenario, moment)]
-    if (moment.sawClock) this.#rows.timed.add(action)
-    if (!moment.sawNodes && !moment.sawMessages) this.#instructions.set(key, found)
+    if (moment.wasClockRead) this.#stateCodec.timed.add(action)
+    if (!moment.wereNodesRead && !moment.wereMessagesRead) this.#instructions.set(key, found)
     return found
   }
 
   #execute(row: Row, instruction: Instruction<C>): readonly Next[] {
-    const { cells, cuts } = this.#rows
+    const { nodeTransitions, partitions } = this.#stateCodec
     const same = [{ row, choices: [] }]
-    const to = 'node' in instruction ? cells.placeOf(instruction.node) : undefined
+    const to = 'node' in instruction ? nodeTransitions.indexOfNode(instruction.node) : undefined
     switch (instruction.do) {
       case 'command':
         return to === undefined
           ? []
-          : this.#take(row, cells.inputs.numberOf({ kind: 'command', to, command: instruction.command }))
+          : this.#applyInput(
+              row,
+              nodeTransitions.inputs.numberOf({ kind: 'command', to, command: instruction.command }),
+            )
       case 'crash': {
         const crashed = to === undefined ? undefined : this.#crash(row, to)
         return crashed === undefined ? same : [{ row: crashed, choices: [] }]
       }
       case 'recover': {
-        const nexts = to === undefined ? [] : this.#take(row, cells.inputs.numberOf({ kind: 'recover', to }))
+        const nexts =
+          to === undefined ? [] : this.#applyInput(row, nodeTransitions.inputs.numberOf({ kind: 'recover', to }))
         return nexts.length === 0 ? same : nexts
       }
       case 'partition':
       case 'heal': {
         const cut = instruction.do === 'heal' ? undefined : instruction.groups
-        return [{ row: this.#rows.swept(row.with(CUT, cuts.numberOf(cut))), choices: [] }]
+        return [
+          { row: this.#stateCodec.withoutIrrelevantMessages(row.with(CUT, partitions.numberOf(cut))), choices: [] },
+        ]
       }
       default:
         return same
@@ -219,51 +225,51 @@ export class Successors<S, M, T, C> {
 
   /** Crashes a node and discards the messages in flight to it. Returns undefined if the node is not up. */
   #crash(row: Row, place: number): Row | undefined {
-    const { cells, nodesAt } = this.#rows
-    const cell = this.#rows.node(row, place)
+    const { nodeTransitions, nodesAt } = this.#stateCodec
+    const cell = this.#stateCodec.node(row, place)
     if (cell.status !== 'up') return undefined
-    const crashed = cells.numberOf({ ...cell, status: 'crashed', timers: [] })
-    return this.#rows.swept(row.with(nodesAt + place, crashed))
+    const crashed = nodeTransitions.numberOf({ ...cell, status: 'crashed', timers: [] })
+    return this.#stateCodec.withoutIrrelevantMessages(row.with(nodesAt + place, crashed))
   }
 
   /**
    * Applies an input to a node and returns a successor for each combination of random choices. If `wasInFlight` is
    * true, the input is removed from the messages in flight.
    */
-  #take(row: Row, input: number, travelled = false): readonly Next[] {
-    const { cells, nodesAt, messagesAt } = this.#rows
-    const at = nodesAt + cells.inputs.get(input).to
-    return cells.steps(row[at] as number, input).map((step) => {
+  #applyInput(row: Row, input: number, travelled = false): readonly Next[] {
+    const { nodeTransitions, nodesAt, messagesAt } = this.#stateCodec
+    const at = nodesAt + nodeTransitions.inputs.get(input).to
+    return nodeTransitions.steps(row[at] as number, input).map((step) => {
       const next = row.slice(0, messagesAt)
-      next[at] = step.cell
-      if (step.deeds.length > 0) next[HISTORY] = this.#historyAfter(row, at - nodesAt, step)
+      next[at] = step.snapshot
+      if (step.effects.length > 0) next[HISTORY] = this.#historyAfter(row, at - nodesAt, step)
       let isTaken = !travelled
       for (let i = messagesAt; i < row.length; i++) {
         const message = row[i] as number
         if (!isTaken && message === input) isTaken = true
-        else if (this.#rows.matters(message, next)) next.push(message)
+        else if (this.#stateCodec.matters(message, next)) next.push(message)
       }
-      for (const message of step.sent) if (this.#rows.matters(message, next)) insert(next, message, messagesAt)
+      for (const message of step.sent) if (this.#stateCodec.matters(message, next)) insert(next, message, messagesAt)
       return { row: next, choices: step.choices }
     })
   }
 
-  #historyAfter(row: Row, place: number, { deeds, number }: LocalStep): number {
+  #historyAfter(row: Row, place: number, { effects, number }: LocalStep): number {
     const before = row[HISTORY] as number
-    const known = this.#heard.get(before * LOCAL_STEPS + number)
+    const known = this.#historyCache.get(before * LOCAL_STEPS + number)
     if (known !== undefined) return known
-    const { judge } = this.#protocol
+    const { evaluateResult } = this.#protocol
     let dependsOnNodes = false
-    const node = this.#rows.address(place)
-    const history = this.#rows.histories.after(before, node, deeds, (operation, operations) => {
-      const moment = this.#rows.momentOf(row, operations)
-      const judgement = judge?.(operation, moment)
-      dependsOnNodes ||= moment.sawNodes || moment.sawMessages
+    const node = this.#stateCodec.address(place)
+    const history = this.#stateCodec.histories.after(before, node, effects, (operation, operations) => {
+      const moment = this.#stateCodec.worldOf(row, operations)
+      const judgement = evaluateResult?.(operation, moment)
+      dependsOnNodes ||= moment.wereNodesRead || moment.wereMessagesRead
       return judgement
     })
     if (dependsOnNodes) return history
-    this.#heard.set(before * LOCAL_STEPS + number, history)
-    this.#rows.cells.memory.allocate(BYTES.cacheEntry)
+    this.#historyCache.set(before * LOCAL_STEPS + number, history)
+    this.#stateCodec.nodeTransitions.memory.allocate(BYTES.cacheEntry)
     return history
   }
 
@@ -271,26 +277,26 @@ export class Successors<S, M, T, C> {
    * If operations run one at a time, continues until no message or timeout is pending. An operation that never finishes
    * has no successors.
    */
-  #settled(next: Next): readonly Next[] {
+  #runUntilSettled(next: Next): readonly Next[] {
     if (!this.#settles) return [next]
-    const { messagesAt } = this.#rows
+    const { messagesAt } = this.#stateCodec
     const done: Next[] = []
     // Messages arrive in the order in which they were sent, as on a network whose delays are all the same.
     const open = [{ next, queue: next.row.slice(messagesAt) }]
     let inputs = 0
     for (let one = open.pop(); one !== undefined; one = open.pop()) {
       if (++inputs > MOST_INPUTS) {
-        this.isRestless = true
+        this.hasUnfinishedAction = true
         return []
       }
       const [first, ...left] = one.queue
-      const input = first ?? this.#rows.timersOf(one.next.row).timeout[0]
+      const input = first ?? this.#stateCodec.timersOf(one.next.row).timeout[0]
       if (input === undefined) {
         done.push(one.next)
         continue
       }
       this.onIntermediate?.(one.next.row)
-      for (const after of joined(one.next, this.#take(one.next.row, input, first !== undefined)))
+      for (const after of joined(one.next, this.#applyInput(one.next.row, input, first !== undefined)))
         open.push({ next: after, queue: inOrder(left, after.row.slice(messagesAt)) })
     }
     return done

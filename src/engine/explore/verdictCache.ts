@@ -7,9 +7,9 @@ import { RowHash, StateSet } from './stateSet.ts'
 
 /** Evaluates properties once for all states that differ only in parts that the properties do not read. */
 export class VerdictCache<S, M, T, C> {
-  readonly #question: Question<S, M, T, C>
+  readonly #query: Question<S, M, T, C>
   readonly #properties: readonly Property[]
-  readonly #rows: Rows<S, M, T, C>
+  readonly #stateCodec: Rows<S, M, T, C>
   readonly #memory: MemoryBudget
   /** A verdict is the name of the first property that is false, or null if none is. */
   readonly #byHistory = new Map<number, string | null>()
@@ -23,9 +23,9 @@ export class VerdictCache<S, M, T, C> {
     rows: Rows<S, M, T, C>,
     memory: MemoryBudget,
   ) {
-    this.#question = question
+    this.#query = question
     this.#properties = properties.map((property) => ({ ...property, kind: 'always' }))
-    this.#rows = rows
+    this.#stateCodec = rows
     this.#memory = memory
   }
 
@@ -42,21 +42,21 @@ export class VerdictCache<S, M, T, C> {
     const index = this.#indexOfNodes(row)
     const byNodes = this.#byNodes[index]
     if (byNodes !== undefined) return byNodes
-    const { protocol, scenario } = this.#question
-    const moment = this.#rows.momentOf(row)
+    const { protocol, scenario } = this.#query
+    const moment = this.#stateCodec.worldOf(row)
     const verdict =
       this.#properties.find((property) =>
-        isBroken(property, protocol.suite.judge(moment, property.name), scenario.config),
+        isBroken(property, protocol.suite.checkProperty(moment, property.name), scenario.config),
       )?.name ?? null
-    if (moment.sawMessages) return verdict
-    if (moment.sawNodes) this.#byNodes[index] = verdict
+    if (moment.wereMessagesRead) return verdict
+    if (moment.wereNodesRead) this.#byNodes[index] = verdict
     else this.#byHistory.set(history, verdict)
     return verdict
   }
 
   #indexOfNodes(row: Row): number {
     const hash = new RowHash()
-    for (let at = 0; at < this.#rows.messagesAt; at++) hash.add(at, row[at] as number)
+    for (let at = 0; at < this.#stateCodec.messagesAt; at++) hash.add(at, row[at] as number)
     const index = this.#nodeStates.add(hash, -1, 0)
     if (index === this.#byNodes.length) {
       this.#byNodes.push(undefined)

@@ -48,7 +48,7 @@ export class EventQueue {
   #nextDue: Microseconds = UNKNOWN
   #lastSeq = Number.NEGATIVE_INFINITY
   /** Whether every event so far was pushed with a greater `seq` than the previous event. */
-  #cameInOrder = true
+  #isSeqIncreasing = true
 
   /** The fields of the event that `pop` removed last. */
   poppedDue: Microseconds = 0
@@ -74,7 +74,7 @@ export class EventQueue {
     if (dueAt < this.#nextDue) this.#nextDue = dueAt
     if (seq > this.#lastSeq) this.#lastSeq = seq
     else {
-      this.#cameInOrder = false
+      this.#isSeqIncreasing = false
       if (dueAt === this.#base) this.#sortReady()
     }
     return this.#slots.handle(slot)
@@ -181,7 +181,7 @@ export class EventQueue {
       if (length <= FEW && this.#slots.isCancelled(slot)) this.#slots.release(slot)
       else (buckets[bucketNumber(due, base)] as EventBucket).add(due, slot)
     }
-    if (!this.#cameInOrder) this.#sortReady()
+    if (!this.#isSeqIncreasing) this.#sortReady()
   }
 
   #sortReady(): void {

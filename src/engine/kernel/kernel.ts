@@ -28,14 +28,14 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   steps = 0
   readonly addresses: Address[] = []
   config: unknown
-  readonly #behaviour: Behaviour<S, M, T, C>
-  readonly #judge: Judge<S> | undefined
+  readonly #behavior: Behaviour<S, M, T, C>
+  readonly #evaluateResult: Judge<S> | undefined
   readonly #queue = new EventQueue()
   readonly #timers = new TimerIndex(this.#queue)
   readonly #streams: RandomStreams
   readonly #network: Network
   readonly #context: KernelContext<M, T>
-  readonly #book = new AddressBook()
+  readonly #addressIndex = new AddressBook()
   readonly #states: S[] = []
   readonly #statuses = new StatusTable()
   readonly #log = new OperationLog()
@@ -48,7 +48,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   /** The sender of the last message handled. It is cached because most messages are replies to that sender. */
   #sender: Address | undefined
   #senderIndex = 0
-  #tap: Tap<S> | undefined
+  #observer: Tap<S> | undefined
 
   /**
    * @param evaluateResult Called at the moment when an operation returns.
@@ -62,8 +62,8 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     choices: readonly number[] = [],
   ) {
     this.#choices = choices
-    this.#behaviour = behaviour
-    this.#judge = judge
+    this.#behavior = behaviour
+    this.#evaluateResult = judge
     this.#streams = new RandomStreams(seed)
     this.#network = new Network(network, this.#streams)
     this.#context = new KernelContext(this)
@@ -72,12 +72,12 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   // ---- Current state
 
   state(address: Address): S | undefined {
-    const index = this.#book.find(address)
+    const index = this.#addressIndex.find(address)
     return index === undefined ? undefined : this.#states[index]
   }
 
   status(address: Address): NodeStatus | undefined {
-    const index = this.#book.find(address)
+    const index = this.#addressIndex.find(address)
     return index === undefined ? undefined : this.#statuses.get(index)
   }
 
@@ -95,7 +95,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   }
 
   messagesInFlight(node?: Address): unknown[] {
-    const end = node === undefined ? undefined : this.#book.find(node)
+    const end = node === undefined ? undefined : this.#addressIndex.find(node)
     const messages: unknown[] = []
     this.#queue.forEach(({ kind, from, to, payload }) => {
       const isMeant = node === undefined || from === end || to === end
@@ -140,20 +140,20 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
 
   /** Adds a node and returns its index. Throws if the address is already in use. */
   addNode(address: Address, state: S): number {
-    if (this.#book.find(address) !== undefined) throw new Error(`Node ${address} already exists`)
+    if (this.#addressIndex.find(address) !== undefined) throw new Error(`Node ${address} already exists`)
     const index = this.addresses.length
-    this.#book.add(address, index)
+    this.#addressIndex.add(address, index)
     this.addresses.push(address)
     this.#states.push(state)
     this.#statuses.add()
-    this.#touched.makeRoom(index + 1, this.steps + 1)
-    this.#tap?.spawned(index, address, state)
+    this.#touched.ensureCapacity(index + 1, this.steps + 1)
+    this.#observer?.spawned(index, address, state)
     return index
   }
 
   /** Attaches an observer for all later steps. `adopt` may replace each node's state with an equal, shared object. */
   attach(tap: Tap<S>, adopt?: (index: number, state: S) => S): void {
-    this.#tap = tap
+    this.#observer = tap
     this.#context.explain = tap.explain && ((words) => tap.explain?.(words))
     this.#context.announce = tap.announce && ((note) => tap.announce?.(note))
     if (adopt) {
@@ -195,7 +195,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       this.#deliver(queue.poppedTo, queue.poppedFrom, queue.poppedSeq, queue.poppedPayload as M)
     } else {
       if (queue.poppedFrom === FOREGROUND) this.#foreground--
-      this.#goOff(queue.poppedTo, queue.poppedSeq, queue.poppedPayload as T)
+      this.#runTimer(queue.poppedTo, queue.poppedSeq, queue.poppedPayload as T)
     }
     return true
   }
@@ -209,9 +209,9 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       case 'command':
         return this.#command(instruction)
       case 'crash':
-        return this.#changePower('crash', instruction.node, instruction.note)
+        return this.#crashOrRecover('crash', instruction.node, instruction.note)
       case 'recover':
-        return this.#changePower('recover', instruction.node)
+        return this.#crashOrRecover('recover', instruction.node)
       case 'partition':
         return this.#worldStep('partition', instruction.groups, () => this.#network.partition(instruction.groups))
       case 'heal':
@@ -224,7 +224,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       case 'advance':
         return this.#worldStep('advance', instruction.duration_us, () => {})
       default:
-        return this.#meddle(instruction)
+        return this.#applyMessageInstruction(instruction)
     }
   }
 
@@ -236,9 +236,9 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       : this.#network.separates(sender, receiver)
         ? 'partition'
         : undefined
-    if (this.#tap !== undefined) {
+    if (this.#observer !== undefined) {
       const kind = lost === undefined ? 'message' : 'lost'
-      this.#tap.stepBegins({
+      this.#observer.stepBegins({
         kind,
         node: receiver,
         from: sender,
@@ -246,22 +246,22 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
         messageId: id,
         timerSeq: null,
       })
-      this.#tap.ended(id, lost)
+      this.#observer.ended(id, lost)
     }
     if (lost === undefined) {
       this.#sender = sender
       this.#senderIndex = from
       const context = this.#enter(to, receiver)
-      const role = this.#behaviour.role(receiver)
-      if (this.#tap === undefined) role.onMessage(this.#states[to] as S, message, sender, context)
+      const role = this.#behavior.role(receiver)
+      if (this.#observer === undefined) role.onMessage(this.#states[to] as S, message, sender, context)
       else this.#record(to, (draft) => role.onMessage(draft, message, sender, context))
     }
     this.#endStep()
   }
 
-  #goOff(at: number, seq: number, timer: T): void {
+  #runTimer(at: number, seq: number, timer: T): void {
     const address = this.addresses[at] as Address
-    this.#tap?.stepBegins({
+    this.#observer?.stepBegins({
       kind: 'timer',
       node: address,
       from: null,
@@ -270,8 +270,8 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       timerSeq: seq,
     })
     const context = this.#enter(at, address)
-    const role = this.#behaviour.role(address)
-    if (this.#tap === undefined) role.onTimer(this.#states[at] as S, timer, context)
+    const role = this.#behavior.role(address)
+    if (this.#observer === undefined) role.onTimer(this.#states[at] as S, timer, context)
     else this.#record(at, (draft) => role.onTimer(draft, timer, context))
     this.#endStep()
   }
@@ -289,18 +289,18 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     if (found === undefined) return false
     this.#queue.cancel(found.handle)
     if (found.from === FOREGROUND) this.#foreground--
-    this.#goOff(found.to, found.seq, found.payload as T)
+    this.#runTimer(found.to, found.seq, found.payload as T)
     return true
   }
 
   #command({ node: address, command, beside }: Extract<Instruction<C>, { do: 'command' }>): boolean {
-    let index = this.#book.find(address)
+    let index = this.#addressIndex.find(address)
     const status = index === undefined ? undefined : this.#statuses.get(index)
     // A command that can create a node also restarts a node that has stopped.
     const begins = status === undefined || status === 'stopped'
-    const spawned = begins ? this.#behaviour.spawn(address, command) : undefined
+    const spawned = begins ? this.#behavior.spawn(address, command) : undefined
     if (begins ? spawned === undefined : status !== 'up') return false
-    this.#tap?.stepBegins({
+    this.#observer?.stepBegins({
       kind: 'command',
       node: address,
       from: null,
@@ -312,18 +312,18 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     if (index === undefined) index = this.addNode(address, spawned as S)
     else if (begins) this.#setStatus(index, 'up')
     const context = this.#enter(index, address)
-    const role = this.#behaviour.role(address)
-    if (this.#tap === undefined) role.onCommand(this.#states[index] as S, command, context)
+    const role = this.#behavior.role(address)
+    if (this.#observer === undefined) role.onCommand(this.#states[index] as S, command, context)
     else this.#record(index, (draft) => role.onCommand(draft, command, context))
     this.#endStep()
     return true
   }
 
-  #changePower(kind: 'crash' | 'recover', address: Address, note?: Note): boolean {
-    const index = this.#book.find(address)
+  #crashOrRecover(kind: 'crash' | 'recover', address: Address, note?: Note): boolean {
+    const index = this.#addressIndex.find(address)
     const before = kind === 'crash' ? 'up' : 'crashed'
     if (index === undefined || this.#statuses.get(index) !== before) return false
-    this.#tap?.stepBegins({ kind, node: address, from: null, input: null, messageId: null, timerSeq: null })
+    this.#observer?.stepBegins({ kind, node: address, from: null, input: null, messageId: null, timerSeq: null })
     if (note !== undefined) this.#context.announce?.(note)
     if (kind === 'crash') {
       this.#touched.add(this.steps + 1, index)
@@ -332,15 +332,15 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     } else {
       this.#setStatus(index, 'up')
       const context = this.#enter(index, address)
-      const role = this.#behaviour.role(address)
-      if (this.#tap === undefined) role.onRecover?.(this.#states[index] as S, context)
+      const role = this.#behavior.role(address)
+      if (this.#observer === undefined) role.onRecover?.(this.#states[index] as S, context)
       else this.#record(index, (draft) => role.onRecover?.(draft, context))
     }
     this.#endStep()
     return true
   }
 
-  #meddle(instruction: Extract<Instruction<C>, { message: MessageId }>): boolean {
+  #applyMessageInstruction(instruction: Extract<Instruction<C>, { message: MessageId }>): boolean {
     const found = this.#queue.find(instruction.message)
     if (found?.kind !== EventKind.message) return false
     const { handle, to, from, dueAt } = found
@@ -353,7 +353,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     }
     const receiver = this.addresses[to] as Address
     const sender = this.addresses[from] as Address
-    this.#tap?.stepBegins({
+    this.#observer?.stepBegins({
       kind: instruction.do,
       node: null,
       from: sender,
@@ -363,17 +363,17 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     })
     if (instruction.do === 'duplicate') {
       const id = this.#enqueue(to, from, dueAt, payload)
-      this.#tap?.sent(id, sender, receiver, payload, dueAt, instruction.message)
+      this.#observer?.sent(id, sender, receiver, payload, dueAt, instruction.message)
     } else {
       this.#queue.cancel(handle)
       if (instruction.do === 'drop') {
         this.#release(payload)
-        this.#tap?.ended(instruction.message, 'dropped')
+        this.#observer?.ended(instruction.message, 'dropped')
       } else {
         // The message keeps its id, so it also keeps its order among events with the same due time.
         const later = dueAt + instruction.by_us
         this.#queue.push(later, instruction.message, EventKind.message, to, from, payload)
-        this.#tap?.rescheduled(instruction.message, later)
+        this.#observer?.rescheduled(instruction.message, later)
       }
     }
     this.#endStep()
@@ -381,14 +381,14 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   }
 
   #worldStep(kind: 'partition' | 'heal' | 'advance', input: unknown, change: () => void): boolean {
-    this.#tap?.stepBegins({ kind, node: null, from: null, input, messageId: null, timerSeq: null })
+    this.#observer?.stepBegins({ kind, node: null, from: null, input, messageId: null, timerSeq: null })
     change()
     this.#endStep()
     return true
   }
 
   #record(index: number, handler: (draft: S) => void): void {
-    this.#states[index] = (this.#tap as Tap<S>).handle(index, this.#states[index] as S, handler)
+    this.#states[index] = (this.#observer as Tap<S>).handle(index, this.#states[index] as S, handler)
   }
 
   #enter(index: number, address: Address): KernelContext<M, T> {
@@ -406,7 +406,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       this.#cancelTimersOf(this.#context.index)
     }
     this.steps++
-    this.#tap?.stepEnds()
+    this.#observer?.stepEnds()
     const limit = maxPendingEvents(this.addresses.length)
     if (this.#queue.size > limit) throw new PendingEventLimitError(this.steps, limit)
   }
@@ -414,29 +414,29 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   // ---- Effects of handlers, called by the context
 
   send(from: number, to: Address, message: M): void {
-    const receiver = to === this.#sender ? this.#senderIndex : this.#book.find(to)
+    const receiver = to === this.#sender ? this.#senderIndex : this.#addressIndex.find(to)
     const sender = this.#context.self
     const local = receiver === from
     // The delay is drawn even for a lost message, so that a fault does not change the delays of other messages.
-    const delay = local ? 0 : this.#travel(message, this.#network.transit, sender, to)
-    if (receiver === undefined || this.#lostOnTheWay(sender, to)) {
+    const delay = local ? 0 : this.#transitTime(message, this.#network.transit, sender, to)
+    if (receiver === undefined || this.#isLostInTransit(sender, to)) {
       const id = ++this.#seq
-      const lost = receiver === undefined ? 'receiverDown' : this.#whyLost(sender, to)
-      this.#tap?.sent(id, sender, to, message, undefined, undefined, lost)
+      const lost = receiver === undefined ? 'receiverDown' : this.#lossReason(sender, to)
+      this.#observer?.sent(id, sender, to, message, undefined, undefined, lost)
       return
     }
     const dueAt = this.now_us + delay
     const id = this.#enqueue(receiver, from, dueAt, message)
-    this.#tap?.sent(id, sender, to, message, dueAt)
+    this.#observer?.sent(id, sender, to, message, dueAt)
     if (!local && this.#network.duplicates()) {
-      const again = this.now_us + this.#travel(message, this.#network.transitOfCopy, sender, to)
+      const again = this.now_us + this.#transitTime(message, this.#network.duplicateTransit, sender, to)
       const copy = this.#enqueue(receiver, from, again, message)
-      this.#tap?.sent(copy, sender, to, message, again, id)
+      this.#observer?.sent(copy, sender, to, message, again, id)
     }
   }
 
-  #travel(message: M, transit: Transit, from: Address, to: Address): Microseconds {
-    const behaviour = this.#behaviour
+  #transitTime(message: M, transit: Transit, from: Address, to: Address): Microseconds {
+    const behaviour = this.#behavior
     return behaviour.transit === undefined ? transit.delay() : behaviour.transit(message, transit, from, to)
   }
 
@@ -453,7 +453,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
       timer,
     )
     this.#timers.add(at, handle)
-    this.#tap?.timerSet(seq, this.addresses[at] as Address, timer, dueAt)
+    this.#observer?.timerSet(seq, this.addresses[at] as Address, timer, dueAt)
     return handle
   }
 
@@ -461,51 +461,51 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     const cancelled = this.#queue.cancel(id)
     if (cancelled === undefined) return
     if (cancelled.from === FOREGROUND) this.#foreground--
-    this.#tap?.timerCancelled(cancelled.seq)
+    this.#observer?.timerCancelled(cancelled.seq)
   }
 
   choose(count: number): number {
     const given = this.#choices[this.#chosen++]
     const choice = given === undefined ? this.#streams.choices.below(count) : given % count
-    this.#tap?.chose?.(choice)
+    this.#observer?.chose?.(choice)
     return choice
   }
 
   begin(at: number, description: unknown): OperationId {
     const operation = this.#log.begin(this.addresses[at] as Address, description, this.now_us)
-    this.#tap?.operationChanged(operation)
+    this.#observer?.operationChanged(operation)
     return operation.id
   }
 
   reply(id: OperationId, result: unknown): void {
-    const operation = this.#log.reply(id, result, this.now_us, this.#judge, this)
-    if (operation !== undefined) this.#tap?.operationChanged(operation)
+    const operation = this.#log.reply(id, result, this.now_us, this.#evaluateResult, this)
+    if (operation !== undefined) this.#observer?.operationChanged(operation)
   }
 
-  #lostOnTheWay(from: Address, to: Address): boolean {
+  #isLostInTransit(from: Address, to: Address): boolean {
     // Random loss is drawn even during a partition, so that a partition does not change which other messages are lost.
     return from !== to && (this.#network.loses() || this.#network.separates(from, to))
   }
 
-  #whyLost(from: Address, to: Address): LossReason {
+  #lossReason(from: Address, to: Address): LossReason {
     return this.#network.separates(from, to) ? 'partition' : 'network'
   }
 
   #enqueue(to: number, from: number, dueAt: Microseconds, message: M): MessageId {
     const id = ++this.#seq
-    if (this.#behaviour.isBackground?.(message) !== true) this.#foreground++
+    if (this.#behavior.isBackground?.(message) !== true) this.#foreground++
     this.#queue.push(dueAt, id, EventKind.message, to, from, message)
     return id
   }
 
   /** Updates the count of foreground events when a message is no longer in flight. */
   #release(message: M): void {
-    if (this.#behaviour.isBackground?.(message) !== true) this.#foreground--
+    if (this.#behavior.isBackground?.(message) !== true) this.#foreground--
   }
 
   #setStatus(index: number, status: NodeStatus): void {
     this.#statuses.set(index, status)
-    this.#tap?.statusChanged(index, status)
+    this.#observer?.statusChanged(index, status)
   }
 
   #cancelTimersOf(index: number): void {

@@ -9,11 +9,11 @@ export type Judge<S> = (operation: Operation, world: LiveWorld<S>) => unknown
 export class OperationLog {
   readonly operations: Operation[] = []
   /** The number of operations that were discarded before the first entry of `operations`. */
-  #forgotten = 0
+  #discardedCount = 0
 
   begin(node: Address, description: unknown, invoked_us: Microseconds): Operation {
     const operation: Operation = {
-      id: this.#forgotten + this.operations.length + 1,
+      id: this.#discardedCount + this.operations.length + 1,
       node,
       description,
       invoked_us,
@@ -36,7 +36,7 @@ export class OperationLog {
     judge: Judge<S> | undefined,
     world: LiveWorld<S>,
   ): Operation | undefined {
-    const place = id - 1 - this.#forgotten
+    const place = id - 1 - this.#discardedCount
     const pending = this.operations[place]
     if (pending === undefined || pending.returned_us !== undefined) return undefined
     // The fields are copied one by one, because an object spread would take as long as the rest of the step.
@@ -56,7 +56,7 @@ export class OperationLog {
   }
 
   forget(): void {
-    this.#forgotten += this.operations.length
+    this.#discardedCount += this.operations.length
     this.operations.length = 0
   }
 }

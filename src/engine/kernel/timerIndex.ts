@@ -12,7 +12,7 @@ export class TimerIndex {
    * The number of timers that may still be added before the index is discarded, because most entries could then be
    * stale.
    */
-  #room = 0
+  #addsUntilReset = 0
 
   constructor(queue: EventQueue) {
     this.#queue = queue
@@ -21,7 +21,7 @@ export class TimerIndex {
   /** Records a new timer of the node with index `at`. */
   add(at: number, timer: EventHandle): void {
     if (this.#timers === undefined) return
-    if (this.#room-- > 0) this.#put(this.#timers, at, timer)
+    if (this.#addsUntilReset-- > 0) this.#put(this.#timers, at, timer)
     else this.#timers = undefined
   }
 
@@ -38,7 +38,7 @@ export class TimerIndex {
     this.#queue.forEach((event) => {
       if (event.kind === EventKind.timer) this.#put(timers, event.to, event.handle)
     })
-    this.#room = this.#queue.size + 1024
+    this.#addsUntilReset = this.#queue.size + 1024
     return timers
   }
 

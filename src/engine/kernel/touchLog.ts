@@ -5,13 +5,13 @@
 export class TouchLog {
   #nodes = new Int32Array(1024)
   /** The entries up to and including this step have been discarded. */
-  #forgotten = 0
+  #discardedUpTo = 0
 
   /** Grows the buffer if it has fewer than `count` entries. Growing discards the entries up to step `steps`. */
-  makeRoom(count: number, steps: number): void {
+  ensureCapacity(count: number, steps: number): void {
     if (count <= this.#nodes.length) return
     this.#nodes = new Int32Array(2 * this.#nodes.length)
-    this.#forgotten = steps
+    this.#discardedUpTo = steps
   }
 
   add(step: number, node: number): void {
@@ -23,7 +23,7 @@ export class TouchLog {
    * discarded. A step without a node yields the node of an earlier step.
    */
   between(first: number, last: number): number[] | undefined {
-    if (first <= this.#forgotten || last - first >= this.#nodes.length) return undefined
+    if (first <= this.#discardedUpTo || last - first >= this.#nodes.length) return undefined
     const nodes: number[] = []
     for (let step = first; step <= last; step++) nodes.push(this.#nodes[step & (this.#nodes.length - 1)] as number)
     return nodes

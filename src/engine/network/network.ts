@@ -24,7 +24,7 @@ export class Network {
    * The source of delays for duplicates. It uses the duplication stream, so duplicates do not change the delays of
    * other messages.
    */
-  readonly transitOfCopy: Transit
+  readonly duplicateTransit: Transit
   #config: NetworkConfig
   readonly #sampler: LatencySampler
   readonly #random: RandomStreams
@@ -35,7 +35,7 @@ export class Network {
     this.#sampler = latencySampler(config.latency_ms)
     this.#random = random
     this.transit = this.#transitWith(random.latency)
-    this.transitOfCopy = this.#transitWith(random.duplication)
+    this.duplicateTransit = this.#transitWith(random.duplication)
   }
 
   #transitWith(stream: RandomStream): Transit {

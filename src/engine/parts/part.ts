@@ -8,9 +8,9 @@ import type { Operation, World } from '../kernel/world.ts'
 export interface Part {
   readonly name: string
   /** Converts a local address to the kernel's address. */
-  outer(local: Address): Address
+  toGlobal(local: Address): Address
   /** Converts a kernel address to a local address. Returns undefined if the node belongs to another part. */
-  inner(address: Address): Address | undefined
+  toLocal(address: Address): Address | undefined
   /** Returns the name of a node for the part's own sentences, which already state its role: "w1" in "Agent w1". */
   labelOf?(local: Address): string
 }
@@ -28,36 +28,36 @@ export interface Envelope {
 
 /** A handler context that can also send commands to other parts. */
 export interface PartContext<M, T> extends Context<M, T> {
-  hand(part: Part, to: Address, command: { readonly do: string }): void
+  handOver(part: Part, to: Address, command: { readonly do: string }): void
 }
 
 const locals = new WeakMap<Operation, Operation>()
 
 /** Returns the operation with its node's local address. The id is unchanged, so the ids within one part have gaps. */
 export function localOperation(part: Part, operation: Operation): Operation {
-  const local = locals.get(operation) ?? { ...operation, node: part.inner(operation.node) as Address }
+  const local = locals.get(operation) ?? { ...operation, node: part.toLocal(operation.node) as Address }
   locals.set(operation, local)
   return local
 }
 
 /** Returns a view of the world that contains only one part, for that part's properties and results. */
 export function worldOf<S>(part: Part, world: World<unknown>): World<S> {
-  const own = (addresses: readonly Address[]) => addresses.flatMap((address) => part.inner(address) ?? [])
+  const own = (addresses: readonly Address[]) => addresses.flatMap((address) => part.toLocal(address) ?? [])
   let operations: readonly Operation[] | undefined
   return {
     now_us: world.now_us,
     addresses: own(world.addresses),
     networkPartition: world.networkPartition?.map(own),
-    state: (local) => world.state(part.outer(local)) as S | undefined,
-    status: (local) => world.status(part.outer(local)),
+    state: (local) => world.state(part.toGlobal(local)) as S | undefined,
+    status: (local) => world.status(part.toGlobal(local)),
     get operations() {
       operations ??= world.operations
-        .filter(({ node }) => part.inner(node) !== undefined)
+        .filter(({ node }) => part.toLocal(node) !== undefined)
         .map((one) => localOperation(part, one))
       return operations
     },
     messagesInFlight: (local) =>
-      (world.messagesInFlight(local === undefined ? undefined : part.outer(local)) as Envelope[])
+      (world.messagesInFlight(local === undefined ? undefined : part.toGlobal(local)) as Envelope[])
         .filter((envelope) => envelope.part === part.name && !envelope.isHandover)
         .map(({ body }) => body),
   }

@@ -52,8 +52,8 @@ export class Projection implements Explainer<unknown> {
     this.#names = names
     this.#own = new Recording(whole.bookkeeping)
     this.#own.initialVerdicts = whole.initialVerdicts
-    this.#nodes = whole.addressesAt(0).filter((node) => part.inner(node) !== undefined)
-    for (const node of this.#nodes) this.#own.addNode(this.#inner(node), whole.stateAt(node, 0), 0)
+    this.#nodes = whole.addressesAt(0).filter((node) => part.toLocal(node) !== undefined)
+    for (const node of this.#nodes) this.#own.addNode(this.#toLocal(node), whole.stateAt(node, 0), 0)
   }
 
   /**
@@ -79,8 +79,8 @@ export class Projection implements Explainer<unknown> {
     return [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }]
   }
 
-  #inner(address: Address): Address {
-    return this.#part.inner(address) as Address
+  #toLocal(address: Address): Address {
+    return this.#part.toLocal(address) as Address
   }
 
   #readMessages(): void {
@@ -92,7 +92,7 @@ export class Projection implements Explainer<unknown> {
     for (const record of this.#whole.messages.slice(this.#read.messages)) {
       const { part, body, isHandover } = record.message as Envelope
       if (part !== this.#part.name || isHandover || this.#has?.(body) === false) continue
-      const own = { ...record, from: this.#inner(record.from), to: this.#inner(record.to), message: body }
+      const own = { ...record, from: this.#toLocal(record.from), to: this.#toLocal(record.to), message: body }
       this.#own.addMessage(own)
       open.push(own)
     }
@@ -105,7 +105,7 @@ export class Projection implements Explainer<unknown> {
     for (const record of open) record.endStep = (this.#whole.timer(record.seq) as TimerRecord).endStep
     for (const record of this.#whole.timers.slice(this.#read.timers)) {
       if (!this.#nodes.includes(record.node)) continue
-      const own = { ...record, node: this.#inner(record.node) }
+      const own = { ...record, node: this.#toLocal(record.node) }
       this.#own.addTimer(own)
       open.push(own)
     }
@@ -137,7 +137,9 @@ export class Projection implements Explainer<unknown> {
       this,
     )
     own.verdicts = step.verdicts
-    own.networkPartition = step.networkPartition?.map((group) => group.flatMap((node) => this.#part.inner(node) ?? []))
+    own.networkPartition = step.networkPartition?.map((group) =>
+      group.flatMap((node) => this.#part.toLocal(node) ?? []),
+    )
     // The nodes of a machine crash one after another, and the step of the last crash narrates all of them.
     const isTold = isHere || (step.kind === 'crash' && step.milestone !== undefined)
     own.isRoutine = !isTold || isRoutine(step)
@@ -161,7 +163,7 @@ export class Projection implements Explainer<unknown> {
 
   #eventOf({ kind, node, from, input, messageId, timerSeq }: StepEvent, sends: boolean): StepEvent {
     if (node !== null && !this.#nodes.includes(node)) return ELSEWHERE
-    const event = { kind, node: node === null ? null : this.#inner(node), from, input, messageId, timerSeq }
+    const event = { kind, node: node === null ? null : this.#toLocal(node), from, input, messageId, timerSeq }
     const record = messageId === null ? undefined : this.#own.message(messageId)
     if (record !== undefined) return { ...event, from: record.from, input: record.message }
     const isMeant = sends || this.#has === undefined
@@ -182,7 +184,9 @@ export class Projection implements Explainer<unknown> {
 function innerNote(part: Part, note: Note): Note {
   const { line, says, sends } = note
   const renamed = (sentence: Sentence) =>
-    sentence.map((one) => (typeof one === 'object' && 'node' in one ? { node: part.inner(one.node) ?? one.node } : one))
+    sentence.map((one) =>
+      typeof one === 'object' && 'node' in one ? { node: part.toLocal(one.node) ?? one.node } : one,
+    )
   return {
     ...note,
     ...(line && { line: line.slice(part.name.length + 1) }),

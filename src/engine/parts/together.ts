@@ -18,12 +18,12 @@ export function together(
   type Member = (typeof members)[number]
   const named = (name: string) => members.find(({ part }) => part.name === name) as Member
   return {
-    role: (address) => (members.find(({ part }) => part.inner(address) !== undefined) as Member).role,
+    role: (address) => (members.find(({ part }) => part.toLocal(address) !== undefined) as Member).role,
     spawn: () => undefined,
     transit({ part: name, body, isHandover }, network, from, to) {
       const { part, behaviour } = named(name)
       if (isHandover || behaviour.transit === undefined) return network.delay()
-      return behaviour.transit(body, network, part.inner(from) as Address, part.inner(to) as Address)
+      return behaviour.transit(body, network, part.toLocal(from) as Address, part.toLocal(to) as Address)
     },
     isBackground: ({ part, body, isHandover }) =>
       isHandover ? isBackgroundHandover(body) : named(part).behaviour.isBackground?.(body) === true,
@@ -31,11 +31,11 @@ export function together(
 }
 
 function roleOf(part: Part, behaviour: AnyBehaviour): Role<unknown, Envelope, unknown, unknown> {
-  const own = ({ self }: Context<Envelope, unknown>) => behaviour.role(part.inner(self) as Address)
+  const own = ({ self }: Context<Envelope, unknown>) => behaviour.role(part.toLocal(self) as Address)
   return {
     onMessage(state, { body, isHandover }, from, ctx) {
       if (isHandover) own(ctx).onCommand(state, body, contextOf(part, ctx))
-      else own(ctx).onMessage(state, body, part.inner(from) as Address, contextOf(part, ctx))
+      else own(ctx).onMessage(state, body, part.toLocal(from) as Address, contextOf(part, ctx))
     },
     onTimer: (state, timer, ctx) => own(ctx).onTimer(state, timer, contextOf(part, ctx)),
     onCommand: (state, command, ctx) => own(ctx).onCommand(state, command, contextOf(part, ctx)),
@@ -46,9 +46,10 @@ function roleOf(part: Part, behaviour: AnyBehaviour): Role<unknown, Envelope, un
 function contextOf(part: Part, ctx: Context<Envelope, unknown>): PartContext<unknown, unknown> {
   const { explain, announce } = ctx
   return {
-    self: part.inner(ctx.self) as Address,
-    send: (to, body) => ctx.send(part.outer(to), { kind: wordOf(body), part: part.name, body }),
-    hand: (other, to, body) => ctx.send(other.outer(to), { kind: body.do, part: other.name, body, isHandover: true }),
+    self: part.toLocal(ctx.self) as Address,
+    send: (to, body) => ctx.send(part.toGlobal(to), { kind: wordOf(body), part: part.name, body }),
+    handOver: (other, to, body) =>
+      ctx.send(other.toGlobal(to), { kind: body.do, part: other.name, body, isHandover: true }),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(timer, delay_us, kind),
     cancelTimer: (id) => ctx.cancelTimer(id),
     choose: (count) => ctx.choose(count),
@@ -63,7 +64,7 @@ function contextOf(part: Part, ctx: Context<Envelope, unknown>): PartContext<unk
 function outerNote<N extends Note>(part: Part, note: N): N {
   const { line, says, sends } = note
   const outerNode = (local: Address) => ({
-    node: part.outer(local),
+    node: part.toGlobal(local),
     ...(part.labelOf && { label: part.labelOf(local) }),
   })
   const renamed = (sentence: Sentence) =>

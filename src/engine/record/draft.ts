@@ -13,7 +13,7 @@ class Draft {
   readonly proxy: Container
   copy: Container | undefined
   /** The drafts of the nested values that have been read, by key. */
-  #parts: Map<PropertyKey, Draft> | undefined
+  #children: Map<PropertyKey, Draft> | undefined
   /** The keys that have been written. */
   #written: Set<PropertyKey> | undefined
   #isFinished = false
@@ -24,48 +24,48 @@ class Draft {
     this.proxy = (Array.isArray(base) ? new Proxy([this], ofLists) : new Proxy(this, ofRecords)) as unknown as Container
   }
 
-  get now(): Container {
+  get current(): Container {
     return this.copy ?? this.base
   }
 
   read(key: PropertyKey): unknown {
-    const value = this.now[key]
+    const value = this.current[key]
     // A value that this handler wrote is not shared, so it needs no draft.
     if (!isShared(value) || this.#written?.has(key)) return value
-    const known = this.#parts?.get(key)
+    const known = this.#children?.get(key)
     if (known !== undefined) return known.proxy
     const part = new Draft(value)
-    this.#parts ??= new Map()
-    this.#parts.set(key, part)
+    this.#children ??= new Map()
+    this.#children.set(key, part)
     return part.proxy
   }
 
   write(key: PropertyKey, value: unknown): void {
-    const { now } = this
-    const part = this.#parts?.get(key)
-    const old = part !== undefined && now[key] === part.base ? part.proxy : now[key]
-    if (value !== old || (value === undefined && !(key in now))) this.#change(key)[key] = value
+    const { current } = this
+    const part = this.#children?.get(key)
+    const old = part !== undefined && current[key] === part.base ? part.proxy : current[key]
+    if (value !== old || (value === undefined && !(key in current))) this.#change(key)[key] = value
   }
 
   remove(key: PropertyKey): void {
-    if (key in this.now) delete this.#change(key)[key]
+    if (key in this.current) delete this.#change(key)[key]
   }
 
   /** Returns the final value, which is `base` itself if nothing was written. */
   finish(): Container {
-    if (this.#isFinished) return this.now
+    if (this.#isFinished) return this.current
     this.#isFinished = true
-    for (const [key, part] of this.#parts ?? []) {
+    for (const [key, part] of this.#children ?? []) {
       const after = part.finish()
       // Skip a child that is no longer at this key. It was either removed or moved to another key, which the next loop
       // handles.
-      if (after !== part.base && this.now[key] === part.base) this.#copied()[key] = after
+      if (after !== part.base && this.current[key] === part.base) this.#copied()[key] = after
     }
     for (const key of this.#written ?? []) {
-      const value = this.now[key]
+      const value = this.current[key]
       if (isShared(value)) this.#copied()[key] = withoutDrafts(value)
     }
-    return this.now
+    return this.current
   }
 
   #change(key: PropertyKey): Container {
@@ -89,7 +89,7 @@ function isShared(value: unknown): value is Container {
 function handlerFor<T extends object>(draftOf: (target: T) => Draft): ProxyHandler<T> {
   const describe = (target: T, key: PropertyKey): PropertyDescriptor | undefined => {
     const draft = draftOf(target)
-    const found = Reflect.getOwnPropertyDescriptor(draft.now, key)
+    const found = Reflect.getOwnPropertyDescriptor(draft.current, key)
     if (found === undefined) return undefined
     const configurable = !(key === 'length' && Array.isArray(draft.base))
     return { value: draft.read(key), writable: true, enumerable: found.enumerable === true, configurable }
@@ -104,8 +104,8 @@ function handlerFor<T extends object>(draftOf: (target: T) => Draft): ProxyHandl
       draftOf(target).remove(key)
       return true
     },
-    has: (target, key) => key in draftOf(target).now,
-    ownKeys: (target) => Reflect.ownKeys(draftOf(target).now),
+    has: (target, key) => key in draftOf(target).current,
+    ownKeys: (target) => Reflect.ownKeys(draftOf(target).current),
     getOwnPropertyDescriptor: describe,
     getPrototypeOf: (target) => Object.getPrototypeOf(draftOf(target).base) as object | null,
   }

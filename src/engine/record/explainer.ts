@@ -10,12 +10,12 @@ const NO_NOTES: readonly Note[] = []
  * rerun has no side effects.
  */
 export class Repetition<S, M, T, C> implements Explainer<S> {
-  readonly #behaviour: Behaviour<S, M, T, C>
+  readonly #behavior: Behaviour<S, M, T, C>
   /** Caches the most recently requested step, because views request its notes repeatedly. */
   #last: { readonly step: RecordedStep<S>; readonly notes: readonly Note[] } | undefined
 
   constructor(behaviour: Behaviour<S, M, T, C>) {
-    this.#behaviour = behaviour
+    this.#behavior = behaviour
   }
 
   notesOf(step: RecordedStep<S>): readonly Note[] {
@@ -27,7 +27,7 @@ export class Repetition<S, M, T, C> implements Explainer<S> {
   #repeat(step: RecordedStep<S>, before: S): readonly Note[] {
     let notes = NO_NOTES
     nextState(before, (draft) => {
-      notes = handleAgain(this.#behaviour, step, draft)
+      notes = handleAgain(this.#behavior, step, draft)
     })
     return step.remark === undefined ? notes : withRemark(notes, step.remark)
   }

@@ -34,7 +34,7 @@ export class Frame<S> implements World<S> {
   readonly recording: Recorded<S>
   readonly cursor: number
   /** Whether views may show what the next step does. False while the user is predicting that step. */
-  readonly foretells: boolean
+  readonly revealsFuture: boolean
   #addresses: readonly Address[] | undefined
   #operations: readonly Operation[] | undefined
   #inFlight: readonly MessageRecord[] | undefined
@@ -43,7 +43,7 @@ export class Frame<S> implements World<S> {
   constructor(recording: Recorded<S>, cursor: number, foretells = true) {
     this.recording = recording
     this.cursor = cursor
-    this.foretells = foretells
+    this.revealsFuture = foretells
   }
 
   /** The step that led to this frame. Undefined at the start. */
@@ -89,11 +89,11 @@ export class Frame<S> implements World<S> {
 
   /** The verdicts in this frame, including the offending nodes. */
   get verdicts(): readonly Verdict[] {
-    this.#verdicts ??= this.#located(this.last?.verdicts ?? this.recording.initialVerdicts)
+    this.#verdicts ??= this.#withOffenders(this.last?.verdicts ?? this.recording.initialVerdicts)
     return this.#verdicts
   }
 
-  #located(verdicts: readonly Verdict[]): readonly Verdict[] {
+  #withOffenders(verdicts: readonly Verdict[]): readonly Verdict[] {
     const { check } = this.recording
     const isOpen = ({ holds, outside, where }: Verdict) => !holds && outside === undefined && where === undefined
     if (check === undefined || !verdicts.some(isOpen)) return verdicts

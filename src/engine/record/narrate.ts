@@ -8,12 +8,12 @@ import type { MessageRecord, Step } from './step.ts'
 export interface Names {
   label(message: unknown): string
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
-  eventWords?(event: StepEvent): string | undefined
+  describeEvent?(event: StepEvent): string | undefined
   /**
    * Returns a clause that explains the effect of a lost message on its sender, or undefined if the sender will detect
    * the loss.
    */
-  lossMeans?(message: unknown, from: Address): Sentence | undefined
+  explainLoss?(message: unknown, from: Address): Sentence | undefined
 }
 
 const LOST: Readonly<Record<LossReason, string>> = {
@@ -91,7 +91,7 @@ function whatHappened<S>(step: Step<S>, names: Names): Sentence {
 function whatLossMeans<S>(step: Step<S>, names: Names): Sentence {
   const from = step.from as Address
   const lost = say`${describeMessage(names.label(step.input), from)} is lost, because ${whyNot(step)}.`
-  const means = names.lossMeans?.(step.input, from)
+  const means = names.explainLoss?.(step.input, from)
   return means === undefined ? lost : [...lost, ' ', ...means, '.']
 }
 

@@ -83,13 +83,13 @@ export class RecordedStep<S> implements Step<S> {
     return 'notesOf' in this.#notes ? this.#notes.notesOf(this) : this.#notes
   }
 
-  answered(answer: number): void {
+  recordKernelAnswer(answer: number): void {
     if (this.answers === undefined) this.answers = [answer]
     else this.answers.push(answer)
   }
 
   /** Stores notes that cannot be recomputed, because no handler produced them. */
-  keep(notes: readonly Note[]): void {
+  setNotes(notes: readonly Note[]): void {
     this.#notes = notes
   }
 }

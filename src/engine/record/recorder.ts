@@ -55,19 +55,19 @@ export class Recorder<S, M, T, C> {
   /** The operation that the current step completed. */
   #answered: Operation | undefined
   /** Whether the current step started an operation. */
-  #asks = false
+  #hasStartedOperation = false
   #verdicts: readonly Verdict[]
   /** The most recent verdicts that were actually computed, rather than skipped during simultaneous crashes. */
-  #judged: readonly Verdict[]
+  #lastChecked: readonly Verdict[]
   #topologyChange: StepEvent | undefined
-  readonly #inBetween: readonly Verdict[]
-  readonly #judge: RunningJudge | undefined
+  readonly #verdictsDuringCrashes: readonly Verdict[]
+  readonly #incrementalChecker: RunningJudge | undefined
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: Fork<S>) {
     this.#protocol = protocol
     this.#scenario = scenario
     this.#run = new Run(protocol, scenario)
-    this.#explainer = new Repetition(protocol.behaviour(scenario))
+    this.#explainer = new Repetition(protocol.behavior(scenario))
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.bookkeeping)
@@ -75,21 +75,21 @@ export class Recorder<S, M, T, C> {
       kernel.addresses.forEach((address) => {
         this.recording.addNode(address, kernel.state(address) as S, 0)
       })
-      kernel.attach(this.#tap())
+      kernel.attach(this.#createObserver())
       this.recording.initialVerdicts = protocol.suite.check(kernel)
-      if (protocol.suite.follow !== undefined) this.recording.check = protocol.suite.check
+      if (protocol.suite.createIncrementalChecker !== undefined) this.recording.check = protocol.suite.check
     } else {
       this.recording = fork.recording.prefix(fork.cursor)
       this.#run.toEnd(fork.cursor)
       if (kernel.steps !== fork.cursor)
         throw new RangeError(`Cannot branch at step ${fork.cursor}, because the run has no such step`)
       const past = this.recording.frame(fork.cursor)
-      kernel.attach(this.#tap(), (index) => past.state(kernel.addresses[index] as Address) as S)
+      kernel.attach(this.#createObserver(), (index) => past.state(kernel.addresses[index] as Address) as S)
     }
-    this.#judge = protocol.suite.follow?.(kernel)
-    this.#inBetween = protocol.suite.properties.map(() => IN_BETWEEN)
+    this.#incrementalChecker = protocol.suite.createIncrementalChecker?.(kernel)
+    this.#verdictsDuringCrashes = protocol.suite.properties.map(() => IN_BETWEEN)
     this.#verdicts = this.recording.steps.at(-1)?.verdicts ?? this.recording.initialVerdicts
-    this.#judged = lastJudged(this.recording)
+    this.#lastChecked = lastJudged(this.recording)
     this.#topologyChange = this.recording.steps.findLast(changesTopology)
   }
 
@@ -122,7 +122,7 @@ export class Recorder<S, M, T, C> {
     )
   }
 
-  #tap(): Tap<S> {
+  #createObserver(): Tap<S> {
     const { recording } = this
     const { kernel } = this.#run
     const current = () => kernel.steps + 1
@@ -140,7 +140,7 @@ export class Recorder<S, M, T, C> {
         return next
       },
       announce: (note) => void this.#notes.push(note),
-      chose: (choice) => step().answered(choice),
+      chose: (choice) => step().recordKernelAnswer(choice),
       spawned: (node, address, state) => {
         recording.addNode(address, state, current())
         this.#touched = node
@@ -151,14 +151,15 @@ export class Recorder<S, M, T, C> {
         step().statusBefore = recording.statusAt(kernel.addresses[node] as Address, current())
         step().statusAfter = status
       },
-      sent: (id, from, to, message, dueAt, copyOf, lost) => this.#remember(id, from, to, message, dueAt, copyOf, lost),
+      sent: (id, from, to, message, dueAt, copyOf, lost) =>
+        this.#recordMessage(id, from, to, message, dueAt, copyOf, lost),
       ended: (_id, lost) => {
         if (lost !== undefined) step().lost = lost
         const record = this.#message
         if (record === undefined) return
         record.endStep = current()
         record.lost = lost
-        this.#judge?.ended(record.message)
+        this.#incrementalChecker?.ended(record.message)
       },
       rescheduled: (_id, dueAt) => {
         const record = this.#message
@@ -183,8 +184,8 @@ export class Recorder<S, M, T, C> {
       },
       operationChanged: (operation: Operation) => {
         recording.setOperation(operation, current())
-        this.#asks ||= operation.returned_us === undefined
-        if (operation.returned_us === undefined) step().answered(operation.id)
+        this.#hasStartedOperation ||= operation.returned_us === undefined
+        if (operation.returned_us === undefined) step().recordKernelAnswer(operation.id)
         else this.#answered = operation
       },
       stepEnds: () => this.#endStep(),
@@ -200,7 +201,7 @@ export class Recorder<S, M, T, C> {
     return timer.setStep
   }
 
-  #remember(
+  #recordMessage(
     id: MessageId,
     from: Address,
     to: Address,
@@ -210,7 +211,7 @@ export class Recorder<S, M, T, C> {
     lost: LossReason | undefined,
   ): void {
     rejectSharedState(message)
-    if (dueAt_us !== undefined) this.#judge?.sent(message)
+    if (dueAt_us !== undefined) this.#incrementalChecker?.sent(message)
     const step = this.#run.kernel.steps + 1
     this.recording.addMessage({
       id,
@@ -238,9 +239,10 @@ export class Recorder<S, M, T, C> {
       hasRoutine(this.#notes) || (step.kind === 'lost' && this.#protocol.isLossRoutine?.(step.input as M) === true)
     // Simultaneous crashes are checked only after the last crash. Operations and lost messages can also change a
     // verdict.
-    const verdictsBefore = this.#judged
-    if (step.kind === 'crash' && step.isRoutine) this.#verdicts = this.#inBetween
-    else if (isChanged || lost !== undefined || this.#asks || this.#answered !== undefined) this.#judgeWorld()
+    const verdictsBefore = this.#lastChecked
+    if (step.kind === 'crash' && step.isRoutine) this.#verdicts = this.#verdictsDuringCrashes
+    else if (isChanged || lost !== undefined || this.#hasStartedOperation || this.#answered !== undefined)
+      this.#checkProperties()
     step.verdicts = this.#verdicts
     if (this.#sent !== undefined) step.sent = this.#sent
     if (changesTopology(step)) this.#topologyChange = step
@@ -251,7 +253,7 @@ export class Recorder<S, M, T, C> {
         topologyChange: this.#topologyChange,
         config: this.#scenario.config,
         before: verdictsBefore,
-        after: this.#judged,
+        after: this.#lastChecked,
         announced: this.#notes.find((note) => note.milestone !== undefined)?.milestone,
       })
     if (milestone !== undefined) step.milestone = milestone
@@ -264,20 +266,20 @@ export class Recorder<S, M, T, C> {
     this.recording.endStep(step)
     if (this.#notes.length > 0) {
       // No handler ran, so the notes came from the instruction and cannot be recomputed.
-      if (before === undefined) step.keep(this.#notes)
+      if (before === undefined) step.setNotes(this.#notes)
       this.#notes = []
     }
     this.#sent = undefined
     this.#answered = undefined
-    this.#asks = false
+    this.#hasStartedOperation = false
     this.#touched = -1
   }
 
-  #judgeWorld(): void {
+  #checkProperties(): void {
     const { suite } = this.#protocol
-    const verdicts = this.#judge?.verdicts() ?? suite.check(this.#run.kernel)
-    if (!sameVerdicts(verdicts, this.#judged)) this.#judged = verdicts
-    this.#verdicts = this.#judged
+    const verdicts = this.#incrementalChecker?.verdicts() ?? suite.check(this.#run.kernel)
+    if (!sameVerdicts(verdicts, this.#lastChecked)) this.#lastChecked = verdicts
+    this.#verdicts = this.#lastChecked
   }
 }
 

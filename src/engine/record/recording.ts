@@ -10,7 +10,7 @@ import { isRoutine, type MessageRecord, type Step, type TimerRecord } from './st
 interface NodeHistory<S> {
   readonly address: Address
   /** The step that created the node, or 0 if it exists from the start. */
-  readonly made: number
+  readonly createdStep: number
   readonly state: S
   /** The steps that changed the node's state. */
   readonly changes: Step<S>[]
@@ -43,7 +43,7 @@ export class Recording<S> implements Recorded<S> {
   readonly timers: TimerRecord[] = []
   readonly milestones: RecordedMilestone[] = []
   /** The steps whose verdicts differ from those of the previous step. */
-  readonly judged: Step<S>[] = []
+  readonly verdictChanges: Step<S>[] = []
   readonly bookkeeping: readonly string[]
   config: unknown
   initialVerdicts: readonly Verdict[] = []
@@ -54,7 +54,7 @@ export class Recording<S> implements Recorded<S> {
   readonly #indexOf = new Map<Address, number>()
   readonly #operations: OperationHistory[] = []
   /** Maps the number of a message or timer to its index in `messages` or `timers`. */
-  readonly #places: number[] = []
+  readonly #recordIndices: number[] = []
   /** For each step, the index in `messages` of the oldest message still in flight after that step. */
   readonly #oldestInFlight: number[] = [0]
   /** The positions at which the step controls stop: step 0 and every non-routine step. */
@@ -89,8 +89,8 @@ export class Recording<S> implements Recorded<S> {
    * Returns a step's position on an axis where non-routine steps are one unit apart and routine steps are interpolated
    * between them. `step` may be fractional. After the end of the recording, each step adds one unit.
    */
-  placeOf(step: number): number {
-    if (step > this.length) return this.placeOf(this.length) + step - this.length
+  timelinePositionOf(step: number): number {
+    if (step > this.length) return this.timelinePositionOf(this.length) + step - this.length
     const number = lastAtMost(this.#stops, step, (stop) => stop)
     const stop = this.#stops[number] as number
     const next = this.#stops[number + 1] ?? Math.max(this.length, stop + 1)
@@ -111,17 +111,17 @@ export class Recording<S> implements Recorded<S> {
   }
 
   message(id: MessageId): MessageRecord | undefined {
-    const found = this.messages[this.#places[id] ?? -1]
+    const found = this.messages[this.#recordIndices[id] ?? -1]
     return found?.id === id ? found : undefined
   }
 
   timer(seq: number): TimerRecord | undefined {
-    const found = this.timers[this.#places[seq] ?? -1]
+    const found = this.timers[this.#recordIndices[seq] ?? -1]
     return found?.seq === seq ? found : undefined
   }
 
   addressesAt(cursor: number): Address[] {
-    return this.#nodes.filter((node) => node.made <= cursor).map((node) => node.address)
+    return this.#nodes.filter((node) => node.createdStep <= cursor).map((node) => node.address)
   }
 
   stateAt(address: Address, cursor: number): S | undefined {
@@ -169,7 +169,7 @@ export class Recording<S> implements Recorded<S> {
 
   addNode(address: Address, state: S, made: number): void {
     this.#indexOf.set(address, this.#nodes.length)
-    this.#nodes.push({ address, made, state, changes: [], statuses: [[made, 'up']] })
+    this.#nodes.push({ address, createdStep: made, state, changes: [], statuses: [[made, 'up']] })
   }
 
   /** Records that a step changed the node with this index. */
@@ -182,12 +182,12 @@ export class Recording<S> implements Recorded<S> {
 
   /** Messages and timers share one counter, so their numbers never collide. */
   addMessage(record: MessageRecord): void {
-    this.#places[record.id] = this.messages.length
+    this.#recordIndices[record.id] = this.messages.length
     this.messages.push(record)
   }
 
   addTimer(record: TimerRecord): void {
-    this.#places[record.seq] = this.timers.length
+    this.#recordIndices[record.seq] = this.timers.length
     this.timers.push(record)
   }
 
@@ -205,9 +205,10 @@ export class Recording<S> implements Recorded<S> {
     this.steps.push(step)
     if (!isRoutine(step)) this.#stops.push(step.index)
     if (step.milestone !== undefined) this.milestones.push({ ...step.milestone, step: step.index })
-    const { judged } = this
-    const before = judged.length === 0 ? this.initialVerdicts : judged[judged.length - 1]?.verdicts
-    if (step.verdicts !== before) judged.push(step)
+    const { verdictChanges } = this
+    const before =
+      verdictChanges.length === 0 ? this.initialVerdicts : verdictChanges[verdictChanges.length - 1]?.verdicts
+    if (step.verdicts !== before) verdictChanges.push(step)
     let oldest = this.#oldestInFlight[this.#oldestInFlight.length - 1] as number
     while (oldest < this.messages.length && (this.messages[oldest] as MessageRecord).endStep <= step.index) oldest++
     this.#oldestInFlight.push(oldest)
@@ -224,7 +225,7 @@ export class Recording<S> implements Recorded<S> {
     for (const milestone of this.milestones) {
       if (milestone.step <= cursor) copy.milestones.push(milestone)
     }
-    for (const step of this.judged) if (step.index <= cursor) copy.judged.push(step)
+    for (const step of this.verdictChanges) if (step.index <= cursor) copy.verdictChanges.push(step)
     for (const record of this.messages) {
       if (record.sentStep > cursor) break
       copy.addMessage(
@@ -236,7 +237,7 @@ export class Recording<S> implements Recorded<S> {
       copy.addTimer(timer.endStep <= cursor ? timer : { ...timer, endStep: Infinity })
     }
     for (const node of this.#nodes) {
-      if (node.made > cursor) continue
+      if (node.createdStep > cursor) continue
       copy.#indexOf.set(node.address, copy.#nodes.length)
       copy.#nodes.push({
         ...node,
@@ -269,7 +270,7 @@ export class Recording<S> implements Recorded<S> {
   #nodeAt(address: Address, cursor: number): NodeHistory<S> | undefined {
     const index = this.#indexOf.get(address)
     const node = index === undefined ? undefined : this.#nodes[index]
-    return node !== undefined && node.made <= cursor ? node : undefined
+    return node !== undefined && node.createdStep <= cursor ? node : undefined
   }
 }
 

@@ -48,9 +48,9 @@ export class StepStream<S, M, T, C> {
   readonly #statuses = new Map<number, NodeStatus>()
   /** Whether any property has a `restored` milestone. If so, properties must be checked during the run. */
   readonly #hasRestorable: boolean
-  readonly #judge: RunningJudge | undefined
+  readonly #incrementalChecker: RunningJudge | undefined
   readonly #tracker: ViolationTracker<S>
-  #judged: readonly Verdict[]
+  #verdicts: readonly Verdict[]
   #done: StreamedStep<S> | undefined
   // The event of the current step.
   #event: StepEvent | undefined
@@ -72,9 +72,11 @@ export class StepStream<S, M, T, C> {
     this.#run = new Run(protocol, scenario)
     this.#hasRestorable = protocol.suite.properties.some(({ restored }) => restored !== undefined)
     this.#tracker = trackViolations(protocol, scenario, this.#run, options)
-    this.#run.kernel.attach(this.#tracker.observe(this.#tap()))
-    this.#judged = protocol.suite.check(this.#run.kernel)
-    this.#judge = this.#hasRestorable ? protocol.suite.follow?.(this.#run.kernel) : undefined
+    this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))
+    this.#verdicts = protocol.suite.check(this.#run.kernel)
+    this.#incrementalChecker = this.#hasRestorable
+      ? protocol.suite.createIncrementalChecker?.(this.#run.kernel)
+      : undefined
   }
 
   /** Returns the next step, or undefined if the run has ended. */
@@ -93,7 +95,7 @@ export class StepStream<S, M, T, C> {
     return this.#run.skippedActions(true)
   }
 
-  #tap(): Tap<S> {
+  #createObserver(): Tap<S> {
     const { kernel } = this.#run
     return {
       stepBegins: (event) => this.#begin(event),
@@ -115,13 +117,13 @@ export class StepStream<S, M, T, C> {
       sent: (id, _from, to, message, dueAt) => {
         if (dueAt !== undefined) {
           this.#causes.set(id, kernel.steps + 1)
-          this.#judge?.sent(message)
+          this.#incrementalChecker?.sent(message)
         }
         this.#sent.push({ id, to, message, dueAt_us: this.#delays.get(id) ?? dueAt })
       },
       ended: (id, lost) => {
         this.#causes.delete(id)
-        this.#judge?.ended(this.#event?.input)
+        this.#incrementalChecker?.ended(this.#event?.input)
         this.#lost = lost
       },
       rescheduled: () => {},
@@ -155,10 +157,10 @@ export class StepStream<S, M, T, C> {
     const isChange = this.#before !== this.#after || this.#statusAfter !== undefined || this.#lost !== undefined
     // Simultaneous crashes are checked only after the last crash.
     const isOneOfMany = event.kind === 'crash' && this.#notes.some(({ routine }) => routine)
-    const verdictsBefore = this.#judged
-    if (this.#hasRestorable && isChange && !isOneOfMany) this.#judgeNow()
+    const verdictsBefore = this.#verdicts
+    if (this.#hasRestorable && isChange && !isOneOfMany) this.#checkProperties()
     if (changesTopology({ kind: event.kind, statusAfter: this.#statusAfter })) this.#topologyChange = event
-    const notes = this.#remarked()
+    const notes = this.#notesWithRemark()
     const step: Step<S> = {
       kind: event.kind,
       node: event.node,
@@ -183,26 +185,26 @@ export class StepStream<S, M, T, C> {
           topologyChange: this.#topologyChange,
           config: this.#scenario.config,
           before: verdictsBefore,
-          after: this.#judged,
+          after: this.#verdicts,
           announced: notes.find(({ milestone }) => milestone !== undefined)?.milestone,
         }),
       action,
       networkPartition: kernel.networkPartition,
-      verdicts: this.#judged,
+      verdicts: this.#verdicts,
     }
     this.#done = { step, sent: this.#sent }
   }
 
-  #judgeNow(): void {
+  #checkProperties(): void {
     const { suite } = this.#protocol
-    this.#judged = this.#judge?.verdicts() ?? suite.check(this.#run.kernel)
+    this.#verdicts = this.#incrementalChecker?.verdicts() ?? suite.check(this.#run.kernel)
   }
 
   /** Returns the step's notes, with the protocol's remark appended if the step completed an operation. */
-  #remarked(): readonly Note[] {
+  #notesWithRemark(): readonly Note[] {
     const { remark } = this.#protocol
     if (this.#answered === undefined || remark === undefined) return this.#notes
-    if (!this.#hasRestorable) this.#judgeNow()
+    if (!this.#hasRestorable) this.#checkProperties()
     const words = remark(this.#answered, this.#run.kernel)
     return words === undefined ? this.#notes : withRemark(this.#notes, words)
   }

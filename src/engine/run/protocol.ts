@@ -64,11 +64,11 @@ export interface Protocol<S, M, T, C> {
    */
   parameters?(scenario: Scenario): Readonly<Record<string, string>>
   /** Returns the code that the nodes run. */
-  behaviour(scenario: Scenario): Behaviour<S, M, T, C>
+  behavior(scenario: Scenario): Behaviour<S, M, T, C>
   /** Returns the nodes that exist at the start, in creation order. */
-  population(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
+  initialNodes(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
   /** Returns the instructions that run before the scenario's first action, one step each, in order. */
-  opening?(scenario: Scenario, world: World<S>): Iterable<Instruction<C>>
+  startupInstructions?(scenario: Scenario, world: World<S>): Iterable<Instruction<C>>
   /**
    * Converts a lab-specific action to instructions. Each instruction is requested only after the previous one was
    * executed. So a generator sees the current world, and a long sequence needs no extra memory.
@@ -78,14 +78,14 @@ export interface Protocol<S, M, T, C> {
    * Returns the reasons why an action is not possible in the current world, or an empty list if it is possible. The
    * action has already passed schema validation.
    */
-  objections?(action: Action, world: World<S>): readonly Fault[]
+  checkPreconditions?(action: Action, world: World<S>): readonly Fault[]
   /**
    * Whether an action that is due now finds nothing to act on, such as an answer without an offer. Undefined means the
    * default: an action is skipped if it causes no step.
    */
   skipsAction?(action: Action, world: World<S>): boolean | undefined
   /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
-  judge?(operation: Operation, world: LiveWorld<S>): unknown
+  evaluateResult?(operation: Operation, world: LiveWorld<S>): unknown
   /**
    * Returns a remark about an operation's result that needs global knowledge, such as ", which is stale". It is
    * appended to the step's narration. Called after the step's properties have been checked.
@@ -95,16 +95,16 @@ export interface Protocol<S, M, T, C> {
    * Whether this timer did not exist in the first release. Step and message numbers in links from that release do not
    * count it.
    */
-  isLater?(timer: T): boolean
+  isTimerAddedAfterRelease?(timer: T): boolean
   /** Whether a settled run must continue, because it has remaining work that only background timers can advance. */
-  unfinished?(world: World<S>): boolean
+  hasUnfinishedWork?(world: World<S>): boolean
   /**
    * Returns an instruction that starts on-demand background work. Called whenever the run has settled, until it returns
    * undefined.
    */
   whenSettled?(world: World<S>, scenario: Scenario): Instruction<C> | undefined
   /** For runs that may never settle: whether to stop waiting, given the time since the scenario's last action. */
-  givesUp?(world: World<S>, waited_us: number, scenario: Scenario): boolean
+  shouldStopWaiting?(world: World<S>, waited_us: number, scenario: Scenario): boolean
   /**
    * Returns the instructions that the scenario gave to all nodes while this node was down. They run when the node
    * recovers.
@@ -113,22 +113,22 @@ export interface Protocol<S, M, T, C> {
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
   stuck?(world: World<S>, scenario: Scenario): readonly Stuck[]
   /** Returns the model checker settings for one property, or for all invariants if `property` is undefined. */
-  exploring?(scenario: Scenario, property: string | undefined, bounds: Bounds): Exploring<S, M, T>
+  modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: Bounds): Exploring<S, M, T>
   /** Given the final state, returns the failure of the scenario's own code, if any. The page shows it at every step. */
-  ownFault?(end: World<S>): Stuck | undefined
+  userCodeFailure?(end: World<S>): Stuck | undefined
   /** Returns the label on a message capsule, such as `notify(50)`. */
   label(message: M): string
   /** The kind of milestone that ends the setup of a run. Derived key steps start at its first occurrence. */
   readonly lessonStartsAt?: string
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
-  eventWords?(event: StepEvent): string | undefined
+  describeEvent?(event: StepEvent): string | undefined
   /** Returns a more detailed narration of a crash, such as which node will detect it and when. */
-  crashMeans?(node: Address, world: World<S>): Sentence | undefined
+  explainCrash?(node: Address, world: World<S>): Sentence | undefined
   /**
    * Returns a clause that explains the effect of a lost message on its sender, or undefined if the sender will detect
    * the loss.
    */
-  lossMeans?(message: M, from: Address): Sentence | undefined
+  explainLoss?(message: M, from: Address): Sentence | undefined
   /**
    * Whether losing this message is routine, because such messages are sent repeatedly. The step controls skip the loss.
    */

@@ -50,7 +50,7 @@ export class Run<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
   readonly #planned: readonly Placed[]
-  readonly #placed: Map<number, Placed[]>
+  readonly #userActionsByStep: Map<number, Placed[]>
   readonly #until_us: Microseconds
   /** The milestone of the action whose first step is being executed. */
   mark: Milestone | undefined
@@ -78,24 +78,24 @@ export class Run<S, M, T, C> {
     this.#protocol = protocol
     this.#scenario = scenario
     this.kernel = new Kernel(
-      protocol.behaviour(scenario),
+      protocol.behavior(scenario),
       scenario.network,
       scenario.seed,
-      (operation, world) => protocol.judge?.(operation, world),
+      (operation, world) => protocol.evaluateResult?.(operation, world),
       scenario.choices,
     )
     this.kernel.config = scenario.config
-    for (const [address, state] of protocol.population(scenario, new RandomStream(scenario.seed, 'workload'))) {
+    for (const [address, state] of protocol.initialNodes(scenario, new RandomStream(scenario.seed, 'workload'))) {
       this.kernel.addNode(address, state)
     }
-    const opening = protocol.opening?.(scenario, this.kernel) ?? []
+    const opening = protocol.startupInstructions?.(scenario, this.kernel) ?? []
     this.#urgent = Array.from(opening, (instruction) => ({
       instruction,
       label: { mark: undefined, action: undefined },
     }))
     const actions = scenario.actions.map((action, index): Placed => ({ action, index }))
     this.#planned = actions.filter(({ action }) => action.at_step === undefined)
-    this.#placed = placedByStep(actions)
+    this.#userActionsByStep = placedByStep(actions)
     this.#until_us = scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
   }
 
@@ -124,7 +124,7 @@ export class Run<S, M, T, C> {
       ? [
           ...started.filter(({ index }) => inProgress.has(index)),
           ...this.#planned.slice(this.#next),
-          ...[...this.#placed.values()].flat(),
+          ...[...this.#userActionsByStep.values()].flat(),
         ]
       : []
     return [
@@ -134,13 +134,13 @@ export class Run<S, M, T, C> {
   }
 
   /** Executes one step of the pending user actions. Returns false if none is left. */
-  stepByHand(): boolean {
-    return this.#intervene()
+  stepUserAction(): boolean {
+    return this.#runUserActions()
   }
 
   /** Executes one step. Returns false if the run has ended. */
   step(): boolean {
-    return this.#intervene() || this.#startOnDemand() || this.#act() || this.#continue()
+    return this.#runUserActions() || this.#startOnDemand() || this.#runScriptedActions() || this.#continue()
   }
 
   /** Runs to the end, or until `limit` steps are done. Returns whether the end was reached. */
@@ -156,16 +156,16 @@ export class Run<S, M, T, C> {
    */
   add(action: Action, index: number): void {
     const { steps } = this.kernel
-    this.#placed.set(steps, [...(this.#placed.get(steps) ?? []), { action, index }])
+    this.#userActionsByStep.set(steps, [...(this.#userActionsByStep.get(steps) ?? []), { action, index }])
   }
 
   /** Executes the next step of the user actions at the current step. User actions do not wait for the run to settle. */
-  #intervene(): boolean {
-    const actions = this.#placed.size > 0 ? this.#placed.get(this.kernel.steps) : undefined
+  #runUserActions(): boolean {
+    const actions = this.#userActionsByStep.size > 0 ? this.#userActionsByStep.get(this.kernel.steps) : undefined
     if (actions !== undefined) {
-      this.#placed.delete(this.kernel.steps)
+      this.#userActionsByStep.delete(this.kernel.steps)
       for (const { action } of actions) this.kernel.moveTo(fromMilliseconds(action.at_ms ?? 0))
-      const given = actions.flatMap((one) => [...this.#given(one)])
+      const given = actions.flatMap((one) => [...this.#instructionsFor(one)])
       this.#urgent = [...given, ...this.#urgent.slice(this.#nextUrgent)]
       this.#nextUrgent = 0
     }
@@ -183,7 +183,7 @@ export class Run<S, M, T, C> {
   }
 
   /** Executes the next step of the scripted actions, if one is due. */
-  #act(): boolean {
+  #runScriptedActions(): boolean {
     for (;;) {
       const wait = this.#waits[0]
       if (wait !== undefined) {
@@ -192,7 +192,7 @@ export class Run<S, M, T, C> {
       }
       const ready = this.#nextReady
       if (ready !== undefined) {
-        if (!this.#atOnce && !this.kernel.settled && !this.#givesUp) return false
+        if (!this.#atOnce && !this.kernel.settled && !this.#shouldStopWaiting) return false
         const isStep = this.#perform(ready)
         this.#nextReady = this.#ready?.next().value
         if (isStep) return true
@@ -205,10 +205,10 @@ export class Run<S, M, T, C> {
         const at_us = Math.max(fromMilliseconds(action.at_ms), this.kernel.now_us)
         if (at_us > this.#until_us || this.kernel.nextDue_us <= at_us) return false
         this.kernel.advanceTo(at_us)
-      } else if (!this.kernel.settled && !this.#givesUp) return false
+      } else if (!this.kernel.settled && !this.#shouldStopWaiting) return false
       this.#next++
       this.#atOnce = action.at_ms !== undefined
-      this.#ready = this.#given(planned)
+      this.#ready = this.#instructionsFor(planned)
       this.#nextReady = this.#ready.next().value
     }
   }
@@ -219,13 +219,13 @@ export class Run<S, M, T, C> {
     const waitsForTime = this.#until_us !== Number.POSITIVE_INFINITY
     if (waitsForTime && kernel.nextDue_us > this.#until_us) return false
     if (waitsForTime || this.#waits.length > 0 || this.#next < this.#planned.length) return kernel.step()
-    const isDone = kernel.settled && this.#protocol.unfinished?.(kernel) !== true
-    return !isDone && !this.#givesUp && kernel.step()
+    const isDone = kernel.settled && this.#protocol.hasUnfinishedWork?.(kernel) !== true
+    return !isDone && !this.#shouldStopWaiting && kernel.step()
   }
 
-  get #givesUp(): boolean {
+  get #shouldStopWaiting(): boolean {
     const { kernel } = this
-    return this.#protocol.givesUp?.(kernel, kernel.now_us - this.#lastActed_us, this.#scenario) === true
+    return this.#protocol.shouldStopWaiting?.(kernel, kernel.now_us - this.#lastActed_us, this.#scenario) === true
   }
 
   #perform({ instruction, label }: Given<C>): boolean {
@@ -266,7 +266,7 @@ export class Run<S, M, T, C> {
     this.#withoutEffect.delete(label.action as number)
   }
 
-  *#given({ action, index }: Placed): Generator<Given<C>, undefined> {
+  *#instructionsFor({ action, index }: Placed): Generator<Given<C>, undefined> {
     const mark = action.mark === undefined ? undefined : markMilestone(action.mark, action.mark_id)
     const isSkipped = this.#protocol.skipsAction?.(action, this.kernel)
     if (isSkipped !== false) this.#withoutEffect.set(index, { action, index, step: this.kernel.steps })
@@ -293,7 +293,7 @@ export function instructionsOf<S, M, T, C>(
   if (common === undefined) return protocol.instructions(action, world, scenario)
   if (common.do === 'recover') return [common, ...(protocol.missedWhileDown?.(common.node, world) ?? [])]
   if (common.do !== 'crash') return [common]
-  const says = protocol.crashMeans?.(common.node, world)
+  const says = protocol.explainCrash?.(common.node, world)
   return [says === undefined ? common : { ...common, note: { says } }]
 }
 

@@ -48,7 +48,7 @@ export function trackViolations<S, M, T, C>(
     else if (monitor !== undefined) monitors.set(name, monitor)
     else if (!isViolationPermanent) unmonitored.set(name, index)
   }
-  const judge = unmonitored.size > 0 ? suite.follow?.(kernel) : undefined
+  const judge = unmonitored.size > 0 ? suite.createIncrementalChecker?.(kernel) : undefined
   let event: StepEvent | undefined
   let returned: Operation[] = []
 
@@ -69,7 +69,7 @@ export function trackViolations<S, M, T, C>(
     if (unmonitored.size === 0 || run.hasMoreSimultaneousCrashes) return
     const verdicts = judge?.verdicts()
     for (const [name, index] of unmonitored) {
-      if (isViolation(verdicts?.[index] ?? suite.judge(kernel, name))) report(name, kernel.steps)
+      if (isViolation(verdicts?.[index] ?? suite.checkProperty(kernel, name))) report(name, kernel.steps)
     }
   }
 
@@ -142,7 +142,7 @@ function locatePermanentViolation<S, M, T, C>(
     const stride = Math.ceil((violated - clean) / CHECKS_PER_REPLAY)
     for (let step = clean + stride; step < violated; step += stride) {
       replay.toEnd(step)
-      if (isViolation(protocol.suite.judge(replay.kernel, property))) violated = step
+      if (isViolation(protocol.suite.checkProperty(replay.kernel, property))) violated = step
       else clean = step
     }
   }

@@ -9,7 +9,7 @@ export interface Bend {
    * Whether the line may be disabled. Some lines can only be replaced, because the remaining code makes no sense
    * without them.
    */
-  readonly canGo?: true
+  readonly canDisable?: true
   /** The line's variants by name, each with its text for the listing: `{ "closed": "if x ∈ (n, succ]" }`. */
   readonly instead?: Readonly<Record<string, string>>
 }
@@ -38,7 +38,7 @@ export function bendFaults(
     const lines = allowed.map(({ line }) => line)
     return fault(path, `one of ${lines.join(', ')}`, got, lines)
   }
-  const going = bends.filter(({ canGo }) => canGo)
+  const going = bends.filter(({ canDisable: canGo }) => canGo)
   const gone = Array.isArray(without) ? (without as readonly unknown[]) : []
   const bent = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
   return [

@@ -50,7 +50,7 @@ export interface ScenarioFormat {
   /** The property names that are valid in `expect`. */
   readonly properties: readonly string[]
   /** The pseudocode lines that may be disabled or replaced. */
-  readonly bends?: readonly Bend[]
+  readonly mutations?: readonly Bend[]
   /**
    * Validates constraints between fields, which the schema cannot express, such as an identifier that does not fit in
    * `bits`. `isValid(path)` returns whether the schema accepted the value at `path`. Only such values may be read.
@@ -132,7 +132,7 @@ function checkFields(fields: Record<string, unknown>, format: ScenarioFormat): P
     ...format.check(parsed.success ? (parsed.output as Record<string, unknown>) : fields, sound),
     ...unknownExpectations(fields, format, sound),
     ...impossibleTimes(fields, sound),
-    ...bendFaults(fields, format.bends ?? []),
+    ...bendFaults(fields, format.mutations ?? []),
   ]
   return faults.length > 0 ? { ok: false, faults } : { ok: true, scenario: parsed.output as Scenario }
 }

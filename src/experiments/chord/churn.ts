@@ -127,7 +127,7 @@ export const churn: Experiment = {
       reference: [tableIII('failed')],
     },
   ],
-  faults(values) {
+  validate(values) {
     const [min, max] = [numberOf(values, 'stabilizeMin_s'), numberOf(values, 'stabilizeMax_s')]
     return min <= max ? [] : [aboveParameter('stabilizeMin_s', max, 'stabilizeMax_s', min)]
   },
@@ -158,15 +158,15 @@ export const churn: Experiment = {
     const all = 1 + 2 * rate
     let asked = 0
     while (asked < lookups) {
-      await ring.pass(-Math.log(1 - ring.dice.float()) / all, () => rest(asked / lookups))
-      const what = ring.dice.float() * all
+      await ring.advanceTime(-Math.log(1 - ring.random.float()) / all, () => rest(asked / lookups))
+      const what = ring.random.float() * all
       if (what < 1) {
         ring.lookUp()
         asked++
       } else if (what < 1 + rate) ring.join()
       else ring.leave()
     }
-    await ring.pass(60, () => rest(1))
+    await ring.advanceTime(60, () => rest(1))
     const { lengths, timeouts, failed } = ring.outcome(lookups)
     return {
       name: churn.name,
@@ -190,9 +190,9 @@ export const churn: Experiment = {
 class ChurningRing extends Ring {
   readonly #lengths: number[] = []
   readonly #timeouts: number[] = []
-  #right = 0
+  #correct = 0
   /** The unanswered lookups, each with its operation index, its key and the key's owners when the lookup started. */
-  #open: { readonly index: number; readonly key: Id; readonly owners: readonly Id[] }[] = []
+  #pending: { readonly index: number; readonly key: Id; readonly owners: readonly Id[] }[] = []
   /** The nodes that have started to join, and the members that are handing over their keys before they leave. */
   #joining: Id[] = []
   #leaving: Id[] = []
@@ -206,13 +206,13 @@ class ChurningRing extends Ring {
   }
 
   /** Runs the simulation for the given number of virtual seconds. */
-  async pass(seconds: number, rest: () => Promise<void>): Promise<void> {
+  async advanceTime(seconds: number, rest: () => Promise<void>): Promise<void> {
     const until_us = this.kernel.now_us + fromSeconds(seconds)
     let steps = 0
     while (this.kernel.nextDue_us <= until_us) {
       this.kernel.step()
-      if (this.#joining.length > 0 || this.#leaving.length > 0) this.#countMembers()
-      if (this.#open.length > 0) this.#collect()
+      if (this.#joining.length > 0 || this.#leaving.length > 0) this.#updateMembers()
+      if (this.#pending.length > 0) this.#collectAnswers()
       if (++steps % SLICE === 0) await rest()
     }
     this.kernel.advanceTo(until_us)
@@ -220,13 +220,13 @@ class ChurningRing extends Ring {
   }
 
   lookUp(): void {
-    const key = this.identifier()
-    this.#open.push({ index: this.kernel.operations.length, key, owners: this.#ownersOf(key) })
-    this.ask(this.someone(), key)
+    const key = this.randomIdentifier()
+    this.#pending.push({ index: this.kernel.operations.length, key, owners: this.#ownersOf(key) })
+    this.startLookup(this.randomNode(), key)
   }
 
   /** Adds the nodes that have finished joining to the live list, and removes the nodes that have left. */
-  #countMembers(): void {
+  #updateMembers(): void {
     this.#joining = this.#joining.filter((id) => {
       if ((this.kernel.state(id) as ChordState).successor === null) return true
       this.live.splice(placeOf(id, this.live), 0, id)
@@ -240,16 +240,16 @@ class ChurningRing extends Ring {
   }
 
   /** Records the results of the lookups that have been answered. */
-  #collect(): void {
+  #collectAnswers(): void {
     const { operations } = this.kernel
-    this.#open = this.#open.filter(({ index, key, owners }) => {
+    this.#pending = this.#pending.filter(({ index, key, owners }) => {
       const operation = operations[index]
       if (operation?.returned_us === undefined) return true
       const { owner, forwardings, timeouts } = lookupOf(operation.result)
       this.#timeouts.push(timeouts)
       if (owner === null) return false
       this.#lengths.push(forwardings)
-      if (owners.includes(owner) || this.#ownersOf(key).includes(owner)) this.#right++
+      if (owners.includes(owner) || this.#ownersOf(key).includes(owner)) this.#correct++
       return false
     })
   }
@@ -273,14 +273,14 @@ class ChurningRing extends Ring {
   }
 
   join(): void {
-    const node = this.identifier()
+    const node = this.randomIdentifier()
     if (this.kernel.status(node) !== undefined) return
-    this.kernel.execute({ do: 'command', node, command: { do: 'join', via: this.someone() } })
+    this.kernel.execute({ do: 'command', node, command: { do: 'join', via: this.randomNode() } })
     this.#joining.push(node)
   }
 
   leave(): void {
-    const node = this.someone()
+    const node = this.randomNode()
     if (this.live.length - this.#leaving.length <= 2 || this.#leaving.includes(node)) return
     this.#leaving.push(node)
     this.kernel.execute({ do: 'command', node, command: { do: 'leave' } })
@@ -288,7 +288,7 @@ class ChurningRing extends Ring {
 
   /** Returns the statistics of all lookups. An unanswered lookup counts as failed. */
   outcome(lookups: number) {
-    return { lengths: this.#lengths, timeouts: this.#timeouts, failed: lookups - this.#right }
+    return { lengths: this.#lengths, timeouts: this.#timeouts, failed: lookups - this.#correct }
   }
 }
 

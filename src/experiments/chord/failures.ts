@@ -155,13 +155,13 @@ export const failures: Experiment = {
         restHere,
       )
       const dead = Math.min(nodes - 1, Math.round(nodes * numberOf(values, 'failed')))
-      await ring.crashSome(dead, restHere)
+      await ring.crashRandomNodes(dead, restHere)
       const until = Math.round((lookups * (i + 1)) / rings)
       const timeouts: number[] = []
       timeoutsByRing.push(timeouts)
       for (; asked < until; asked++) {
-        const key = ring.identifier()
-        const found = ring.lookup(ring.someone(), key)
+        const key = ring.randomIdentifier()
+        const found = ring.lookup(ring.randomNode(), key)
         timeouts.push(found.timeouts)
         if (found.owner !== null) lengths.push(found.forwardings)
         if (found.owner === ring.ownerOf(key)) correct++

@@ -118,12 +118,12 @@ const keysOf = (ring: Ring, id: Id) => Object.keys((ring.kernel.state(id) as Cho
 /** Lets a new node join and stabilize, and returns the number of keys that it received. */
 function addNode(ring: Ring): number {
   const { kernel } = ring
-  let id = ring.identifier()
-  while (kernel.status(id) !== undefined) id = ring.identifier()
+  let id = ring.randomIdentifier()
+  while (kernel.status(id) !== undefined) id = ring.randomIdentifier()
   const settle = () => {
     while (!kernel.settled) kernel.step()
   }
-  kernel.execute({ do: 'command', node: id, command: { do: 'join', via: ring.someone() } })
+  kernel.execute({ do: 'command', node: id, command: { do: 'join', via: ring.randomNode() } })
   settle()
   kernel.execute({ do: 'command', node: id, command: { do: 'stabilize' } })
   settle()

@@ -78,7 +78,7 @@ export const loadBalance: Experiment = {
       fixed: { nodes: 2000, keys: 100_000 },
     },
   ],
-  faults(values) {
+  validate(values) {
     const [nodes, virtualNodes] = [numberOf(values, 'nodes'), numberOf(values, 'virtualNodes')]
     const most = Math.floor(MOST_IDENTIFIERS / nodes)
     if (virtualNodes <= most) return []
@@ -142,10 +142,10 @@ const quantiles = (sorted: readonly number[]) =>
 const exponential = () => SHARES.map((share): [number, number] => [share, -Math.log(1 - share)])
 
 /** Returns the identifiers in random order. Assigning them round robin then gives each machine a random set. */
-function shuffled({ live, dice }: Ring): number[] {
+function shuffled({ live, random }: Ring): number[] {
   const ids = [...live]
   for (let i = ids.length - 1; i > 0; i--) {
-    const j = dice.below(i + 1)
+    const j = random.below(i + 1)
     ;[ids[i], ids[j]] = [ids[j] as number, ids[i] as number]
   }
   return ids

@@ -62,7 +62,7 @@ export const pathLength: Experiment = {
       fixed: { lookups: 4000 },
     },
   ],
-  faults(values) {
+  validate(values) {
     const [nodes, bits] = [numberOf(values, 'nodes'), numberOf(values, 'bits')]
     if (nodes <= 2 ** bits) return []
     return [aboveLimit('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
@@ -82,7 +82,7 @@ export const pathLength: Experiment = {
       const ring = await buildRing({ bits, nodes: { count: nodes, placement: 'random' } }, ringSeed(seed, i), restHere)
       const until = Math.round((lookups * (i + 1)) / rings)
       while (lengths.length < until) {
-        lengths.push(ring.lookup(ring.someone(), ring.identifier(bits)).forwardings)
+        lengths.push(ring.lookup(ring.randomNode(), ring.randomIdentifier(bits)).forwardings)
         await restHere()
       }
     }

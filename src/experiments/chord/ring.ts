@@ -72,7 +72,7 @@ export async function populated(
     actions: [],
     expect: [],
   }
-  const kernel: ChordKernel = new Kernel(chord.behaviour(scenario), scenario.network, seed)
+  const kernel: ChordKernel = new Kernel(chord.behavior(scenario), scenario.network, seed)
   const slices = slicesOf(whole)
   let done = 0
   for (const member of populationInSlices(whole, new RandomStream(seed, 'workload'))) {
@@ -99,23 +99,23 @@ export async function buildRing(config: RingConfig, seed: number, rest: Rest = N
 /** A simulated Chord ring for experiments, with the list of its live nodes. */
 export class Ring {
   readonly kernel: ChordKernel
-  readonly dice: RandomStream
+  readonly random: RandomStream
   /** The live nodes in ascending order. */
   live: Id[]
 
   constructor(kernel: ChordKernel, seed: number) {
     this.kernel = kernel
-    this.dice = new RandomStream(seed, 'choices')
+    this.random = new RandomStream(seed, 'choices')
     this.live = [...(kernel.addresses as readonly Id[])]
   }
 
   /** Returns a random live node. */
-  someone(): Id {
-    return this.live[this.dice.below(this.live.length)] as Id
+  randomNode(): Id {
+    return this.live[this.random.below(this.live.length)] as Id
   }
 
-  identifier(bits = RING_DEFAULTS.bits): Id {
-    return this.dice.below(2 ** bits)
+  randomIdentifier(bits = RING_DEFAULTS.bits): Id {
+    return this.random.below(2 ** bits)
   }
 
   /** Returns the live node that owns a key. */
@@ -129,8 +129,8 @@ export class Ring {
   }
 
   /** Crashes `count` randomly chosen nodes. */
-  async crashSome(count: number, rest: Rest): Promise<void> {
-    const places = distinct(count, this.live.length, this.dice)
+  async crashRandomNodes(count: number, rest: Rest): Promise<void> {
+    const places = distinct(count, this.live.length, this.random)
     let crashed = 0
     for (const place of places) {
       this.kernel.execute({ do: 'crash', node: this.live[place] as Id })
@@ -141,7 +141,7 @@ export class Ring {
 
   /** Runs one lookup to completion. No other lookup may be in progress. */
   lookup(from: Id, key: Id): Lookup {
-    this.ask(from, key)
+    this.startLookup(from, key)
     const { kernel } = this
     while (!kernel.settled) kernel.step()
     const found = lookupOf(kernel.operations[kernel.operations.length - 1]?.result)
@@ -150,7 +150,7 @@ export class Ring {
   }
 
   /** Starts a lookup. It becomes the kernel's last operation. */
-  ask(from: Id, key: Id): void {
+  startLookup(from: Id, key: Id): void {
     this.kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
   }
 }

@@ -94,7 +94,7 @@ export function sortExperiment(
         shows: [DONE.name, ...MEASURED.map(({ name }) => name)],
       },
     ],
-    faults(values) {
+    validate(values) {
       if (numberOf(values, 'maps') < MIN_MAPS) {
         const expected = `at least ${MIN_MAPS}, because fewer map tasks produce too little data to keep a reducer busy for ${REDUCE_s} s`
         return [unmetRequirement('maps', expected, values.maps)]

@@ -146,6 +146,6 @@ export function allocateAll(
   )
   const free = sum(parts)
   const sorter = new Sorter(allocators.drf, claims, () => 1, free)
-  const grants = allocationRound({ sorter, agents: parts, free, quotas: {}, refuses: () => undefined })
+  const grants = allocationRound({ sorter, agents: parts, free, quotas: {}, skipReason: () => undefined })
   return { comparisons: sorter.comparisons, shares: grants.map(({ parts }) => parts.length) }
 }

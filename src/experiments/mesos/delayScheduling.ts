@@ -96,7 +96,7 @@ export const delayScheduling: Experiment = {
       fixed: { scheduler: 'mesos' },
     },
   ],
-  faults(values) {
+  validate(values) {
     const most = Math.floor(LIMITS.actions / numberOf(values, 'jobs'))
     return numberOf(values, 'tasks') > most
       ? [aboveLimit('tasks', `${most} tasks per job with this number of jobs`, values.tasks)]

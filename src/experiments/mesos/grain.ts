@@ -76,7 +76,7 @@ export const grain: Experiment = {
       reference: [],
     },
   ],
-  faults(values) {
+  validate(values) {
     const work_s = numberOf(values, 'agents') * SLOTS * numberOf(values, 'job_s')
     const least = Math.ceil(work_s / MESOS_LIMITS.tasks)
     return numberOf(values, 'task_s') < least

@@ -20,7 +20,7 @@ export interface Span {
 
 export interface TaskRun extends Span {
   /** The time at which the task arrived and began to wait. */
-  readonly came_us: Microseconds
+  readonly arrived_us: Microseconds
 }
 
 /** A task placement that failed because the machine was already taken. */
@@ -74,7 +74,7 @@ export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome
     if (what.of === 'task') {
       const framework = run.kernel.state(what.framework) as FrameworkState
       const came_us = arrivals.get(framework.tasks[what.task]?.job ?? '') ?? 0
-      tasks.push({ machine: what.agent, framework: what.framework, came_us, ...span })
+      tasks.push({ machine: what.agent, framework: what.framework, arrived_us: came_us, ...span })
     } else if (what.of === 'offer') {
       const answer = result as { conflicts?: readonly { agent: string }[] } | undefined
       if (answer !== undefined) answers++
@@ -84,7 +84,7 @@ export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome
         for (const machine of Object.keys(what.resources)) locked.push({ machine, framework: what.framework, ...span })
     }
   }
-  const jobs = new Set(tasks.map(({ framework, came_us }) => `${framework} ${came_us}`)).size
+  const jobs = new Set(tasks.map(({ framework, arrived_us }) => `${framework} ${arrived_us}`)).size
   const decisions = { static: jobs, global: 1, mesos: answers, sharedState: answers }[scheduler]
   const { batch } = loadOf(workload.load)
   const awaited = tasks.filter(({ framework }) => framework !== batch)
@@ -107,7 +107,7 @@ function measure(tasks: readonly TaskRun[], awaited: readonly TaskRun[], machine
   const makespan_us = Math.max(...tasks.map(({ to_us }) => to_us))
   return {
     utilization: sum(tasks, ({ from_us, to_us }) => to_us - from_us) / (machines * makespan_us),
-    meanWait_s: sum(awaited, ({ came_us, from_us }) => from_us - came_us) / awaited.length / 1e6,
+    meanWait_s: sum(awaited, ({ arrived_us, from_us }) => from_us - arrived_us) / awaited.length / 1e6,
     makespan_s: makespan_us / 1e6,
   }
 }

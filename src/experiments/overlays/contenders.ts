@@ -35,18 +35,18 @@ export interface Contender<S extends object = object> {
   readonly name: Name
   /** A scenario without actions that has the same nodes and tables as a run in the DHT's lab. */
   readonly scenario: Scenario
-  readonly behaviour: Behaviour<S, unknown, unknown, Command>
+  readonly behavior: Behaviour<S, unknown, unknown, Command>
   /** Absent if following the routing tables does not give the path that the protocol's messages take. */
   readonly router?: Router<S>
-  computed(ids: readonly Id[]): Iterable<readonly [Id, S]>
+  computeTables(ids: readonly Id[]): Iterable<readonly [Id, S]>
   /** Returns the commands, in order, that make a node join. */
   join(id: Id, via: Id, members: readonly Id[]): Iterable<Order>
   /** Returns the periodic maintenance commands, for a DHT in which a join does not update all members. */
-  upkeep(ids: readonly Id[]): Iterable<Order>
+  maintenance(ids: readonly Id[]): Iterable<Order>
   /** Returns the number of distinct other nodes in a node's routing tables. */
-  entries(n: S, self: Id): number
+  countEntries(n: S, self: Id): number
   /** Computes the owner of each key directly from the live nodes. */
-  truth(members: ReadonlyMap<Id, S>): { ownerOf(key: Id): Id | undefined }
+  groundTruth(members: ReadonlyMap<Id, S>): { ownerOf(key: Id): Id | undefined }
 }
 
 export const contenderOf = (name: Name, workload: Workload): Contender =>
@@ -72,9 +72,9 @@ function ringOf({ nodes: count, placement, bits, successors, seed }: Workload): 
   return {
     name: 'chord',
     scenario,
-    behaviour: chord.behaviour(scenario),
+    behavior: chord.behavior(scenario),
     router: chordRouter(settingsOf(scenario)),
-    computed: (ids) => population({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
+    computeTables: (ids) => population({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
     *join(id, via, members) {
       const sorted = ascending(members)
       yield [id, { do: 'join', via }]
@@ -82,15 +82,15 @@ function ringOf({ nodes: count, placement, bits, successors, seed }: Workload): 
       yield [sorted.at(ownerIndex(id, sorted) - 1) as Id, { do: 'stabilize' }]
       yield [id, { do: 'fixFingers' }]
     },
-    *upkeep(ids) {
+    *maintenance(ids) {
       // A node copies its successor list from its successor, so go backward. Two passes are needed for the lists that
       // wrap around 0.
       const backwards = ascending(ids).reverse()
       for (const verb of ['reconcile', 'reconcile', 'fixFingers'] as const)
         for (const id of backwards) yield [id, { do: verb }]
     },
-    entries: (n, self) => new Set([self, n.predecessor ?? self, ...successorsOf(n), ...n.fingers]).size - 1,
-    truth(members) {
+    countEntries: (n, self) => new Set([self, n.predecessor ?? self, ...successorsOf(n), ...n.fingers]).size - 1,
+    groundTruth(members) {
       const sorted = ascending(members.keys())
       return { ownerOf: (key) => ownerOf(key, sorted) }
     },
@@ -105,12 +105,12 @@ function overlayOf(name: OverlayName, workload: Workload): Contender<Peer> {
   return {
     name,
     scenario,
-    behaviour: behaviourOf(rules),
+    behavior: behaviourOf(rules),
     router: name === 'kademlia' ? undefined : overlay.router,
-    computed: (ids) => overlay.computed(ids, rules, new RandomStream(seed, 'choices')),
+    computeTables: (ids) => overlay.computeStates(ids, rules, new RandomStream(seed, 'choices')),
     join: (id, via) => [[id, { do: 'join', via }]],
-    upkeep: () => [],
-    entries: (n) => overlay.contacts(n).length,
-    truth: (members) => overlay.truth(members, rules),
+    maintenance: () => [],
+    countEntries: (n) => overlay.contacts(n).length,
+    groundTruth: (members) => overlay.groundTruth(members, rules),
   }
 }

@@ -83,7 +83,7 @@ export const failures: Experiment = {
     ),
     sweepOfFive('Correct lookups vs. number of nodes', 'Right', RIGHT, AGAINST_NODES),
   ],
-  faults: workloadFaults,
+  validate: workloadFaults,
   async run(values, control) {
     const work = { lookups: numberOf(values, 'lookups'), failedPercent: 100 * numberOf(values, 'failed') }
     const measured = await measureEach(values, work, control, async (testbed, lookups, rest) => {

@@ -58,7 +58,7 @@ export const joinCost: Experiment = {
       FORMULAS,
     ),
   ],
-  faults: workloadFaults,
+  validate: workloadFaults,
   async run(values, control) {
     const size = 2 ** workloadOf(values).bits
     const work = { lookups: numberOf(values, 'joins') }

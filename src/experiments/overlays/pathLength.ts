@@ -68,7 +68,7 @@ export const pathLength: Experiment = {
       FORMULAS,
     ),
   ],
-  faults: workloadFaults,
+  validate: workloadFaults,
   async run(values, control) {
     const work = { lookups: numberOf(values, 'lookups') }
     const measured = await measureEach(values, work, control, async (testbed, lookups, rest) => {
@@ -76,7 +76,7 @@ export const pathLength: Experiment = {
       for (const lookup of lookups) await rest(paths.push(hopsOf(testbed, lookup)) / lookups.length)
       const Hops = mean(paths)
       return {
-        figures: { Hops, ...(testbed.contender.name === 'chord' && { Forwardings: Hops - 1 }) },
+        figures: { Hops, ...(testbed.adapter.name === 'chord' && { Forwardings: Hops - 1 }) },
         points: distribution(paths),
       }
     })
@@ -85,7 +85,7 @@ export const pathLength: Experiment = {
 }
 
 function hopsOf(testbed: Testbed, lookup: Lookup): number {
-  const { router, name } = testbed.contender
+  const { router, name } = testbed.adapter
   const hops = (router ? walk(testbed.tables, lookup.from, lookup.key, router) : testbed.lookup(lookup))?.hops
   if (typeof hops !== 'number') throw new Error(`${name} found no route from node ${lookup.from} to key ${lookup.key}`)
   return hops

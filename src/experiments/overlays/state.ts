@@ -65,7 +65,7 @@ export const state: Experiment = {
       FORMULAS,
     ),
   ],
-  faults: workloadFaults,
+  validate: workloadFaults,
   async run(values, control) {
     const measured = await measureEach(values, {}, control, async (testbed) => {
       const entries = testbed.live.map((id) => testbed.entriesOf(id))

@@ -25,7 +25,7 @@ export async function survey(testbed: Testbed, lookups: readonly Lookup[], rest:
   for (const [i, lookup] of lookups.entries()) {
     const outcome = testbed.lookup(lookup)
     if (outcome.hops !== null) paths.push(outcome.hops)
-    if (outcome.isRight) rightPaths.push(outcome.hops as number)
+    if (outcome.isCorrect) rightPaths.push(outcome.hops as number)
     messages += outcome.sent.length
     timeouts += outcome.timeouts
     await rest(i / count)

@@ -8,8 +8,8 @@ import type { Workload } from './workload.ts'
 /** The state of every node, including its routing tables. */
 export type Tables = ReadonlyMap<Id, object>
 
-export function kernelWith({ behaviour, scenario }: Contender, tables: Iterable<readonly [Id, object]>): AnyKernel {
-  const kernel: AnyKernel = new Kernel(behaviour, scenario.network, scenario.seed)
+export function kernelWith({ behavior, scenario }: Contender, tables: Iterable<readonly [Id, object]>): AnyKernel {
+  const kernel: AnyKernel = new Kernel(behavior, scenario.network, scenario.seed)
   for (const [id, state] of tables) kernel.addNode(id, state)
   return kernel
 }
@@ -29,7 +29,7 @@ export async function tablesOf(
   rest: Rest,
 ): Promise<Tables> {
   const tables = new Map<Id, object>()
-  const members = workload.tables === 'joined' ? joined(contender, ids, workload.seed) : contender.computed(ids)
+  const members = workload.tables === 'joined' ? joined(contender, ids, workload.seed) : contender.computeTables(ids)
   for (const [id, state] of members) {
     tables.set(id, state)
     await rest(tables.size / ids.length)
@@ -42,12 +42,12 @@ export async function tablesOf(
  * yielded.
  */
 function* joined(contender: Contender, ids: readonly Id[], seed: number): Generator<readonly [Id, object]> {
-  const kernel = kernelWith(contender, contender.computed(ids.slice(0, 1)))
+  const kernel = kernelWith(contender, contender.computeTables(ids.slice(0, 1)))
   const dice = new RandomStream(seed, 'choices')
   for (const [i, id] of ids.entries()) {
     if (i > 0) carryOut(kernel, contender.join(id, ids[dice.below(i)] as Id, ids.slice(0, i)))
     const hasDoubled = Number.isInteger(Math.log2(i))
-    if (hasDoubled || i + 1 === ids.length) carryOut(kernel, contender.upkeep(ids.slice(0, i + 1)))
+    if (hasDoubled || i + 1 === ids.length) carryOut(kernel, contender.maintenance(ids.slice(0, i + 1)))
     yield [id, kernel.state(id) as object]
   }
 }

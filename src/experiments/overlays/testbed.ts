@@ -21,7 +21,7 @@ export interface Outcome {
   readonly hops: number | null
   /** The correct owner. Undefined if no live node is responsible, as in the zone of a failed CAN node. */
   readonly responsible: Id | undefined
-  readonly isRight: boolean
+  readonly isCorrect: boolean
   /** The number of messages to failed nodes. Each of them causes a timeout. */
   readonly timeouts: number
   readonly sent: readonly Sent[]
@@ -33,50 +33,50 @@ export interface Outcome {
  * the previous join.
  */
 export class Testbed {
-  readonly contender: Contender
+  readonly adapter: Contender
   readonly tables: Tables
   readonly failed: ReadonlySet<Id>
   /** The live nodes in ascending order. */
   readonly live: readonly Id[]
   readonly #kernel: AnyKernel
-  readonly #truth: ReturnType<Contender['truth']>
+  readonly #groundTruth: ReturnType<Contender['groundTruth']>
 
   /** Fails the same nodes as the `failPart` action would, so they are the same in every DHT. */
   constructor(contender: Contender, tables: Tables, percent = 0) {
-    this.contender = contender
+    this.adapter = contender
     this.tables = tables
     this.#kernel = kernelWith(contender, tables)
     this.failed = new Set(percent === 0 ? [] : drawnToFail(this.#kernel, percent, contender.scenario.seed))
     for (const node of this.failed) this.#kernel.execute({ do: 'crash', node })
     this.live = liveNodes(this.#kernel)
-    this.#truth = contender.truth(new Map([...tables].filter(([id]) => !this.failed.has(id))))
+    this.#groundTruth = contender.groundTruth(new Map([...tables].filter(([id]) => !this.failed.has(id))))
   }
 
   entriesOf(id: Id): number {
-    return this.contender.entries(this.tables.get(id) as object, id)
+    return this.adapter.countEntries(this.tables.get(id) as object, id)
   }
 
   lookup({ from, key }: Lookup): Outcome {
-    const sent = this.#try([[from, { do: 'lookup', key }]])
+    const sent = this.#runAndRestore([[from, { do: 'lookup', key }]])
     const answer = this.#kernel.operations.at(-1)?.result as Answer
     this.#kernel.forgetOperations()
     const { owner } = answer
-    const responsible = this.#truth.ownerOf(key)
+    const responsible = this.#groundTruth.ownerOf(key)
     return {
       owner,
       hops: owner === null ? null : hopsTo(owner, answer),
       responsible,
-      isRight: owner === responsible,
+      isCorrect: owner === responsible,
       timeouts: sent.filter(({ to }) => this.failed.has(to)).length,
       sent,
     }
   }
 
   join(id: Id, via: Id): readonly Sent[] {
-    return this.#try(this.contender.join(id, via, this.live))
+    return this.#runAndRestore(this.adapter.join(id, via, this.live))
   }
 
-  #try(orders: Iterable<Order>): Sent[] {
+  #runAndRestore(orders: Iterable<Order>): Sent[] {
     const sent: Sent[] = []
     // Tables are frozen and always replaced as a whole, so a shallow copy of a state preserves them.
     const before = new Map<object, object>()

@@ -64,7 +64,7 @@ export const availability: Experiment = {
       fixed: { q: 1, trials: 1 },
     },
   ],
-  faults: (values) => exceeding(values, ['q'], 'n'),
+  validate: (values) => exceeding(values, ['q'], 'n'),
   async run(values, control) {
     const [n, q, p, trials] = ['n', 'q', 'p', 'trials'].map((name) => numberOf(values, name)) as [
       number,

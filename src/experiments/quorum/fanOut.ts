@@ -63,7 +63,7 @@ export const fanOut: Experiment = {
   },
   charts: FAN_OUT_CHARTS,
   sweeps: FAN_OUT_SWEEPS,
-  faults(values) {
+  validate(values) {
     const [shards, trials] = [numberOf(values, 'shards'), numberOf(values, 'trials')]
     const most = Math.floor(MOST_WORK / shards)
     return trials > most ? [aboveLimit('trials', `${most} with ${shards} shards`, trials)] : []
@@ -86,12 +86,12 @@ export const fanOut: Experiment = {
         ...(exponential ? { theory_ms: meanOfSlowest(shards, rate, hedge) } : {}),
       },
       series: [
-        { name: SERIES.oneShard, points: pointsOf(xs, (x) => samples.shard_ms.share(x)) },
-        { name: SERIES.slowestShard, points: pointsOf(xs, (x) => samples.plain_ms.share(x)) },
+        { name: SERIES.oneShard, points: pointsOf(xs, (x) => samples.shard_ms.fractionAtMost(x)) },
+        { name: SERIES.slowestShard, points: pointsOf(xs, (x) => samples.plain_ms.fractionAtMost(x)) },
         {
           name: SERIES.slowestHedged,
           label: LABELS.slowestHedged,
-          points: pointsOf(xs, (x) => samples.hedged_ms.share(x)),
+          points: pointsOf(xs, (x) => samples.hedged_ms.fractionAtMost(x)),
         },
       ],
       reference: exponential ? [exactSlowest(xs, shards, rate)] : [],
@@ -110,7 +110,7 @@ function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutSamples) {
     plain99_ms: plain_ms.percentile(0.99),
     shard99_ms: slowShard_ms,
     /** The fraction of requests that are slower than the 99th percentile of a single shard. */
-    plainSlow: 1 - plain_ms.share(slowShard_ms),
+    plainSlow: 1 - plain_ms.fractionAtMost(slowShard_ms),
     hedgeAfter_ms: rest.hedgeAfter_ms,
     extraLoad: rest.extraLoad,
   }

@@ -55,7 +55,7 @@ export const orderStatistics: Experiment = {
       fixed: { k: 1, legs: 2 },
     },
   ],
-  faults: (values) => exceeding(values, ['k'], 'n'),
+  validate: (values) => exceeding(values, ['k'], 'n'),
   async run(values, control) {
     const [n, k, legs, trials] = ['n', 'k', 'legs', 'trials'].map((name) => numberOf(values, name)) as [
       number,

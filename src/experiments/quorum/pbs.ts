@@ -66,7 +66,7 @@ export const pbs: Experiment = {
   published: PBS_PUBLISHED,
   charts: PBS_CHARTS,
   sweeps: PBS_SWEEPS,
-  faults(values) {
+  validate(values) {
     const [n, trials] = [numberOf(values, 'n'), numberOf(values, 'trials')]
     const most = Math.floor(MOST_WORK / n)
     const tooMany = trials > most ? [aboveLimit('trials', `${most} with ${n} replicas`, trials)] : []
@@ -114,7 +114,7 @@ function ratesOf(values: Values): Rates {
 
 function summaryOf({ freshAfter_ms, read_ms, write_ms }: WarsSamples) {
   return {
-    freshAt0: freshAfter_ms.share(0),
+    freshAt0: freshAfter_ms.fractionAtMost(0),
     t99_ms: freshAfter_ms.percentile(0.99),
     t999_ms: freshAfter_ms.percentile(0.999),
     read50_ms: read_ms.percentile(0.5),
@@ -144,9 +144,9 @@ function gridsOf({ freshAfter_ms, read_ms, write_ms }: WarsSamples): Grids {
 }
 
 const measured = ({ t_ms, latency_ms }: Grids, samples: WarsSamples): Series[] => [
-  { name: SERIES.freshness, points: pointsOf(t_ms, (t) => samples.freshAfter_ms.share(t)) },
-  { name: SERIES.readLatency, points: pointsOf(latency_ms, (x) => samples.read_ms.share(x)) },
-  { name: SERIES.writeLatency, points: pointsOf(latency_ms, (x) => samples.write_ms.share(x)) },
+  { name: SERIES.freshness, points: pointsOf(t_ms, (t) => samples.freshAfter_ms.fractionAtMost(t)) },
+  { name: SERIES.readLatency, points: pointsOf(latency_ms, (x) => samples.read_ms.fractionAtMost(x)) },
+  { name: SERIES.writeLatency, points: pointsOf(latency_ms, (x) => samples.write_ms.fractionAtMost(x)) },
 ]
 
 function derived({ t_ms, latency_ms }: Grids, exact: ExactWars): Reference[] {

@@ -47,7 +47,7 @@ export const subsets: Experiment = {
   },
   charts: SUBSETS_CHARTS,
   sweeps: SUBSETS_SWEEPS,
-  faults: (values) => [...exceeding(values, ['w', 'r'], 'n'), ...exceeding(values, ['lost'], 'w')],
+  validate: (values) => [...exceeding(values, ['w', 'r'], 'n'), ...exceeding(values, ['lost'], 'w')],
   async run(values, control) {
     const { n, w, r } = sizesOf(values)
     const [lost, trials, seed] = ['lost', 'trials', 'seed'].map((name) => numberOf(values, name)) as [

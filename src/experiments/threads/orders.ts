@@ -61,7 +61,7 @@ export const orders: Experiment = {
       shows: ['states'],
     },
   ],
-  faults(values) {
+  validate(values) {
     if (scenarioOf(values).ok) return []
     // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
     const [program] = String(values.program).split('-')
@@ -73,7 +73,7 @@ export const orders: Experiment = {
     const search = ordersOf(read.scenario)
     const rest = rests(control)
     const head = { name: orders.name, parameters: values, reference: [] }
-    while (!search.goOn(100)) {
+    while (!search.search(100)) {
       if (search.states > MOST_STATES)
         return {
           ...head,

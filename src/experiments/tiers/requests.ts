@@ -96,7 +96,7 @@ export const requests: Experiment = {
       reference: [],
     },
   ],
-  faults(values) {
+  validate(values) {
     const most = Math.floor(MOST_WORK / numberOf(values, 'k'))
     return numberOf(values, 'requests') > most
       ? [aboveLimit('requests', `${most} with k = ${values.k}`, values.requests)]

@@ -51,7 +51,7 @@ export function ActionBar({
           live={live}
           selected={defaultContact(frame, live, selected)}
           keys={KEYS}
-          way={{
+          routingChoice={{
             field: {
               name: 'routing',
               label: 'Routing',
@@ -59,7 +59,7 @@ export function ActionBar({
               options: BY,
               initial: (latestLookup(frame) as Asked | undefined)?.routing ?? config.routing,
             },
-            usual: config.routing,
+            defaultValue: config.routing,
           }}
         >
           <Button title="Run one round of stabilization and other maintenance on every live node" onClick={maintainAll}>

@@ -146,7 +146,7 @@ function Stage({ opened }: { opened: Opened }) {
   )
   useInSight(stepFocus.nodes[0] as Id | undefined, layout)
 
-  const ids = scene?.ground.ids ?? []
+  const ids = scene?.snapshot.ids ?? []
   const drawn = layers.table ? undefined : marks
   const newcomer = marks?.newcomer?.id
   const zoom = layout?.zoom ?? 1
@@ -185,16 +185,16 @@ function Stage({ opened }: { opened: Opened }) {
       ids={ids}
       selected={frame.status(selected as Id) === undefined ? undefined : selected}
       menuOf={(id) => [...nodeActions(id as Id, world, opened.scenario), ...moveItems(drawn, id as Id)]}
-      holdOf={(thing) =>
+      getDragBehavior={(thing) =>
         // If dragging pans the camera, only the selected node can be dragged.
         drawn && 'node' in thing && (!ring.movable || thing.node === clicked)
           ? nodeHold(drawn, thing.node as Id)
           : undefined
       }
-      ground={size && scene?.painted && <RingCanvas scene={scene} size={size} layers={layers} />}
+      background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} layers={layers} />}
       nodeUnder={ring.movable && marks ? (at) => nodeAt(marks, at) : undefined}
       onHover={ring.hover}
-      still={
+      staticLayer={
         marks && (
           <g data-key-object={hasFingerTable ? undefined : true}>
             <RingFigure
@@ -203,7 +203,9 @@ function Stage({ opened }: { opened: Opened }) {
               hasInnerDial={hasOuterIntervals}
               beneath={
                 // A ring that is drawn on a canvas has too many machines to tell apart.
-                marks.scene.painted || <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
+                marks.scene.usesCanvas || (
+                  <MachineArcs world={world} marks={marks} ids={ids} scenario={opened.scenario} />
+                )
               }
               above={
                 <>
@@ -227,7 +229,7 @@ function Stage({ opened }: { opened: Opened }) {
       }
       messages={marks?.messages ?? []}
       zoom={zoom}
-      twin={layers.table && <RingTable frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
+      tableView={layers.table && <RingTable frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
       layers={offered}
       actions={actions}
     >

@@ -111,7 +111,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Which node has the key?',
       hint: 'From a central directory to consistent hashing',
       load: async () => (await import('./directory/DirectoryPage.tsx')).DirectoryPage,
-      loadBeats: async () => (await import('./directory/beats.ts')).directoryBeats,
+      loadKeySteps: async () => (await import('./directory/beats.ts')).directoryBeats,
     },
     {
       id: 'variants',
@@ -121,5 +121,5 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     },
     experiments('Measure path length, load balance, failures and churn'),
   ],
-  blank: 'chord-new',
+  blankScenario: 'chord-new',
 })

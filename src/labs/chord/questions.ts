@@ -29,14 +29,14 @@ const askPointer: Asker = (step, trace) => {
           detail: `currently ${was}`,
           isRight: was !== is,
           // A nil pointer has no arrow, so also highlight its row on the node card.
-          marks: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]), [data-card="${id}"] [data-field=${kind}]`,
+          figureSelector: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]), [data-card="${id}"] [data-field=${kind}]`,
           whyNot: `This pointer stays ${was}${why}.`,
         }
       }),
     )
   return {
     kind: 'pointer',
-    asks: say`${occasionOf(step, trace)} Which pointer changes?`,
+    prompt: say`${occasionOf(step, trace)} Which pointer changes?`,
     choices: [...pointers, { label: 'No pointer changes', isRight: !pointers.some(({ isRight }) => isRight) }],
   }
 }

@@ -16,7 +16,7 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Arrows',
-    means: 'A solid arrow points to a node’s successor, a dashed arrow to its predecessor.',
+    meaning: 'A solid arrow points to a node’s successor, a dashed arrow to its predecessor.',
   },
   {
     drawing: (
@@ -28,7 +28,7 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Lines across the ring',
-    means:
+    meaning:
       'The fingers of the node whose finger table is shown, labeled with their index i. The arcs around the ring are their intervals.',
   },
   {
@@ -42,7 +42,7 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Numbers',
-    means:
+    meaning:
       'The numbers count the hops of two lookups. The solid path uses fingers, and the dashed path uses only successors.',
   },
   {
@@ -53,6 +53,6 @@ export const chordSigns: readonly Sign[] = [
       </>
     ),
     name: 'Diamonds',
-    means: 'Keys. A filled diamond is a key on its owner, and a hollow diamond is a replica.',
+    meaning: 'Keys. A filled diamond is a key on its owner, and a hollow diamond is a replica.',
   },
 ]

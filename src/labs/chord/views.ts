@@ -28,11 +28,11 @@ export const chordViews: LabViews = {
   panes: [
     { id: 'Code', label: 'Code', Content: ChordCode, kind: 'code' },
     { id: 'State', label: 'State', Content: ChordInspector, kind: 'state' },
-    { id: 'Checks', label: 'Invariants', Content: ChordChecks, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: ChordChecks, kind: 'state', showsInPresenterMode: true },
   ],
   glossary,
   tryIt: { examples: { disable: 'chord-join-50' } },
-  signs: chordSigns,
+  legend: chordSigns,
   commands: dhtCommands('chord', 'Run stabilization on all nodes'),
   lanes,
   hiddenProperties,

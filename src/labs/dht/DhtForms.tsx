@@ -20,7 +20,7 @@ export function DhtForms({
   live,
   selected,
   keys,
-  way,
+  routingChoice,
   children,
 }: {
   bits: number
@@ -34,7 +34,7 @@ export function DhtForms({
    * The routing field, if the lab has several routing methods. The action includes the method only if it is not the
    * default.
    */
-  way?: { readonly field: ActionField; readonly usual: string }
+  routingChoice?: { readonly field: ActionField; readonly defaultValue: string }
   /** The lab's own entries in the "More actions" menu. */
   children?: ReactNode
 }) {
@@ -64,7 +64,7 @@ export function DhtForms({
         fields={[
           { name: 'key', label: 'Key', ...identifier, initial: String(latest?.key ?? keys.sought) },
           { name: 'from', label: 'Start at node', ...ask, initial: String(start) },
-          ...(way ? [way.field] : []),
+          ...(routingChoice ? [routingChoice.field] : []),
         ]}
         onSubmit={({ key, from, routing }) =>
           performNamed(
@@ -72,7 +72,7 @@ export function DhtForms({
               do: 'lookup',
               key: typed(key),
               from: typed(from),
-              ...(routing === way?.usual ? {} : { routing }),
+              ...(routing === routingChoice?.defaultValue ? {} : { routing }),
             },
             bits,
           )

@@ -12,12 +12,12 @@ export function StoredKeys<K extends object>({
   id,
   keys,
   focus,
-  inWords,
+  formatTooltip,
 }: {
   id: Id
   keys: K
   focus: Focus
-  inWords(keys: K): string
+  formatTooltip(keys: K): string
 }) {
   const change = changeOf(focus, id, 'keys')
   const before = (change?.before ?? keys) as K
@@ -27,7 +27,7 @@ export function StoredKeys<K extends object>({
   const shown =
     all.length <= FEW ? all : all.slice(0, Math.floor(KEY_DIGITS / Math.max(2, ...all.map((key) => key.length))))
   return (
-    <span className={pane.keys} title={inWords(after)}>
+    <span className={pane.keys} title={formatTooltip(after)}>
       {shown.map((key) => {
         const gone = !(key in after)
         const come = !(key in before)

@@ -6,7 +6,7 @@ import styles from './ExperimentsPage.module.css'
 import { Workbench } from './Workbench.tsx'
 
 /** The page on which the user picks one of a lab's experiments, runs it in a web worker, and sees its charts. */
-export function ExperimentsPage({ lab, rest, keep }: PageProps) {
+export function ExperimentsPage({ lab, urlState, saveUrlState }: PageProps) {
   const loaded = useExperiments(lab)
   if (loaded === undefined) return null
   if (loaded === 'failed' || loaded.length === 0) {
@@ -18,7 +18,7 @@ export function ExperimentsPage({ lab, rest, keep }: PageProps) {
       </p>
     )
   }
-  return <Workbench key={lab} experiments={loaded} rest={rest} keep={keep} />
+  return <Workbench key={lab} experiments={loaded} urlState={urlState} saveUrlState={saveUrlState} />
 }
 
 /** The MapReduce lab also includes the HDFS experiments. */

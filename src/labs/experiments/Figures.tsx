@@ -67,7 +67,7 @@ function labelInSweep({ sweeps = [] }: Experiment, figure: string): string | und
 }
 
 /** Names the source of a published value, and explains why this run's value may differ. */
-function sourceWords({ source, differs, note }: Published): string {
-  if (differs.length === 0) return note === undefined ? source : `${source}; ${note}`
-  return `${source}; this run differs from that source in these parameters: ${differs.map(parameterTitle).join(', ')}`
+function sourceWords({ source, differingParameters, note }: Published): string {
+  if (differingParameters.length === 0) return note === undefined ? source : `${source}; ${note}`
+  return `${source}; this run differs from that source in these parameters: ${differingParameters.map(parameterTitle).join(', ')}`
 }

@@ -63,7 +63,7 @@ export function Outcome({
           {projected.map((picture, i) => (
             <ChartFigure
               key={picture.title}
-              picture={picture}
+              chart={picture}
               height={height}
               fileName={pictures.length === 1 ? file : `${file}-${i + 1}`}
             />

@@ -29,14 +29,14 @@ interface Setup {
 /** Shows the list of experiments and the parameter form beside the results of the selected experiment. */
 export function Workbench({
   experiments,
-  rest,
-  keep,
+  urlState,
+  saveUrlState,
 }: {
   experiments: readonly Experiment[]
-} & Pick<PageProps, 'rest' | 'keep'>) {
-  const [setup, change] = useSetup(experiments, rest, keep)
+} & Pick<PageProps, 'urlState' | 'saveUrlState'>) {
+  const [setup, change] = useSetup(experiments, urlState, saveUrlState)
   const { experiment, drafts } = setup
-  const busy = useRuns(({ work }) => work?.state === 'running' && !work.unasked)
+  const busy = useRuns(({ work }) => work?.state === 'running' && !work.isAutomatic)
   const start = useRuns((runs) => runs.start)
   // Cancel the running job when the user leaves the page. The results are kept for when the user returns.
   useEffect(() => useRuns.getState().cancel, [])
@@ -44,7 +44,7 @@ export function Workbench({
   // Run automatically with the default values, which takes seconds, so that the page is not empty. Other values, such
   // as those from a link, wait for the Run button.
   useEffect(() => {
-    if (isUnchanged) useRuns.getState().begin(experiment)
+    if (isUnchanged) useRuns.getState().autoStart(experiment)
   }, [experiment, isUnchanged])
   const narrow = useMedia(NARROW)
   const result = useRef<HTMLDivElement>(null)
@@ -130,8 +130,8 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
   if (current !== setup) setSetup(current)
 
   useEffect(() => {
-    const { wrong } = askedBy(rest, experiments)
-    if (wrong !== undefined) useNotices.getState().show({ kind: 'error', ofPlace: true, ...wrong })
+    const { error } = askedBy(rest, experiments)
+    if (error !== undefined) useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, ...error })
   }, [rest, experiments])
 
   const { experiment, drafts } = current
@@ -150,7 +150,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
 
   const change = (chosen: Experiment, next: Setup['drafts']) => {
     // Dismiss notices about the previous values, because they no longer apply.
-    useNotices.getState().leavePlace()
+    useNotices.getState().clearPageNotices()
     setSetup({ rest, experiment: chosen, drafts: next })
   }
   return [current, change] as const

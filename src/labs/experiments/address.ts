@@ -7,7 +7,7 @@ export interface Asked {
   readonly experiment: Experiment
   readonly values: Values
   /** Undefined if the URL is valid. */
-  readonly wrong?: { readonly title: string; readonly lines: readonly string[] }
+  readonly error?: { readonly title: string; readonly lines: readonly string[] }
 }
 
 /** Returns the name of an experiment within its lab, such as `path-length` for `chord/path-length`. */
@@ -36,7 +36,7 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   if (found === undefined) {
     const lines = [`The available experiments are ${experiments.map(slugOf).join(', ')}.`]
     const wrong = slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
-    return { experiment, values: defaultsOf(experiment), wrong }
+    return { experiment, values: defaultsOf(experiment), error: wrong }
   }
   const given: Record<string, Value> = Object.fromEntries(new URLSearchParams(query))
   const faults = faultsOf(experiment, given)
@@ -48,7 +48,7 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   return {
     experiment,
     values,
-    wrong: { title: 'This link has invalid parameter values', lines: faults.map(faultLine) },
+    error: { title: 'This link has invalid parameter values', lines: faults.map(faultLine) },
   }
 }
 

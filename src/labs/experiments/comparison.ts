@@ -6,7 +6,7 @@ export interface Published {
   readonly name: string
   readonly source: string
   /** The parameters in which the run differs from the settings that the published value assumes. */
-  readonly differs: readonly string[]
+  readonly differingParameters: readonly string[]
   /** An explanation of why even an exact measurement differs from the published value. */
   readonly note?: string | undefined
 }
@@ -19,7 +19,7 @@ export function publishedFor(experiment: Experiment, values: Values, figure: str
   const given = (experiment.published ?? [])
     .filter((one) => one.figure === figure)
     .filter(({ when }) => Object.entries(when).every(([name, value]) => values[name] === value))
-    .map(({ value, source, note }): Published => ({ value, name: source, source, differs: [], note }))
+    .map(({ value, source, note }): Published => ({ value, name: source, source, differingParameters: [], note }))
   const swept = (experiment.sweeps ?? []).flatMap((sweep) => {
     const own = sweep.figures.find((one) => one.figure === figure)
     if (own === undefined) return []
@@ -29,7 +29,9 @@ export function publishedFor(experiment: Experiment, values: Values, figure: str
       .flatMap((reference) => {
         const { points, source } = reference
         const point = points.find(([x]) => x === values[sweep.parameter])
-        return point === undefined ? [] : [{ value: point[1], name: labelOf(reference), source, differs }]
+        return point === undefined
+          ? []
+          : [{ value: point[1], name: labelOf(reference), source, differingParameters: differs }]
       })
   })
   const isGiven = (one: Published) => given.some(({ value, source }) => value === one.value && source === one.source)

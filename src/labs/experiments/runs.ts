@@ -23,7 +23,7 @@ export interface Work {
   readonly title: string
   readonly state: 'running' | 'done' | 'cancelled' | 'failed'
   /** Whether the page started the job by itself. Any job that the user starts replaces it. */
-  readonly unasked: boolean
+  readonly isAutomatic: boolean
   /** The progress from 0 to 1. */
   readonly share: number
   /** A timestamp from `performance.now()`. */
@@ -44,7 +44,7 @@ interface Runs {
   /** Starts a run or a sweep. Does nothing while another job that the user started is running. */
   start: (experiment: Experiment, values: Values, sweep?: number) => void
   /** Runs an experiment with its default values, if it has no results yet. */
-  begin: (experiment: Experiment) => void
+  autoStart: (experiment: Experiment) => void
   /** Cancels the running job immediately. A sweep keeps the points that it has finished. */
   cancel: () => void
   show: (entry: Entry) => void
@@ -70,7 +70,7 @@ export const useRuns = create<Runs>()((set, get) => {
   const launch = (experiment: Experiment, values: Values, sweep: number | undefined, unasked: boolean) => {
     const old = get().work
     if (old?.state === 'running') {
-      if (!old.unasked) return
+      if (!old.isAutomatic) return
       end()
     }
     const definition = sweep === undefined ? undefined : experiment.sweeps?.[sweep]
@@ -94,7 +94,7 @@ export const useRuns = create<Runs>()((set, get) => {
     const work = {
       entry,
       title: definition?.title ?? experiment.title,
-      unasked,
+      isAutomatic: unasked,
       startedAt_ms: performance.now(),
     }
     set({ work: { ...work, state: 'running', share: 0 } })
@@ -144,7 +144,7 @@ export const useRuns = create<Runs>()((set, get) => {
     shown: {},
     compared: [],
     start: (experiment, values, sweep) => launch(experiment, values, sweep, false),
-    begin: (experiment) => {
+    autoStart: (experiment) => {
       if (shownEntry(get(), experiment.name) === undefined) {
         launch(experiment, defaultsOf(experiment), undefined, true)
       }

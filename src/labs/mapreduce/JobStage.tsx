@@ -69,7 +69,11 @@ export function JobStage() {
   )
   const picture = useMemo(
     () =>
-      frame && focus && config && layout && pictureOf(frame, focus, config, layout.scale !== 'tiles' || layout.inLines),
+      frame &&
+      focus &&
+      config &&
+      layout &&
+      pictureOf(frame, focus, config, layout.scale !== 'tiles' || layout.usesTextRows),
     [frame, focus, config, layout],
   )
   const word = useFollowedWord()
@@ -97,10 +101,10 @@ export function JobStage() {
       selected={selected}
       menuTitle={String}
       menuOf={(id) => nodeActions(String(id), world)}
-      still={drawing && <JobFigure drawing={drawing} />}
+      staticLayer={drawing && <JobFigure drawing={drawing} />}
       messages={drawing?.messages ?? []}
       zoom={zoom}
-      twin={asTable && picture && <JobTable picture={picture} />}
+      tableView={asTable && picture && <JobTable picture={picture} />}
       layers={layers}
       actions={<ActionBar world={world} selected={selected} />}
     >

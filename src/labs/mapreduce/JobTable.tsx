@@ -24,7 +24,7 @@ export function JobTable({ picture }: { picture: JobPicture }) {
           <tr key={map.index} data-row={`m${map.index}`}>
             <th scope="row">{map.index}</th>
             <td>{splits[map.index] && formatHosts(splits[map.index] as SplitPicture)}</td>
-            <td>{map.doing ?? map.standing}</td>
+            <td>{map.activity ?? map.status}</td>
             <td>{workerOf(map)}</td>
             <td>{map.lineOf === undefined ? map.pairs : `0 (map task ${map.lineOf} reads this split’s text)`}</td>
             <td>{partitionsOf(map)}</td>
@@ -39,7 +39,7 @@ export function JobTable({ picture }: { picture: JobPicture }) {
           <tr key={reduce.index} data-row={`r${reduce.index}`}>
             <th scope="row">{reduce.index}</th>
             <td>{reduce.keys}</td>
-            <td>{reduce.standing}</td>
+            <td>{reduce.status}</td>
             <td>{workerOf({ ...reduce, backup: reduce.backup?.worker })}</td>
             <td>{valuesOf(reduce)}</td>
             <td>

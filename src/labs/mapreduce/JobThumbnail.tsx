@@ -36,14 +36,14 @@ function SmallJob({ frame, config, width, height }: Drawn) {
       {job.pieces.map((piece) => (
         <Piece key={`${piece.map} ${piece.reducer}`} piece={piece} />
       ))}
-      {picture.maps.map(({ index, standing, again, partitions }) => {
+      {picture.maps.map(({ index, status, again, partitions }) => {
         const [split, map, partition] = [job.splits[index], job.maps[index], job.partitions[index]]
         if (split === undefined || map === undefined || partition === undefined) return null
         return (
           <g key={index}>
             <CutCorner box={split} zoom={0.6} />
             <Lines box={split} widths={[0.5, 0.62]} />
-            <Rounded box={map} look={again ? 'again' : standing === 'waiting' ? 'pale' : ''} />
+            <Rounded box={map} look={again ? 'again' : status === 'waiting' ? 'pale' : ''} />
             <Rounded box={partition} look="quiet" />
             {partitions?.map(({ records }, reducer) => {
               const part = (partition.height - 6) / partitions.length
@@ -64,11 +64,11 @@ function SmallJob({ frame, config, width, height }: Drawn) {
           </g>
         )
       })}
-      {picture.reduces.map(({ index, standing, rows }) => {
+      {picture.reduces.map(({ index, status, rows }) => {
         const [box, output] = [job.reduces[index], job.outputs[index]]
         if (box === undefined || output === undefined) return null
-        const stored = picture.outputs[index]?.standing === 'stored'
-        const pale = standing === 'waiting' || standing === 'planned'
+        const stored = picture.outputs[index]?.status === 'stored'
+        const pale = status === 'waiting' || status === 'planned'
         return (
           <g key={index}>
             <Rounded box={box} look={index === job.active ? 'active' : pale ? 'pale' : ''} />
@@ -104,13 +104,13 @@ function Lines({ box, widths, quiet = false }: { box: Box; widths: readonly numb
   ))
 }
 
-function Piece({ piece: { curve, standing, reducer, isNext } }: { piece: SmallPiece }) {
+function Piece({ piece: { curve, status, reducer, isNext } }: { piece: SmallPiece }) {
   const at = pointAt(curve, 0.55)
   return (
     <>
       <path
-        className={`${styles.way} ${isNext ? styles.next : standing === 'here' ? styles.here : styles.coming}`}
-        stroke={!isNext && standing === 'here' ? `var(--cat-${(reducer % 5) + 1})` : undefined}
+        className={`${styles.way} ${isNext ? styles.next : status === 'here' ? styles.here : styles.coming}`}
+        stroke={!isNext && status === 'here' ? `var(--cat-${(reducer % 5) + 1})` : undefined}
         d={curvePath(curve)}
       />
       {isNext && <circle className={styles.message} cx={at.x} cy={at.y} r={6} />}

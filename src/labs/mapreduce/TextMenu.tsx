@@ -145,7 +145,7 @@ function countAll(file: File): void {
 function refuseLargeFile({ name }: File): void {
   useNotices.getState().show({
     kind: 'error',
-    ofPlace: true,
+    clearsOnNavigation: true,
     title: `${name} is too large for your functions`,
     lines: [
       `In the browser, your functions can process up to ${LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the functions”, then “Download for Hadoop”.`,
@@ -156,7 +156,7 @@ function refuseLargeFile({ name }: File): void {
 function refuse(name: string, error: unknown): void {
   useNotices.getState().show({
     kind: 'error',
-    ofPlace: true,
+    clearsOnNavigation: true,
     title: `Cannot count the words in ${name}`,
     lines: [error instanceof Error ? error.message : String(error)],
   })

@@ -4,8 +4,8 @@ import styles from './WordButton.module.css'
 
 /** An inline button that starts or stops following a word. */
 export function WordButton({ word, children }: { word: string; children: ReactNode }) {
-  const isFollowed = useView((view) => view.followed === word)
-  const follow = useView((view) => view.follow)
+  const isFollowed = useView((view) => view.followedWord === word)
+  const follow = useView((view) => view.followWord)
   return (
     <button
       type="button"

@@ -7,7 +7,7 @@ import { WordSearch } from './panes/WordPane.tsx'
 /** A popup in which the user picks a word to follow through the job. */
 export function WordMenu() {
   const [open, setOpen] = useState(false)
-  const followed = useView((view) => view.followed)
+  const followed = useView((view) => view.followedWord)
   const [before, setBefore] = useState(followed)
   if (before !== followed) {
     setBefore(followed)

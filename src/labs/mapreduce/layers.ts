@@ -24,7 +24,7 @@ export function useStageLayers(): {
 } {
   const scenario = useSession((session) => session.opened?.scenario)
   const builtIn = useSession((session) => session.opened?.source.builtIn)
-  const isInKeySteps = usePlayer((player) => player.pace === 'beats')
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   const chosen = useView((view) => view.layers.machines)
   return useMemo(() => {
     const hasJob = (scenario?.config as MapReduceConfig | undefined)?.input !== undefined

@@ -64,9 +64,9 @@ const askReducer: Asker = (step, { recording, config }) => {
   const [given, why] = ruleOf(key, has.indexOf(true), settingsOf(config as MapReduceConfig).shape)
   return {
     kind: 'reducer',
-    asks: say`Worker ${node(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${toText(key)}”?`,
+    prompt: say`Worker ${node(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${toText(key)}”?`,
     given,
-    choices: has.map((isRight, i) => ({ label: `r${i}`, isRight, marks: `[data-task=r${i}]` })),
+    choices: has.map((isRight, i) => ({ label: `r${i}`, isRight, figureSelector: `[data-task=r${i}]` })),
     reason: `${why}. Every map task uses the same partitioner, so all pairs with this key reach the same reducer.`,
   }
 }

@@ -11,7 +11,7 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Solid, stripes, dots',
-    means: 'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
+    meaning: 'Each reducer has its own pattern. The same pattern marks the map output that goes to this reducer',
   },
   {
     drawing: (
@@ -28,7 +28,7 @@ export const mapReduceSigns: readonly Sign[] = [
       />
     ),
     name: 'Green dashed box',
-    means: 'A re-executed task, or a backup task for a straggler',
+    meaning: 'A re-executed task, or a backup task for a straggler',
   },
   {
     drawing: (
@@ -38,7 +38,7 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Curves',
-    means: 'Data moving in the shuffle. A curve is dashed until the reducer has fetched the data',
+    meaning: 'Data moving in the shuffle. A curve is dashed until the reducer has fetched the data',
   },
   {
     drawing: (
@@ -54,6 +54,6 @@ export const mapReduceSigns: readonly Sign[] = [
       </>
     ),
     name: 'Document icons',
-    means: 'Replicas of an HDFS block. A replica is green and dashed while it is being written',
+    meaning: 'Replicas of an HDFS block. A replica is green and dashed while it is being written',
   },
 ]

@@ -7,7 +7,7 @@ import { useSession } from '../../store/session.ts'
 /** Returns the first key that the headline of the current key step quotes. The figure highlights this key. */
 export function useFeaturedKey(): string | undefined {
   const opened = useSession((session) => session.opened)
-  const isInKeySteps = usePlayer((player) => player.pace === 'beats')
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   return useMemo(() => {
     const claim = opened && isInKeySteps ? claimAt(opened) : undefined
     return claim && /"([^"]+)"/.exec(plain(claim))?.[1]

@@ -15,8 +15,8 @@ export function useTouchWords(trail: readonly Touch[]): void {
   const combiner = useSession(
     (session) => (session.opened?.scenario.config as MapReduceConfig | undefined)?.combiner === true,
   )
-  const word = useView((view) => view.followed)
-  const tell = useView((view) => view.say)
+  const word = useView((view) => view.followedWord)
+  const tell = useView((view) => view.overrideNarration)
   const touch = trail.find(({ step }) => step === cursor)
   useEffect(() => {
     if (touch === undefined || word === undefined) return
@@ -30,7 +30,7 @@ const NONE: readonly Touch[] = []
 /** Returns the steps that affect the followed word. In Predict mode, future steps are left out. */
 export function useTrail(): readonly Touch[] {
   const opened = useSession((session) => session.opened)
-  const word = useView((view) => view.followed)
+  const word = useView((view) => view.followedWord)
   const predicting = useView((view) => view.predicting)
   const { recording, length = 0, cursor = 0, tree, branch = 0 } = opened ?? {}
   const config = tree?.branch(branch).scenario.config as MapReduceConfig | undefined
@@ -43,8 +43,8 @@ export function useTrail(): readonly Touch[] {
 
 /** Returns the followed word, and whether the current step affects it. */
 export function useFollowedWord(): FollowedWord | undefined {
-  const word = useView((view) => view.followed)
+  const word = useView((view) => view.followedWord)
   const cursor = useSession((session) => session.opened?.cursor)
   const isTold = useTrail().some(({ step }) => step === cursor)
-  return useMemo(() => (word === undefined ? undefined : { word, isTold }), [word, isTold])
+  return useMemo(() => (word === undefined ? undefined : { word, isNarrated: isTold }), [word, isTold])
 }

@@ -23,27 +23,27 @@ const NEXT: Partial<Record<TouchKind, TouchKind>> = {
  * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
  * order.
  */
-export const whyWords: NonNullable<Explaining['words']> = {
-  offered({ recording, length, scenario, frame }) {
+export const whyWords: NonNullable<Explaining['wordTracing']> = {
+  listWords({ recording, length, scenario, frame }) {
     const config = scenario.config as MapReduceConfig
     if (config.input === undefined) return []
-    const world = (frame.foretells ? recording.frame(length) : frame) as World<MapReduceState>
+    const world = (frame.revealsFuture ? recording.frame(length) : frame) as World<MapReduceState>
     return keysOf(world, config)
       .slice(0, MOST_OFFERED)
       .map(([word]) => word)
   },
-  wayOf({ recording, length, scenario }, word, until) {
+  traceWord({ recording, length, scenario }, word, until) {
     const { shape } = settingsOf(scenario.config as MapReduceConfig)
     const trail = trailOf(recording, length, word, shape).filter(({ step }) => step <= until)
     const way = trail
       .map(
         (touch): Link => ({
           step: touch.step,
-          of: trail.find(
+          parentStep: trail.find(
             ({ step, kind, map = touch.map }) => step >= touch.step && kind === NEXT[touch.kind] && map === touch.map,
           )?.step,
           kind: 'chain',
-          how: touch.kind === 'combine' && !shape.combiner ? 'partition' : touch.kind,
+          relation: touch.kind === 'combine' && !shape.combiner ? 'partition' : touch.kind,
           sentence: sentenceOf(touch, word, trail, shape.combiner),
         }),
       )
@@ -51,7 +51,7 @@ export const whyWords: NonNullable<Explaining['words']> = {
     const first = trail.find(({ kind }) => kind === 'combine')
     if (first?.reducer === undefined) return way
     const rule = `The key “${word}” goes to reducer ${first.reducer}, because ${reasonOf(word, first.reducer, shape)}. Every map task uses the same partitioner.`
-    return [{ step: first.step, kind: 'state', how: 'partitioner', sentence: [rule] }, ...way]
+    return [{ step: first.step, kind: 'state', relation: 'partitioner', sentence: [rule] }, ...way]
   },
 }
 

@@ -12,7 +12,7 @@ import { parseAttempt } from './picture/attempts.ts'
 /** A short description of a worker's current activity, and whether the worker has failed. */
 export interface WorkerWords {
   readonly text: string
-  readonly standing: 'fine' | 'failed'
+  readonly status: 'fine' | 'failed'
 }
 
 const DOING = {
@@ -28,7 +28,7 @@ export function workerWords(world: World<MapReduceState>, worker: string): Worke
   const master = world.state(MASTER) as MasterState | undefined
   if (world.status(worker) !== 'up') {
     const known = master?.workers[worker]?.alive === false
-    return { text: known ? 'marked dead' : 'crashed', standing: 'failed' }
+    return { text: known ? 'marked dead' : 'crashed', status: 'failed' }
   }
   const state = world.state(worker) as WorkerState
   const slow = state.slow > 1 ? ', slow' : ''
@@ -36,10 +36,10 @@ export function workerWords(world: World<MapReduceState>, worker: string): Worke
   const running = attempts.flatMap(({ id, phase }) =>
     phase in DOING ? [`${nameOf(master, id)} ${DOING[phase as keyof typeof DOING]}`] : [],
   )
-  if (running.length > 0) return { text: `${running.join(', ')}${slow}`, standing: 'fine' }
+  if (running.length > 0) return { text: `${running.join(', ')}${slow}`, status: 'fine' }
   const done = attempts.filter(({ phase }) => phase === 'done').map(({ id }) => nameOf(master, id))
   const last = done.at(-1)
-  return { text: last === undefined ? `idle${slow}` : `${last} done${slow}`, standing: 'fine' }
+  return { text: last === undefined ? `idle${slow}` : `${last} done${slow}`, status: 'fine' }
 }
 
 /** Returns a name such as "map task 2", or "reducer 2 backup" for a backup attempt. */

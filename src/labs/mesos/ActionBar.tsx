@@ -170,7 +170,9 @@ function find(wanted: string, agents: readonly string[]): boolean {
   if (found !== undefined) useView.getState().select(found)
   else {
     const lines = [`There is no agent named “${wanted}”. The agents are ${agents[0]} to ${agents.at(-1)}.`]
-    useNotices.getState().show({ kind: 'error', ofPlace: true, ofStep: true, title: 'Agent not found', lines })
+    useNotices
+      .getState()
+      .show({ kind: 'error', clearsOnNavigation: true, clearsOnStep: true, title: 'Agent not found', lines })
   }
   return found !== undefined
 }

@@ -101,13 +101,13 @@ function ClusterStage() {
       selected={selected}
       menuTitle={(id) => String(id)}
       menuOf={(id) => nodeActions(String(id), world)}
-      ground={squares && size && <AgentGround world={world} squares={squares} size={size} />}
+      background={squares && size && <AgentGround world={world} squares={squares} size={size} />}
       nodeUnder={squares && ((at) => nodeUnder(layout, squares, leader, at))}
-      still={
+      staticLayer={
         marks &&
         layout && (
           <g data-key-object="">
-            <MesosFigure marks={marks} layout={layout} />
+            <MesosFigure shapes={marks} layout={layout} />
             {squares && (
               <AgentCount world={world} squares={squares} zoom={layout.zoom} undrawn={marks.undrawnMessages} />
             )}
@@ -126,8 +126,8 @@ function ClusterStage() {
       }
       messages={marks?.messages ?? []}
       zoom={layout?.zoom ?? zoom}
-      twin={layers.table && <MesosTable world={world} />}
-      empty={agents.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
+      tableView={layers.table && <MesosTable world={world} />}
+      emptyText={agents.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
       layers={LAYERS}
       actions={
         <ActionBar>

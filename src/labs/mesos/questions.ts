@@ -13,7 +13,7 @@ const askOffered: Asker = (step, trace) => {
   return {
     kind: 'offered',
     reason: plain(narrateArrival(step, trace.names) ?? []),
-    asks: say`${theMaster(step.node)} has free resources. Which framework gets the next offer?`,
+    prompt: say`${theMaster(step.node)} has free resources. Which framework gets the next offer?`,
     choices: Object.entries(master.frameworks).map(([name, { allocated, offered, suppressed }]) => {
       const held = plus(allocated, offered)
       return {
@@ -39,7 +39,7 @@ const askAgent: Asker = (step, trace) => {
   return {
     kind: 'agent',
     given: `${wish}. The framework picks the first agent with enough resources.`,
-    asks: say`Framework ${node(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${words(launch)}?`,
+    prompt: say`Framework ${node(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${words(launch)}?`,
     choices: offer.parts.map((part) => ({ ...nodeChoice(part.agent, part === room), detail: words(part) })),
     reason: `The framework chooses the agent, not the master. ${room.agent} is the first ${prefers.includes(room.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${words(launch)} available.`,
   }

@@ -19,7 +19,7 @@ export const mesosSigns: readonly Sign[] = [
       </>
     ),
     name: 'Bars',
-    means:
+    meaning:
       'The two bars show an agent’s CPUs and memory. Tasks fill a bar from the bottom. A dashed part is offered to a framework, and an empty part is free.',
   },
   {
@@ -30,7 +30,7 @@ export const mesosSigns: readonly Sign[] = [
       </>
     ),
     name: 'Executor',
-    means: 'The process that runs one framework’s tasks on an agent',
+    meaning: 'The process that runs one framework’s tasks on an agent',
   },
   {
     drawing: (
@@ -42,7 +42,7 @@ export const mesosSigns: readonly Sign[] = [
       />
     ),
     name: 'Ticket',
-    means: 'A resource offer from the master to a framework',
+    meaning: 'A resource offer from the master to a framework',
   },
   {
     drawing: (
@@ -53,6 +53,6 @@ export const mesosSigns: readonly Sign[] = [
       </>
     ),
     name: 'Fill patterns',
-    means: 'Each framework has its own pattern, which also marks its tasks',
+    meaning: 'Each framework has its own pattern, which also marks its tasks',
   },
 ]

@@ -34,14 +34,14 @@ export const mesosViews: LabViews = {
       kind: 'state',
       tabbed: true,
       // A challenge has its own goal.
-      isFor: (scenario) => scenario.goal === undefined && hasManualFramework(scenario),
+      appliesTo: (scenario) => scenario.goal === undefined && hasManualFramework(scenario),
     },
     { id: 'Shares', label: 'Shares', Content: SharesPane, kind: 'state', tabbed: true },
     { id: 'State', label: 'State', Content: MesosInspector, kind: 'state', tabbed: true },
-    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', showsInPresenterMode: true },
   ],
   glossary,
-  signs: mesosSigns,
+  legend: mesosSigns,
   lanes,
   laneState(frame: Frame<unknown>, address: Address) {
     const status = frame.status(address)

@@ -155,12 +155,14 @@ export const PASSED = {
  */
 export function decisionWords({ picked, standings, passed }: Decision, allocator: AllocatorName): string {
   const module = allocators[allocator]
-  const own = standings.filter(({ framework }) => framework === picked).map(({ figure }) => module.words(figure))
+  const own = standings
+    .filter(({ framework }) => framework === picked)
+    .map(({ figure }) => module.formatSortKey(figure))
   const others = standings
     .filter(({ framework }) => framework !== picked)
     .map((one) => {
       const because = passed.find(({ framework }) => framework === one.framework)?.because
-      return `${one.framework} ${because === undefined ? module.words(one.figure) : PASSED[because]}`
+      return `${one.framework} ${because === undefined ? module.formatSortKey(one.figure) : PASSED[because]}`
     })
   const to = [`to ${picked}`, ...own.map((share) => `(${share})`)].join(' ')
   return others.length === 0 ? to : `${to}; ${shortList(others)}`
@@ -178,8 +180,8 @@ export function reasonWords({ reason, standings }: Decision, allocator: Allocato
     standings.some(({ framework }) => framework === name) ? name : `role ${name}`,
   )
   if (by === 'figure')
-    return `The master chose ${one}, which has ${module.criterion}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.words(first.figure)} vs. ${other}’s ${module.words(second.figure)}).`
-  const even = `There is a tie between ${one} and ${other} at ${module.words(first.figure)}`
+    return `The master chose ${one}, which has ${module.criterion}${first.weight === second.weight ? '' : ' per unit of weight'} (${module.formatSortKey(first.figure)} vs. ${other}’s ${module.formatSortKey(second.figure)}).`
+  const even = `There is a tie between ${one} and ${other} at ${module.formatSortKey(first.figure)}`
   return by === 'allocations'
     ? `${even}, but ${one} has been offered fewer agents so far (${first.allocations} vs. ${second.allocations}).`
     : `${even}, and both have been offered equally many agents, so alphabetical order decides.`

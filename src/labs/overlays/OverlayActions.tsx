@@ -9,13 +9,19 @@ import { seeksKey } from './picture/quest.ts'
 import { standingOf } from './picture/standing.ts'
 
 /** The action bar: forms for the requests that the user can send to the overlay at any step. */
-export function OverlayActions({ picture: { frame, ids, rules, subject, quest } }: { picture: Picture }) {
+export function OverlayActions({ picture: { frame, ids, rules, focusedNode, request } }: { picture: Picture }) {
   const live = ids.filter((id) => standingOf(frame, id) === 'member')
-  const key = quest && seeksKey(quest) ? quest.errand.key : Math.floor((5 / 16) * 2 ** rules.bits)
+  const key = request && seeksKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
   return (
     <div className={styles.bar}>
       {live.length > 0 && (
-        <DhtForms bits={rules.bits} world={frame} live={live} selected={subject} keys={{ sought: key, stored: key }}>
+        <DhtForms
+          bits={rules.bits}
+          world={frame}
+          live={live}
+          selected={focusedNode}
+          keys={{ sought: key, stored: key }}
+        >
           <Button title="Every live node runs repair() once" onClick={maintainAll}>
             Repair all nodes
           </Button>

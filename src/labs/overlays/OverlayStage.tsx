@@ -45,7 +45,7 @@ function Stage({ picture }: { picture: Picture }) {
     frame,
     rules: { overlay },
     ids,
-    subject,
+    focusedNode,
   } = picture
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLDivElement>(null)
@@ -75,7 +75,7 @@ function Stage({ picture }: { picture: Picture }) {
       size={size}
       label={`${OVERLAYS[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
       ids={ids}
-      selected={subject}
+      selected={focusedNode}
       menuOf={(id) => peerActions(id as Id, frame)}
       nodeUnder={
         drawn &&
@@ -84,19 +84,19 @@ function Stage({ picture }: { picture: Picture }) {
           return ids.find((one) => one === id)
         })
       }
-      still={
+      staticLayer={
         drawn && (
           <g transform={`scale(${zoom})`} data-key-object>
-            {drawn.ground}
+            {drawn.background}
             <Hops hops={drawn.hops} />
             <Peers picture={picture} plan={drawn.plan} badges={layers.keys && overlay !== 'can'} />
-            {drawn.above?.(coveredBy(drawn.hops, drawn.messages, zoom))}
+            {drawn.foreground?.(coveredBy(drawn.hops, drawn.messages, zoom))}
           </g>
         )
       }
       messages={drawn?.messages ?? []}
       zoom={zoom}
-      twin={layers.table && <OverlayTables picture={picture} />}
+      tableView={layers.table && <OverlayTables picture={picture} />}
       layers={LAYERS[overlay]}
       actions={<OverlayActions picture={picture} />}
     />

@@ -17,20 +17,20 @@ import { standingOf } from './picture/standing.ts'
 const MOST_LISTED = 16
 
 /** The table view of the figure, for screen readers and for reading exact values. */
-export function OverlayTables({ picture: { frame, rules, ids, quest, subject, focus } }: { picture: Picture }) {
-  const shown = shownRows(ids, focus.nodes as Id[], subject)
-  const own = frame.state(subject) as Peer
-  const progress = quest && progressOf(quest, rules)
+export function OverlayTables({ picture: { frame, rules, ids, request, focusedNode, focus } }: { picture: Picture }) {
+  const shown = shownRows(ids, focus.nodes as Id[], focusedNode)
+  const own = frame.state(focusedNode) as Peer
+  const progress = request && progressOf(request, rules)
   return (
     <TwinTables>
-      {quest && progress && (
+      {request && progress && (
         <PlainTable
-          caption={`Progress of ${errandLabel(quest.errand)}, started by node ${quest.origin}`}
+          caption={`Progress of ${errandLabel(request.task)}, started by node ${request.origin}`}
           {...progress}
         />
       )}
       <PlainTable
-        caption={`Routing state of node ${subject}`}
+        caption={`Routing state of node ${focusedNode}`}
         titles={['Entry', 'Nodes']}
         rows={entriesOf(own).map(({ label, nodes }) => [label, nodes.join(', ')])}
       />
@@ -40,7 +40,7 @@ export function OverlayTables({ picture: { frame, rules, ids, quest, subject, fo
             ? 'All nodes'
             : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
         }
-        titles={['Node', 'Status', whereabouts(subject, own).label, 'Known nodes', 'Stored keys']}
+        titles={['Node', 'Status', whereabouts(focusedNode, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {
           const state = frame.state(id) as Peer
           const known = ascending(OVERLAYS[rules.overlay].contacts(state))

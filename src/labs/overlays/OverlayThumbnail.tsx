@@ -23,7 +23,7 @@ const ZOOM = 0.55
 
 /** Returns the figure without its explanatory panels. */
 function bare(picture: Picture, room: Box): Composition {
-  const { rules, quest } = picture
+  const { rules, request } = picture
   if (rules.overlay === 'can') {
     const side = Math.min(room.width, room.height)
     const { x, y } = centreOf(room)
@@ -34,7 +34,7 @@ function bare(picture: Picture, room: Box): Composition {
     )
     return {
       plan,
-      ground: (
+      background: (
         <>
           <CanZones picture={picture} plan={plan} neighbours />
           <CanKeys picture={picture} plan={plan} stored covered={[]} />
@@ -46,22 +46,22 @@ function bare(picture: Picture, room: Box): Composition {
     const plan = kademliaPlan(picture, room, [room.x + 16, room.x + room.width * 0.55, room.x + room.width], 8)
     return {
       plan,
-      ground: (
+      background: (
         <>
-          <KademliaBands bands={plan.bands} bits={rules.bits} room={0} />
-          <KademliaTree tree={{ ...plan.tree, level: 0 }} quest={quest} />
+          <KademliaBands bands={plan.bands} bits={rules.bits} labelWidth={0} />
+          <KademliaTree tree={{ ...plan.tree, level: 0 }} request={request} />
         </>
       ),
     }
   }
   const plan = prefixPlan(picture, room, 12)
-  return { plan, ground: <PrefixRing picture={picture} plan={plan} leaves /> }
+  return { plan, background: <PrefixRing picture={picture} plan={plan} leaves /> }
 }
 
 /** Draws a frame at a small size and without text. */
 function OverlayThumbnail({ frame, width, height }: Size & { frame: Frame<unknown> }) {
   const picture = pictureOf(frame as Frame<Peer>)
-  const { plan, ground } = bare(picture, {
+  const { plan, background } = bare(picture, {
     x: 16,
     y: 16,
     width: width / ZOOM - 32,
@@ -71,7 +71,7 @@ function OverlayThumbnail({ frame, width, height }: Size & { frame: Frame<unknow
     <>
       <Wordless>
         <g transform={`scale(${ZOOM})`}>
-          {ground}
+          {background}
           <Hops hops={hopMarks(picture, plan).map((hop) => ({ ...hop, at: undefined }))} />
           <Peers picture={picture} plan={plan} badges={picture.rules.overlay !== 'can'} />
         </g>

@@ -88,9 +88,9 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Five DHTs side by side',
       hint: 'The same lookup in Chord, CAN, Pastry, Tapestry and Kademlia',
       load: async () => (await import('./compare/ComparePage.tsx')).ComparePage,
-      loadBeats: async () => (await import('./compare/beats.ts')).compareBeats,
+      loadKeySteps: async () => (await import('./compare/beats.ts')).compareBeats,
     },
     experiments('Measure path length, table size, failures and join cost'),
   ],
-  blank: 'overlays-new',
+  blankScenario: 'overlays-new',
 })

@@ -24,18 +24,18 @@ export const overlaySigns: readonly Sign[] = [
       <rect key={i} className={look} x={2 + 21 * i} y={5} width={18} height={22} />
     )),
     name: 'Zones',
-    means:
+    meaning:
       'A gray zone belongs to a neighbor. A dashed zone will be given to a joining node. A hatched zone has no live owner.',
   },
   {
     drawing: <Hops hops={[{ number: 2, path: 'M3 16H60', at: { x: 28, y: 16 } }]} />,
     name: 'Numbered arrows',
-    means: 'The hops that the request has taken so far.',
+    meaning: 'The hops that the request has taken so far.',
   },
   {
     drawing: digits('prefix', 2, 23, 20),
     name: 'Digits',
-    means: 'The highlighted digits are the prefix that the ID shares with the key.',
+    meaning: 'The highlighted digits are the prefix that the ID shares with the key.',
   },
   {
     drawing: (
@@ -45,12 +45,12 @@ export const overlaySigns: readonly Sign[] = [
       </>
     ),
     name: 'Ring',
-    means: 'Each shade marks the IDs with the same first digit. The dark line is the range of the leaf set.',
+    meaning: 'Each shade marks the IDs with the same first digit. The dark line is the range of the leaf set.',
   },
   {
     drawing: digits('difference', 1, 7, 4),
     name: 'Bits',
-    means:
+    meaning:
       'The bits of an ID that differ from the key are drawn filled. Together they form a binary number: the XOR distance.',
   },
   {
@@ -61,7 +61,7 @@ export const overlaySigns: readonly Sign[] = [
       </>
     ),
     name: 'Diamonds',
-    means:
+    meaning:
       'A filled diamond marks a key or a node that stores it. A hollow diamond marks a node with a pointer to the key.',
   },
 ]

@@ -39,7 +39,7 @@ export function ActionBar() {
     const faults = askingFaults(action, config)
     if (faults.length === 0) return perform(action)
     const title = `Cannot run ${action.do}()`
-    useNotices.getState().show({ kind: 'error', ofStep: true, title, lines: faultSentences(faults) })
+    useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: faultSentences(faults) })
     return false
   }
   const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length

@@ -9,5 +9,5 @@ const NO_RUNNING_LINE: Standing = new Map()
  */
 export function QuorumCode() {
   const isAtStart = useSession((session) => session.opened?.cursor === 0)
-  return isAtStart ? <CodePane standing={NO_RUNNING_LINE} /> : <CodePane />
+  return isAtStart ? <CodePane nodesAtLine={NO_RUNNING_LINE} /> : <CodePane />
 }

@@ -136,7 +136,7 @@ export function QuorumStage() {
 
   const ids = frame.addresses
   const hasCorner =
-    cast !== undefined && !cast.isCut && marks !== undefined && size !== undefined
+    cast !== undefined && !cast.isPartitioned && marks !== undefined && size !== undefined
       ? isCornerFree(marks.layout, size, shown.key)
       : false
   const hasFreeCorners = cast !== undefined && cast.top.length <= 1 && cast.sides.length === 0 && trees === undefined
@@ -179,11 +179,11 @@ export function QuorumStage() {
         ...nodeActions(id as Name, frame, config),
         ...(hold && id === shown.get?.client ? [MOVE_READ_SET] : []),
       ]}
-      holdOf={(thing) => ('grip' in thing ? hold : undefined)}
-      still={marks && <QuorumFigure marks={marks} zoom={zoom} hasGrips={hold !== undefined && !isEmbedded} />}
+      getDragBehavior={(thing) => ('grip' in thing ? hold : undefined)}
+      staticLayer={marks && <QuorumFigure marks={marks} zoom={zoom} hasGrips={hold !== undefined && !isEmbedded} />}
       messages={marks?.messages ?? []}
       zoom={zoom}
-      twin={
+      tableView={
         layers.table && (
           <QuorumTable
             frame={frame}

@@ -176,7 +176,7 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
       title: 'Check your own history',
       hint: 'Test a log of reads and writes for linearizability',
       load: async () => (await import('./history/HistoryPage.tsx')).HistoryPage,
-      ofText: async (name, text) => (await import('./history/ownHistory.ts')).addressOfText(name, text),
+      urlStateForText: async (name, text) => (await import('./history/ownHistory.ts')).addressOfText(name, text),
     },
     {
       id: 'leaders',
@@ -187,5 +187,5 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     experiments('Measure staleness and latency'),
   ],
   firstInEmbed: 'quorum-put-at-3-get-at-3',
-  blank: 'quorum-new',
+  blankScenario: 'quorum-new',
 })

@@ -22,7 +22,7 @@ const askOverlap: Asker = (step, trace) => {
   const both = read.filter((name) => acks.includes(name))
   return {
     kind: 'overlap',
-    asks: say`${theClient(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${call(`put(${get.key}, ${value})`)}?`,
+    prompt: say`${theClient(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${call(`put(${get.key}, ${value})`)}?`,
     choices: [
       ...read.map((name) => nodeChoice(name, both.includes(name))),
       { label: 'None of them', isRight: both.length === 0 },
@@ -41,7 +41,7 @@ const askStale: Asker = (step, trace) => {
   const before = last ? `The write of ${last.value} had` : 'No write had'
   return {
     kind: 'stale',
-    asks: say`${occasionOf(step, trace)} The read now returns. Is its result fresh or stale?`,
+    prompt: say`${occasionOf(step, trace)} The read now returns. Is its result fresh or stale?`,
     given: 'A read is stale if it misses a write that completed before the read began.',
     choices: [
       { label: 'Fresh', isRight: judged.fresh },

@@ -21,12 +21,13 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Quorum outlines',
-    means: 'the solid outline is the write quorum, the dashed outline is the read quorum, and their overlap is shaded',
+    meaning:
+      'the solid outline is the write quorum, the dashed outline is the read quorum, and their overlap is shaded',
   },
   {
     drawing: <circle cx="32" cy="16" r="12" fill="none" stroke="var(--ink-3)" strokeWidth="2" strokeDasharray="2 3" />,
     name: 'Dotted circle',
-    means: 'a replica that has no value for the key (NIL)',
+    meaning: 'a replica that has no value for the key (NIL)',
   },
   {
     drawing: (
@@ -37,7 +38,7 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Two values',
-    means: 'siblings: concurrent versions of the same key',
+    meaning: 'siblings: concurrent versions of the same key',
   },
   {
     drawing: (
@@ -50,14 +51,14 @@ export const quorumSigns: readonly Sign[] = [
       />
     ),
     name: 'Dashed label',
-    means: 'a hint: a write that a node stores for an unreachable replica',
+    meaning: 'a hint: a write that a node stores for an unreachable replica',
   },
   {
     drawing: (
       <path d="M30 1l4 5-4 5 4 5-4 5 4 5-4 5" fill="none" stroke="var(--fail)" strokeWidth="2" strokeLinejoin="round" />
     ),
     name: 'Zigzag line',
-    means: 'a network partition, which no message can cross',
+    meaning: 'a network partition, which no message can cross',
   },
   {
     drawing: (
@@ -71,6 +72,6 @@ export const quorumSigns: readonly Sign[] = [
       </>
     ),
     name: 'Merkle tree',
-    means: 'a tree of hashes; ≠ marks different hashes, ✓ marks equal hashes, and pale nodes were not compared',
+    meaning: 'a tree of hashes; ≠ marks different hashes, ✓ marks equal hashes, and pale nodes were not compared',
   },
 ]

@@ -94,16 +94,16 @@ function Stage({ picture }: { picture: Picture }) {
       ids={frame.addresses}
       selected={selected}
       menuOf={(name) => nodeActions(name, picture)}
-      still={
+      staticLayer={
         <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`} data-key-object>
-          <Logs picture={picture} plan={plan} about={selected} />
+          <Logs picture={picture} plan={plan} focusedServer={selected} />
           <Nodes picture={picture} plan={plan} chosen={chosen} />
           <Conditions picture={picture} plan={plan} />
         </g>
       }
       messages={messages}
       zoom={zoom}
-      twin={table && <RaftTables picture={picture} />}
+      tableView={table && <RaftTables picture={picture} />}
       layers={LAYERS}
       actions={<RaftActions picture={picture} />}
     />

@@ -16,7 +16,7 @@ export function RaftTables({ picture: { servers, frame } }: { picture: Picture }
           roleWords(seen),
           seen.s.currentTerm,
           seen.s.votedFor ?? '–',
-          seen.left ? `${seen.left.ms} ms` : seen.s.isHeld ? 'timer frozen' : '–',
+          seen.timeLeft ? `${seen.timeLeft.ms} ms` : seen.s.isHeld ? 'timer frozen' : '–',
           membersWords(seen.configuration),
           machineWords(seen.s),
         ])}

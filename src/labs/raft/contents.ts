@@ -116,5 +116,5 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     experiments('Measure election time and availability'),
   ],
   firstInEmbed: 'raft-request',
-  blank: 'raft-new',
+  blankScenario: 'raft-new',
 })

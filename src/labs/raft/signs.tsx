@@ -15,7 +15,7 @@ export const raftSigns: readonly Sign[] = [
       </g>
     ),
     name: 'Election timeout',
-    means:
+    meaning:
       'The arc shows the time left until the timeout. The leader has no election timeout, so it has a bold ring instead.',
   },
   {
@@ -23,12 +23,12 @@ export const raftSigns: readonly Sign[] = [
       <circle key={x} className={x < 30 ? styles.vote : styles.noVote} cx={x} cy={16} r={3.5} />
     )),
     name: 'Votes',
-    means: 'Each dot is one cluster member. A filled dot means that the member voted for this candidate.',
+    meaning: 'Each dot is one cluster member. A filled dot means that the member voted for this candidate.',
   },
   {
     drawing: cell('open'),
     name: 'Log entry',
-    means: 'The number is the entry’s term. The border is dashed until the server knows that the entry is committed.',
+    meaning: 'The number is the entry’s term. The border is dashed until the server knows that the entry is committed.',
   },
   {
     drawing: (
@@ -38,17 +38,17 @@ export const raftSigns: readonly Sign[] = [
       </>
     ),
     name: 'Committed entries',
-    means: 'The bar marks the entries that the server knows are committed (up to its commitIndex).',
+    meaning: 'The bar marks the entries that the server knows are committed (up to its commitIndex).',
   },
   {
     drawing: cell('deleted'),
     name: 'Deleted entry',
-    means: 'The server deleted this entry in this step, because it conflicts with the leader’s log.',
+    meaning: 'The server deleted this entry in this step, because it conflicts with the leader’s log.',
   },
   {
     drawing: <path className={styles.cut} d="M4 16h56" />,
     name: 'Network partition',
-    means:
+    meaning:
       'Messages cannot cross this line. Nodes with the same red number are in one group and can still communicate.',
   },
 ]

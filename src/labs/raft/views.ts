@@ -16,11 +16,11 @@ export const raftViews: LabViews = {
   panes: [
     { id: 'Code', label: 'Code', Content: RaftCode, kind: 'code' },
     { id: 'State', label: 'State', Content: StatePane, kind: 'state' },
-    { id: 'Checks', label: 'Invariants', Content: RaftInvariants, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: RaftInvariants, kind: 'state', showsInPresenterMode: true },
   ],
   lessons,
-  breachWords,
+  describeViolation: breachWords,
   glossary,
-  signs: raftSigns,
+  legend: raftSigns,
   ...plainLanes,
 }

@@ -62,7 +62,7 @@ export function StackStage() {
       selected={selected}
       menuTitle={(node) => machineOf(node, config) ?? String(node)}
       menuOf={(node) => nodeActions(node, picture)}
-      still={
+      staticLayer={
         <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`} data-key-object>
           <Columns picture={picture} plan={plan} extent={extent} chosen={chosen} />
           <Margins picture={picture} plan={plan} chosen={chosen} />
@@ -76,7 +76,7 @@ export function StackStage() {
         },
       }))}
       zoom={zoom * CAPSULE_ZOOM}
-      twin={table && <StackTables picture={picture} />}
+      tableView={table && <StackTables picture={picture} />}
       layers={SWITCHES}
       actions={<StackActions picture={picture} />}
     >

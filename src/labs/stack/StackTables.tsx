@@ -22,13 +22,13 @@ export function StackTables({ picture }: { picture: Picture }) {
         <PlainTable
           caption={`Effects of the crash of ${picture.failure.machine}`}
           titles={['Layer', 'Detected after', 'Failure detection', 'Lost', 'Repair', 'Recovered after']}
-          rows={costsOf(picture).map(({ layer, when, why, lost = 'nothing', mended = '–', whole = '–' }) => [
+          rows={costsOf(picture).map(({ layer, when, why, lost = 'nothing', repair = '–', recoveryTime = '–' }) => [
             TITLES[layer],
             when,
             why,
             lost,
-            mended,
-            whole,
+            repair,
+            recoveryTime,
           ])}
         />
       )}

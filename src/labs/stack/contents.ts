@@ -15,5 +15,5 @@ export const contents: LabContents = {
     },
   ],
   pages: [],
-  blank: 'stack-new',
+  blankScenario: 'stack-new',
 }

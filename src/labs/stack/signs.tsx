@@ -9,36 +9,36 @@ export const stackSigns: readonly Sign[] = [
   {
     drawing: tile('running', 'm0', 12),
     name: 'Task',
-    means: 'A map or reduce task. The CPU and memory that it uses are shown below it.',
+    meaning: 'A map or reduce task. The CPU and memory that it uses are shown below it.',
   },
   {
     drawing: tile('offered', '4', 3),
     name: 'Offer',
-    means: 'Resources of this machine that Mesos has offered to a framework.',
+    meaning: 'Resources of this machine that Mesos has offered to a framework.',
   },
   {
     drawing: tile('other', 'MPI', 3),
     name: 'Another framework',
-    means: 'Resources that another framework uses, so the job cannot have them.',
+    meaning: 'Resources that another framework uses, so the job cannot have them.',
   },
   {
     drawing: <Tile box={{ x: 20, y: 3, width: 24, height: 26 }} tone="read" wordings={['1']} />,
     name: 'Block',
-    means: 'A replica of an HDFS block. The box is filled in when the current map task reads this replica.',
+    meaning: 'A replica of an HDFS block. The box is filled in when the current map task reads this replica.',
   },
   {
     drawing: tile('held', 'rose 4', 5),
     name: 'Word count',
-    means: 'A word and its count. The box is filled in when this replica has answered the current request.',
+    meaning: 'A word and its count. The box is filled in when this replica has answered the current request.',
   },
   {
     drawing: tile('due', 'rose', 5),
     name: 'Pending replica',
-    means: 'A word count or block that belongs on this machine but has not arrived yet.',
+    meaning: 'A word count or block that belongs on this machine but has not arrived yet.',
   },
   {
     drawing: tile('again', 'm0', 12),
     name: 'Restored',
-    means: 'A new task or replica. It replaces one that was lost in a crash.',
+    meaning: 'A new task or replica. It replaces one that was lost in a crash.',
   },
 ]

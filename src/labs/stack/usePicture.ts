@@ -16,7 +16,7 @@ export function usePicture(): Picture | undefined {
   return useMemo(() => {
     if (scenario?.lab !== 'stack' || !frame || !recording) return undefined
     const config = scenario.config as StackConfig
-    const past = outagesOf(recording).filter(({ died }) => died.index <= frame.cursor)
+    const past = outagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
     return pictureOf(
       frame,
       config,

@@ -16,7 +16,7 @@ const LAYERS_PANE: Pane = {
   label: 'Layers',
   Content: LayersPane,
   kind: 'state',
-  projected: true,
+  showsInPresenterMode: true,
 }
 
 const hasCrash = ({ actions }: Scenario) => actions.some((action) => action.do === 'crash')
@@ -26,17 +26,17 @@ export const stackViews: LabViews = {
   Stage: StackStage,
   Parameters: StackParameters,
   panes: [
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', isFor: hasNoCrash },
-    { ...LAYERS_PANE, isFor: hasNoCrash },
+    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', appliesTo: hasNoCrash },
+    { ...LAYERS_PANE, appliesTo: hasNoCrash },
     // The table of crash effects needs the whole height, so the code moves to a tab.
-    { ...LAYERS_PANE, tabbed: true, isFor: hasCrash },
-    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true, isFor: hasCrash },
+    { ...LAYERS_PANE, tabbed: true, appliesTo: hasCrash },
+    { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true, appliesTo: hasCrash },
     { id: 'State', label: 'State', Content: StatePane, kind: 'state', onlyNarrow: true },
-    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, projected: true },
+    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, showsInPresenterMode: true },
   ],
   lessons,
   hasOpenEndedOperations: true,
   glossary,
-  signs: stackSigns,
+  legend: stackSigns,
   ...layerLanes,
 }

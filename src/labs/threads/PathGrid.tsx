@@ -17,7 +17,7 @@ export function PathGrid({
 }: {
   picture: Picture
 }) {
-  const ids = code.idsOf('A')
+  const ids = code.lineIdsOf('A')
   const at = (a: number, b: number) => ({
     x: LEFT + (a * WIDTH) / ids.length,
     y: TOP + HEIGHT - (b * HEIGHT) / ids.length,

@@ -50,7 +50,7 @@ export function ThreadsParameters() {
   const setup = setupOf(scenario)
   const {
     variants,
-    threads: { called, min, max },
+    threads: { noun, min, max },
   } = PROGRAMS[setup.program]
   return (
     <>
@@ -68,12 +68,12 @@ export function ThreadsParameters() {
       />
       {min < max && (
         <Stepper
-          label={called.replace(/^./, (first) => first.toUpperCase())}
-          title={`Number of ${called}`}
+          label={noun.replace(/^./, (first) => first.toUpperCase())}
+          title={`Number of ${noun}`}
           value={setup.threads}
           min={min}
           max={max}
-          onChange={(threads) => edit(called, (old) => ({ ...old, threads }))}
+          onChange={(threads) => edit(noun, (old) => ({ ...old, threads }))}
         />
       )}
       {Code.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (

@@ -81,7 +81,7 @@ function Stage({ picture }: { picture: Picture }) {
       selected={selected}
       menuTitle={(name) => `Thread ${name}`}
       menuOf={(name) => threadMenu(survey, name as string)}
-      still={
+      staticLayer={
         drawn && (
           <g transform={`scale(${drawn.zoom})`} data-key-object>
             {drawn.plan.table ? (
@@ -94,9 +94,9 @@ function Stage({ picture }: { picture: Picture }) {
       }
       messages={drawn?.messages ?? []}
       zoom={drawn?.zoom ?? 1}
-      twin={layers.table && <ThreadsTables survey={survey} />}
+      tableView={layers.table && <ThreadsTables survey={survey} />}
       layers={switches}
-      actionsStay
+      showActionsOnPhone
       actions={
         <div className={styles.bar} role="group" aria-label="Choose the next thread">
           <span>Run next:</span>

@@ -71,5 +71,5 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     { name: 'threads-challenge-deadlock', title: 'Make two philosophers deadlock', group: 'Challenges' },
   ],
   pages: [experiments('Count all interleavings of a program')],
-  blank: 'threads-new',
+  blankScenario: 'threads-new',
 })

@@ -16,19 +16,21 @@ export function ThreadsCode() {
     state: { line },
   } of picture?.survey.threads ?? [])
     if (line !== null) standing.set(line, [...(standing.get(line) ?? []), name])
-  return <CodePane standing={standing} />
+  return <CodePane nodesAtLine={standing} />
 }
 
 export function ThreadsChecks() {
   const survey = usePicture()?.survey
   if (survey === undefined) return null
   const named: Readonly<Record<string, string>> = {
-    NoDeadlock: `Deadlock: ${survey.ring.length > 1 ? 'circular wait' : 'no thread can run'}`,
+    NoDeadlock: `Deadlock: ${survey.deadlockCycle.length > 1 ? 'circular wait' : 'no thread can run'}`,
     NoLivelock: 'Livelock: all threads retry',
     NoLostUpdate: 'An update is lost',
     NoRace: `Data race on ${survey.race?.on}`,
   }
-  return <Checks hidden={foreignProperties(survey.memory.setup.program)} violatedAs={(property) => named[property]} />
+  return (
+    <Checks hidden={foreignProperties(survey.memory.setup.program)} formatViolation={(property) => named[property]} />
+  )
 }
 
 export function OrdersPane() {

@@ -12,17 +12,18 @@ export interface Picture {
   /** The thread whose line has just run. */
   readonly actor: string | undefined
   /** The memory access that this line made. */
-  readonly used: (Access & { readonly answer: Answer }) | undefined
+  readonly lastAccess: (Access & { readonly answer: Answer }) | undefined
 }
 
 export function pictureOf(frame: Frame<ThreadsState>): Picture {
   const survey = new Survey(frame)
   const { last } = frame
-  if (last?.before?.role !== 'thread' || isRoutine(last)) return { frame, survey, actor: undefined, used: undefined }
+  if (last?.before?.role !== 'thread' || isRoutine(last))
+    return { frame, survey, actor: undefined, lastAccess: undefined }
   const actor = last.node as string
   const answer = last.input as Answer | null
   const access = answer?.kind === 'answer' ? survey.code.accessOf(actor, last.before) : undefined
-  return { frame, survey, actor, used: access && { ...access, answer: answer as Answer } }
+  return { frame, survey, actor, lastAccess: access && { ...access, answer: answer as Answer } }
 }
 
 /** A step in which a thread is scheduled, with the line that it runs. */

@@ -9,13 +9,13 @@ const askResult: Asker = (step, trace) => {
   const draft = askValue(step, trace)
   const line = procedureOf(step, trace)?.lines.find(({ id }) => id === runningLine(step))
   return (
-    draft && line && { ...draft, asks: say`Thread ${node(step.node)} runs ${call(line.text)}. What is the result?` }
+    draft && line && { ...draft, prompt: say`Thread ${node(step.node)} runs ${call(line.text)}. What is the result?` }
   )
 }
 
 const askTurn: Asker = (step, trace) => ({
   kind: 'line',
-  asks: say`Thread ${node(step.node)} is scheduled next. Which line does it run?`,
+  prompt: say`Thread ${node(step.node)} is scheduled next. Which line does it run?`,
   choices: (procedureOf(step, trace)?.lines ?? []).map(({ id, text }, i) => ({
     label: `${i + 1}: ${text}`,
     line: id,

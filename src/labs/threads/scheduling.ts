@@ -22,7 +22,7 @@ function betweenLines(action: Action): boolean {
   // The new branch may not be fully recorded yet.
   const show = () => {
     const now = useSession.getState().opened
-    if (now?.recordingOn) return
+    if (now?.isRecording) return
     stop()
     if (now !== undefined) useSession.getState().goTo(endOfLine(now.recording, now.recording.stopAfter(at_step)))
   }

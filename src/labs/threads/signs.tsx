@@ -8,14 +8,14 @@ export const threadsSigns: readonly Sign[] = [
   {
     drawing: arrow(false),
     name: 'Waits for',
-    means:
+    meaning:
       'The arrow starts at a blocked thread. It points to a thread that could unblock it, such as the thread that holds the lock.',
   },
-  { drawing: arrow(true), name: 'Deadlock', means: 'A red arrow shows a wait that can never end.' },
+  { drawing: arrow(true), name: 'Deadlock', meaning: 'A red arrow shows a wait that can never end.' },
   {
     drawing: <path className={styles.waitsAt} d="M4 16H60" />,
     name: 'Blocked on',
-    means:
+    meaning:
       'The line connects a blocked thread to the object that it waits for: a lock, semaphore, condition variable or barrier.',
   },
 ]

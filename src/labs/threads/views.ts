@@ -13,11 +13,11 @@ import { ThreadsStage } from './ThreadsStage.tsx'
 export const threadsViews: LabViews = {
   Stage: ThreadsStage,
   Parameters: ThreadsParameters,
-  beside: { layers: { orders: false, trace: false } },
+  compareView: { layers: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),
   panes: [
     { id: 'Code', label: 'Code', Content: ThreadsCode, kind: 'code' },
-    { id: 'State', label: 'State', Content: StatePane, kind: 'state', isFor: hasPathGrid },
+    { id: 'State', label: 'State', Content: StatePane, kind: 'state', appliesTo: hasPathGrid },
     // On a wide screen, the code needs the height, and the figure and the code already show the same information.
     {
       id: 'State',
@@ -25,7 +25,7 @@ export const threadsViews: LabViews = {
       Content: StatePane,
       kind: 'state',
       onlyNarrow: true,
-      isFor: (scenario) => !hasPathGrid(scenario),
+      appliesTo: (scenario) => !hasPathGrid(scenario),
     },
     {
       id: 'Orders',
@@ -33,14 +33,14 @@ export const threadsViews: LabViews = {
       Content: OrdersPane,
       kind: 'state',
       onlyNarrow: true,
-      isFor: ({ goal }) => goal === undefined,
+      appliesTo: ({ goal }) => goal === undefined,
     },
-    { id: 'Checks', label: 'Invariants', Content: ThreadsChecks, kind: 'state', projected: true },
+    { id: 'Checks', label: 'Invariants', Content: ThreadsChecks, kind: 'state', showsInPresenterMode: true },
   ],
   lessons,
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true, examples: { disable: 'threads-counter-lock' } },
   glossary,
-  signs: threadsSigns,
+  legend: threadsSigns,
   lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== MEMORY),
   laneState: (frame, name) => (frame.status(name) === 'up' ? 'member' : 'down'),
   hiddenProperties: (config) => foreignProperties((config as ThreadsConfig).program),

@@ -96,7 +96,7 @@ function Stage({ scenario, config, frame }: Cloud) {
       ids={frame.addresses}
       selected={useSelectedNode()}
       menuOf={(name) => nodeActions(name, frame)}
-      still={
+      staticLayer={
         <g className={styles.figure} transform={`translate(${left} ${TOP}) scale(${zoom})`} data-key-object>
           <Headings plan={plan} shards={config.shards} />
           {!plan.isTiny && <Caches picture={picture} plan={plan} />}
@@ -107,7 +107,7 @@ function Stage({ scenario, config, frame }: Cloud) {
       }
       messages={messages}
       zoom={zoom}
-      twin={layers.table && <TiersTables picture={picture} />}
+      tableView={layers.table && <TiersTables picture={picture} />}
       layers={LAYERS}
       actions={<TiersActions config={config} />}
     />

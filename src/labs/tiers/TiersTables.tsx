@@ -21,7 +21,7 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
             <Row
               key={i}
               cells={[
-                one.asked,
+                one.target,
                 one.found ? FOUND_LABELS[one.found] : '–',
                 Math.round(one.from_ms),
                 Math.round(one.to_ms),

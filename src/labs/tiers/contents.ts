@@ -73,5 +73,5 @@ export const contents = (experiments: (hint: string) => PageEntry): LabContents 
     experiments('Measure tail latency, hit rate and load over thousands of requests'),
   ],
   firstInEmbed: 'tiers-request',
-  blank: 'tiers-new',
+  blankScenario: 'tiers-new',
 })

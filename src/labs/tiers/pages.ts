@@ -7,20 +7,20 @@ export const computedPages: readonly PageEntry[] = [
     title: 'Own or rent',
     hint: 'Compare the cost of owning and renting machines; IaaS, PaaS and SaaS',
     load: async () => (await import('./rent/RentPage.tsx')).RentPage,
-    loadBeats: async () => (await import('./rent/beats.ts')).rentBeats,
+    loadKeySteps: async () => (await import('./rent/beats.ts')).rentBeats,
   },
   {
     id: 'deluge',
     title: 'Data growth',
     hint: 'Why big data needs a cluster: data grows faster than one machine',
     load: async () => (await import('./deluge/DelugePage.tsx')).DelugePage,
-    loadBeats: async () => (await import('./deluge/beats.ts')).delugeBeats,
+    loadKeySteps: async () => (await import('./deluge/beats.ts')).delugeBeats,
   },
   {
     id: 'stacks',
     title: 'Software stacks',
     hint: 'The layers of the Hadoop and Berkeley (BDAS) stacks',
     load: async () => (await import('./stacks/StacksPage.tsx')).StacksPage,
-    loadBeats: async () => (await import('./stacks/beats.ts')).stacksBeats,
+    loadKeySteps: async () => (await import('./stacks/beats.ts')).stacksBeats,
   },
 ]

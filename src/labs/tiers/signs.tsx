@@ -9,23 +9,23 @@ export const tiersSigns: readonly Sign[] = [
   {
     drawing: [bar('answered', 4, 24), bar('longest', 18, 56)],
     name: 'Reply time',
-    means: 'The time until a shard’s reply reaches the web server. The longest bar is highlighted.',
+    meaning: 'The time until a shard’s reply reaches the web server. The longest bar is highlighted.',
   },
   {
     drawing: [bar('unused', 4, 56), bar('again', 18, 30)],
     name: 'Hedged request or retry',
-    means: 'A green dashed bar is a second request for the same data. A dotted bar is a reply that was not used.',
+    meaning: 'A green dashed bar is a second request for the same data. A dotted bar is a reply that was not used.',
   },
   {
     drawing: [bar('room', 11, 56), bar('cached', 11, 36)],
     name: 'Cache',
-    means: 'One bar per replica shows how full its cache is.',
+    meaning: 'One bar per replica shows how full its cache is.',
   },
   {
     drawing: [8, 14, 20, 26, 54].map((x) => (
       <circle key={x} className={x > 40 ? styles.longest : styles.dot} cx={x} cy={16} r={2.5} />
     )),
     name: 'Load test',
-    means: 'Each dot stands for 1% of the requests. Its position shows how long those requests took.',
+    meaning: 'Each dot stands for 1% of the requests. Its position shows how long those requests took.',
   },
 ]

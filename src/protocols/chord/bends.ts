@@ -8,11 +8,11 @@ export const bends: readonly Bend[] = [
   // If the successor's predecessor is the node itself, this mutation makes the node its own successor, forming a
   // separate ring.
   { line: 'stabilize.if', instead: { withSelf: 'if x ∈ [n, succ)' } },
-  { line: 'stabilize.adopt', canGo: true },
-  { line: 'stabilize.notify', canGo: true },
+  { line: 'stabilize.adopt', canDisable: true },
+  { line: 'stabilize.notify', canDisable: true },
   { line: 'notify.if', instead: { nilOnly: 'if pred = nil' } },
-  { line: 'notify.transfer', canGo: true },
-  { line: 'check.nil', canGo: true },
-  { line: 'left.successor', canGo: true },
-  { line: 'rectify.query', canGo: true },
+  { line: 'notify.transfer', canDisable: true },
+  { line: 'check.nil', canDisable: true },
+  { line: 'left.successor', canDisable: true },
+  { line: 'rectify.query', canDisable: true },
 ]

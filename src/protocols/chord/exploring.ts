@@ -15,7 +15,7 @@ export function exploring(scenario: Scenario, property?: string): Exploring<Chor
   const verbs = new Set(roundOf(settingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
-  return { essence: withoutNumbers, allows, may, settles: true }
+  return { canonicalState: withoutNumbers, allows, may, settles: true }
 }
 
 /** Drops the request counter, which is irrelevant once all of a node's requests are answered. */

@@ -59,7 +59,7 @@ export class FingerTracker {
     for (let distance = 1; distance < this.#size; distance *= 2) {
       const low = (predecessor - distance + this.#size) % this.#size
       const high = (id - distance + this.#size) % this.#size
-      const first = live.place(low + 1)
+      const first = live.indexAtOrAfter(low + 1)
       for (let offset = 0; offset < live.size; offset++) {
         const node = live.at(first + offset) as Id
         if (!inHalfOpen(node, low, high)) break
@@ -73,7 +73,7 @@ export class FingerTracker {
     for (let i = 0, distance = 1; i < this.#bits; i++, distance *= 2) {
       const start = (id + distance) % this.#size
       // Most entries equal the previous one and need no search.
-      if (!inHalfOpen(start, id, owner)) owner = this.#live.from(start) as Id
+      if (!inHalfOpen(start, id, owner)) owner = this.#live.atOrAfter(start) as Id
       if (table[i] !== owner) return false
     }
     return true

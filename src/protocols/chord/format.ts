@@ -16,7 +16,7 @@ export const chordFormat: ScenarioFormat = {
   schema: scenarioSchema('chord', chordConfigSchema, chordActionSchema),
   resolve: resolveIdentifiers,
   warnings: nameWarnings,
-  bends,
+  mutations: bends,
   properties: chordProperties.properties.map((property) => property.name),
   nodeCount({ config }) {
     const { nodes, virtualNodes } = config as ChordConfig

@@ -19,23 +19,23 @@ export class IdCircle {
   }
 
   has(id: Id): boolean {
-    return this.#ids[this.place(id)] === id
+    return this.#ids[this.indexAtOrAfter(id)] === id
   }
 
   add(id: Id): void {
-    const place = this.place(id)
+    const place = this.indexAtOrAfter(id)
     if (this.#ids[place] === id) return
     const isLast = place === 0 && this.size > 0 && id > (this.#ids[0] as Id)
     this.#ids.splice(isLast ? this.size : place, 0, id)
   }
 
   delete(id: Id): void {
-    const place = this.place(id)
+    const place = this.indexAtOrAfter(id)
     if (this.#ids[place] === id) this.#ids.splice(place, 1)
   }
 
   /** Returns the index of `id`, or of the first identifier after it. */
-  place(id: Id): number {
+  indexAtOrAfter(id: Id): number {
     return ownerIndex(id, this.#ids)
   }
 
@@ -46,17 +46,17 @@ export class IdCircle {
   }
 
   /** Returns `id` if it is in the set, or else the next identifier. */
-  from(id: Id): Id | undefined {
-    return this.#ids[this.place(id)]
+  atOrAfter(id: Id): Id | undefined {
+    return this.#ids[this.indexAtOrAfter(id)]
   }
 
   /** Returns the first identifier after `id`, or `id` itself if it is the only element. */
   after(id: Id): Id | undefined {
-    return this.from(id + 1)
+    return this.atOrAfter(id + 1)
   }
 
   /** Returns the last identifier before `id`, or `id` itself if it is the only element. */
   before(id: Id): Id | undefined {
-    return this.at(this.place(id) - 1)
+    return this.at(this.indexAtOrAfter(id) - 1)
   }
 }

@@ -17,7 +17,7 @@ export function isRightOwner(operation: Operation, world: LiveWorld<ChordState>)
   if (owner === null) return false
   if (world.addresses.length > SMALL && ownsByNeighbour(owner, key, world)) return true
   const ring = ringOf(world)
-  return owner === ring.members.from(key) || owner === ring.owner(key)
+  return owner === ring.members.atOrAfter(key) || owner === ring.owner(key)
 }
 
 /**
@@ -42,7 +42,7 @@ function ringOf(world: LiveWorld<ChordState>): LiveRing {
     return ring
   }
   for (const address of world.touchedSince(known.steps)) {
-    known.ring.look(address as Id, world.status(address) === 'up', world.state(address) as ChordState)
+    known.ring.updateNode(address as Id, world.status(address) === 'up', world.state(address) as ChordState)
   }
   known.steps = world.steps
   return known.ring

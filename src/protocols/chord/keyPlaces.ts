@@ -12,7 +12,7 @@ export class KeyPlaces {
   readonly #storeOf: (id: Id) => Store | undefined
   /** For each key, the number of nodes and messages that hold it. */
   readonly #copies = new Map<Id, number>()
-  readonly #missed = new Set<Id>()
+  readonly #unreachable = new Set<Id>()
   #signature = ''
 
   constructor(ring: LiveRing, storeOf: (id: Id) => Store | undefined) {
@@ -25,12 +25,12 @@ export class KeyPlaces {
   }
 
   /** Whether some key is missing from the ring member at which its lookup ends. */
-  get isMissed(): boolean {
+  get hasUnreachableKey(): boolean {
     if (this.isEmpty) return false
     const { signature } = this.#ring
-    if (signature !== this.#signature) for (const key of this.#copies.keys()) this.#find(key)
+    if (signature !== this.#signature) for (const key of this.#copies.keys()) this.#checkReachable(key)
     this.#signature = signature
-    return this.#missed.size > 0
+    return this.#unreachable.size > 0
   }
 
   /** Records that the keys of one node or message changed from `before` to `after`. */
@@ -44,17 +44,17 @@ export class KeyPlaces {
     const copies = (this.#copies.get(key) ?? 0) + more
     if (copies === 0) {
       this.#copies.delete(key)
-      this.#missed.delete(key)
+      this.#unreachable.delete(key)
     } else {
       this.#copies.set(key, copies)
-      this.#find(key)
+      this.#checkReachable(key)
     }
   }
 
-  #find(key: Id): void {
+  #checkReachable(key: Id): void {
     const owner = this.#ring.owner(key)
-    if (owner === undefined || this.#storeOf(owner)?.[key] === undefined) this.#missed.add(key)
-    else this.#missed.delete(key)
+    if (owner === undefined || this.#storeOf(owner)?.[key] === undefined) this.#unreachable.add(key)
+    else this.#unreachable.delete(key)
   }
 }
 

@@ -31,12 +31,12 @@ export class LiveRing {
   /** For each node, the members whose successor lists contain it. */
   readonly #listedBy = new Map<Id, Set<Id>>()
   readonly #best = new Map<Id, Id | null>()
-  readonly #strays = new Set<Id>()
+  readonly #irregular = new Set<Id>()
   #cutOff = 0
   /** The number of membership changes so far. */
   #changes = 0
   /** The segments that are part of a cycle, sorted by their last member. */
-  #stretches: readonly Stretch[] | undefined
+  #segments: readonly Stretch[] | undefined
   #cycles = 0
 
   /** @param nodes the live nodes. */
@@ -47,8 +47,8 @@ export class LiveRing {
     this.members = new IdCircle(members.map(([id]) => id))
     for (const [id, { successor, backups }] of members) this.pointers.set(id, { successor, backups })
     for (const [id] of members) {
-      this.#enlist(id)
-      this.#choose(id)
+      this.#indexList(id)
+      this.#updateBestSuccessor(id)
     }
   }
 
@@ -64,12 +64,12 @@ export class LiveRing {
 
   /** The number of rings. */
   get cycles(): number {
-    this.#findStretches()
+    this.#findSegments()
     return this.#cycles
   }
 
   /** Returns the first live member in a member's successor list. */
-  best(id: Id): Id | null {
+  bestSuccessor(id: Id): Id | null {
     return this.#best.get(id) ?? null
   }
 
@@ -79,9 +79,9 @@ export class LiveRing {
 
   /** Returns the ring member at or after a key, which is where a lookup around the ring ends. */
   owner(key: Id): Id | undefined {
-    const member = this.members.from(key)
-    if (member === undefined || this.#strays.size === 0) return member
-    const stretches = this.#findStretches()
+    const member = this.members.atOrAfter(key)
+    if (member === undefined || this.#irregular.size === 0) return member
+    const stretches = this.#findSegments()
     const { first, last } = stretches.find((one) => one.last >= member) ?? stretches[0] ?? {}
     if (first === undefined || last === undefined) return undefined
     return member === last || !inHalfOpen(first, member, last) ? member : first
@@ -93,7 +93,7 @@ export class LiveRing {
    * @param exceptAlone whether to ignore members that point to themselves.
    */
   isOrdered(exceptAlone: boolean): boolean {
-    const stretches = this.#findStretches()
+    const stretches = this.#findSegments()
     return stretches.every(({ last }, i) => {
       const best = this.#best.get(last)
       return best === stretches[(i + 1) % stretches.length]?.first || (exceptAlone && best === last)
@@ -102,7 +102,7 @@ export class LiveRing {
 
   /** A string that changes whenever the set of ring members changes. */
   get signature(): string {
-    const stretches = this.#findStretches().map(({ first, last }) => `${first}-${last}`)
+    const stretches = this.#findSegments().map(({ first, last }) => `${first}-${last}`)
     return `${this.#changes} ${this.#cycles} ${stretches.join(' ')}`
   }
 
@@ -110,7 +110,7 @@ export class LiveRing {
    * Records a node's current state. Returns whether its membership or its successor list changed, or undefined if
    * neither did.
    */
-  look(id: Id, isLive: boolean, now: Pointers): 'membership' | 'list' | undefined {
+  updateNode(id: Id, isLive: boolean, now: Pointers): 'membership' | 'list' | undefined {
     if (isLive !== this.live.has(id)) {
       if (isLive) this.live.add(id)
       else this.live.delete(id)
@@ -119,37 +119,37 @@ export class LiveRing {
     const isMember = isLive && now.successor !== null
     if (isMember && before !== undefined && isSame(before, now)) return undefined
     if (!isMember && before === undefined) return undefined
-    this.#stretches = undefined
-    if (before !== undefined) this.#strike(id, before)
+    this.#segments = undefined
+    if (before !== undefined) this.#unindexList(id, before)
     if (isMember) {
       this.pointers.set(id, { successor: now.successor, backups: now.backups })
-      this.#enlist(id)
+      this.#indexList(id)
     } else this.pointers.delete(id)
     if (isMember === (before !== undefined)) {
-      this.#choose(id)
+      this.#updateBestSuccessor(id)
       return 'list'
     }
-    this.#comeOrGo(id, isMember)
+    this.#updateMembership(id, isMember)
     return 'membership'
   }
 
-  #comeOrGo(id: Id, comes: boolean): void {
+  #updateMembership(id: Id, comes: boolean): void {
     this.#changes++
     if (comes) {
       this.members.add(id)
-      this.#choose(id)
+      this.#updateBestSuccessor(id)
     } else {
       this.members.delete(id)
       if (this.#best.get(id) === null) this.#cutOff--
       this.#best.delete(id)
-      this.#strays.delete(id)
+      this.#irregular.delete(id)
     }
-    for (const one of this.listedBy(id)) this.#choose(one)
+    for (const one of this.listedBy(id)) this.#updateBestSuccessor(one)
     const before = this.members.before(id)
-    if (before !== undefined) this.#compare(before)
+    if (before !== undefined) this.#updateIrregular(before)
   }
 
-  #enlist(id: Id): void {
+  #indexList(id: Id): void {
     const { successor, backups } = this.pointers.get(id) as Pointers
     for (const one of [successor as Id, ...backups]) {
       const others = this.#listedBy.get(one)
@@ -158,49 +158,49 @@ export class LiveRing {
     }
   }
 
-  #strike(id: Id, { successor, backups }: Pointers): void {
+  #unindexList(id: Id, { successor, backups }: Pointers): void {
     for (const one of [successor as Id, ...backups]) this.#listedBy.get(one)?.delete(id)
   }
 
   /** Recomputes the best successor of a member. */
-  #choose(id: Id): void {
+  #updateBestSuccessor(id: Id): void {
     const { successor, backups } = this.pointers.get(id) as Pointers
     const isMember = (one: Id) => this.pointers.has(one)
     const best = isMember(successor as Id) ? (successor as Id) : (backups.find(isMember) ?? null)
     if (this.#best.get(id) === null) this.#cutOff--
     if (best === null) this.#cutOff++
     this.#best.set(id, best)
-    this.#compare(id)
+    this.#updateIrregular(id)
   }
 
-  #compare(id: Id): void {
-    if (this.#best.get(id) === this.members.after(id)) this.#strays.delete(id)
-    else this.#strays.add(id)
+  #updateIrregular(id: Id): void {
+    if (this.#best.get(id) === this.members.after(id)) this.#irregular.delete(id)
+    else this.#irregular.add(id)
   }
 
-  #findStretches(): readonly Stretch[] {
-    this.#stretches ??= this.#cutIntoStretches()
-    return this.#stretches
+  #findSegments(): readonly Stretch[] {
+    this.#segments ??= this.#computeSegments()
+    return this.#segments
   }
 
-  #cutIntoStretches(): Stretch[] {
-    if (this.#strays.size === 0) {
+  #computeSegments(): Stretch[] {
+    if (this.#irregular.size === 0) {
       this.#cycles = this.members.size === 0 ? 0 : 1
       return []
     }
-    const ends = new IdCircle([...this.#strays].sort((a, b) => a - b))
+    const ends = new IdCircle([...this.#irregular].sort((a, b) => a - b))
     /** Maps each irregular member to the end of the segment that it points into. */
     const next = new Map(
       ends.ids.map((id) => {
-        const best = this.best(id)
-        return [id, best === null ? null : (ends.from(best) as Id)]
+        const best = this.bestSuccessor(id)
+        return [id, best === null ? null : (ends.atOrAfter(best) as Id)]
       }),
     )
     const cycles = findCycles(ends.ids, next)
     this.#cycles = cycles.length
     return cycles
       .flat()
-      .map((id) => ({ first: this.best(id) as Id, last: next.get(id) as Id }))
+      .map((id) => ({ first: this.bestSuccessor(id) as Id, last: next.get(id) as Id }))
       .sort((a, b) => a.last - b.last)
   }
 }

@@ -165,7 +165,7 @@ export function notIdeal(view: Survey): Id[] {
  */
 interface ChordProperty extends Property {
   readonly check: (view: Survey) => Verdict
-  readonly follow: (motion: RingInMotion) => Verdict
+  readonly checkIncrementally: (motion: RingInMotion) => Verdict
 }
 
 /** Builds an incremental check. Its verdict does not list the offending nodes. */
@@ -187,7 +187,7 @@ const properties: readonly ChordProperty[] = [
       'If you follow each node’s first live successor, at least one path returns to the node where it started (Zave 2017).',
     kind: 'always',
     check: ofNodes(({ ring, live }) => (ring.length > 0 ? HOLDS : { holds: false, where: live })),
-    follow: inMotion(({ ring }) => ring.cycles > 0),
+    checkIncrementally: inMotion(({ ring }) => ring.cycles > 0),
   },
   {
     name: 'AtMostOneRing',
@@ -195,7 +195,7 @@ const properties: readonly ChordProperty[] = [
     meaning: 'The successor pointers form no more than one cycle (Zave 2017).',
     kind: 'always',
     check: ofNodes(({ cycles }) => holdsUnless(cycles.slice(1).flat())),
-    follow: inMotion(({ ring }) => ring.cycles <= 1),
+    checkIncrementally: inMotion(({ ring }) => ring.cycles <= 1),
   },
   {
     name: 'OrderedRing',
@@ -204,7 +204,7 @@ const properties: readonly ChordProperty[] = [
       'On the ring, the pointer from a node to its first live successor never skips another ring member (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(disordered(view))),
-    follow: inMotion(({ ring }) => ring.isOrdered(true)),
+    checkIncrementally: inMotion(({ ring }) => ring.isOrdered(true)),
   },
   {
     name: 'ConnectedAppendages',
@@ -213,7 +213,7 @@ const properties: readonly ChordProperty[] = [
     kind: 'always',
     check: ofNodes((view) => holdsUnless(lostAppendages(view))),
     // A path that does not lead to a ring must end at a node without a live successor.
-    follow: inMotion(({ ring }) => ring.cutOff === 0),
+    checkIncrementally: inMotion(({ ring }) => ring.cutOff === 0),
   },
   {
     name: 'ValidSuccessorList',
@@ -222,7 +222,7 @@ const properties: readonly ChordProperty[] = [
       'No successor pointer skips a ring member. Also, no node’s successor list skips a live node that is in the previous node’s list (Zave 2012).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(skippingLists(view))),
-    follow: inMotion(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
+    checkIncrementally: inMotion(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
   },
   {
     name: 'OneLiveSuccessor',
@@ -230,7 +230,7 @@ const properties: readonly ChordProperty[] = [
     meaning: 'Every member’s successor list contains at least one live node (Zave 2017).',
     kind: 'always',
     check: ofNodes((view) => holdsUnless(cutOff(view))),
-    follow: inMotion(({ ring }) => ring.cutOff === 0),
+    checkIncrementally: inMotion(({ ring }) => ring.cutOff === 0),
   },
   {
     name: 'SufficientPrincipals',
@@ -240,7 +240,7 @@ const properties: readonly ChordProperty[] = [
     kind: 'eventually',
     alwaysIn: (config) => beginsWithBase(config as ChordConfig),
     check: ofNodes(baseOf),
-    follow: (motion) => (motion.ring.live.size === 0 ? NO_LIVE_NODE : movingBaseOf(motion)),
+    checkIncrementally: (motion) => (motion.ring.live.size === 0 ? NO_LIVE_NODE : movingBaseOf(motion)),
   },
   {
     name: 'EveryKeyFound',
@@ -249,7 +249,8 @@ const properties: readonly ChordProperty[] = [
     meaning: 'A lookup for any stored key ends at a node that has the key.',
     kind: 'eventually',
     check: keysFound,
-    follow: ({ hasKeys, missesKeys }) => (!hasKeys ? NO_KEYS : missesKeys ? { holds: false } : HOLDS),
+    checkIncrementally: ({ hasKeys, hasUnreachableKey }) =>
+      !hasKeys ? NO_KEYS : hasUnreachableKey ? { holds: false } : HOLDS,
   },
   {
     name: 'SuccessorsCorrect',
@@ -257,7 +258,7 @@ const properties: readonly ChordProperty[] = [
     meaning: 'Every live node’s successor is the next live node clockwise.',
     kind: 'eventually',
     check: ofNodes((view) => holdsUnless(wrongSuccessors(view))),
-    follow: inMotion(({ wrongSuccessors }) => wrongSuccessors.size === 0),
+    checkIncrementally: inMotion(({ wrongSuccessors }) => wrongSuccessors.size === 0),
   },
   {
     name: 'PredecessorsCorrect',
@@ -265,7 +266,7 @@ const properties: readonly ChordProperty[] = [
     meaning: 'Every live node’s predecessor is the next live node counterclockwise.',
     kind: 'eventually',
     check: ofNodes((view) => holdsUnless(wrongPredecessors(view))),
-    follow: inMotion(({ wrongPredecessors }) => wrongPredecessors.size === 0),
+    checkIncrementally: inMotion(({ wrongPredecessors }) => wrongPredecessors.size === 0),
   },
   {
     name: 'Ideal',
@@ -276,7 +277,7 @@ const properties: readonly ChordProperty[] = [
     restored: onIdealRestored,
     lost: onIdealLost,
     check: ofNodes((view) => holdsUnless(notIdeal(view))),
-    follow: inMotion(({ hasWrongPointers }) => !hasWrongPointers),
+    checkIncrementally: inMotion(({ hasWrongPointers }) => !hasWrongPointers),
   },
   {
     name: 'FingersCorrect',
@@ -287,7 +288,7 @@ const properties: readonly ChordProperty[] = [
     restored: onFingersRestored,
     lost: onFingersLost,
     check: ofNodes(fingersCorrect),
-    follow: (motion) => (motion.fingers === undefined ? UNDECIDED : followFingers(motion)),
+    checkIncrementally: (motion) => (motion.fingers === undefined ? UNDECIDED : followFingers(motion)),
   },
 ]
 
@@ -297,8 +298,8 @@ export const chordProperties = propertySuite<ChordState, Survey>(survey, propert
     sent: (message) => motion.sent(message as ChordMessage),
     ended: (message) => motion.ended(message as ChordMessage),
     verdicts() {
-      motion.keepUp()
-      return properties.map(({ follow }) => follow(motion))
+      motion.update()
+      return properties.map(({ checkIncrementally }) => checkIncrementally(motion))
     },
   }
 })

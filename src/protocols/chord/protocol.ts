@@ -40,7 +40,7 @@ export const chord: ChordProtocol = {
   fieldLabels,
   listing: (scenario) => listing(settingsOf(scenario), usesOf(scenario.actions)),
   parameters,
-  behaviour(scenario) {
+  behavior(scenario) {
     const settings = settingsOf(scenario)
     let role = chordNode(settings)
     if (settings.periods !== undefined) role = withAwaitedMaintenance(role)
@@ -51,18 +51,18 @@ export const chord: ChordProtocol = {
       spawn: (_, { do: verb }) => (verb === 'join' || verb === 'create' ? emptyState() : undefined),
     }
   },
-  population: (scenario, workload) => population(scenario.config as ChordConfig, workload),
-  *opening(scenario, world) {
+  initialNodes: (scenario, workload) => population(scenario.config as ChordConfig, workload),
+  *startupInstructions(scenario, world) {
     if (settingsOf(scenario).periods === undefined) return
     for (const node of world.addresses) yield { do: 'command', node, command: { do: 'start' } }
   },
   instructions: (action, world, scenario) => instructions(action as unknown as ChordAction, world, scenario),
-  objections: (action, world) => objections(action, world, (n) => n.successor !== null, 'ring'),
+  checkPreconditions: (action, world) => objections(action, world, (n) => n.successor !== null, 'ring'),
   skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.successor !== null),
-  judge: (operation, world) => ({ ok: isRightOwner(operation, world) }),
+  evaluateResult: (operation, world) => ({ ok: isRightOwner(operation, world) }),
   label,
-  lossMeans,
-  exploring,
+  explainLoss: lossMeans,
+  modelCheckSpec: exploring,
   stuck(world, scenario) {
     const config = scenario.config as ChordConfig
     const onCommand = { ...scenario, config: { ...config, maintenance: 'manual' } }

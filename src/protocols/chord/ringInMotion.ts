@@ -57,7 +57,7 @@ export class RingInMotion {
     const config = world.config as ChordConfig | undefined
     this.fingers = config && new FingerTracker(world, this.ring.live, config.bits)
     this.#keys = new KeyPlaces(this.ring, (id) => this.#seen.get(id)?.state.keys)
-    this.#follow(world.addresses as readonly Id[])
+    this.#applyChanges(world.addresses as readonly Id[])
     for (const message of world.messagesInFlight()) this.sent(message as ChordMessage)
   }
 
@@ -72,21 +72,21 @@ export class RingInMotion {
   }
 
   /** Processes the nodes that have taken a step since the last update. */
-  keepUp(): void {
+  update(): void {
     const touched = this.#world.touchedSince(this.#steps) as Iterable<Id>
     this.#steps = this.#world.steps
     let moved: Id[] | undefined
     for (const id of touched) {
-      if (!this.#hasMoved(id)) continue
+      if (!this.#hasRelevantChange(id)) continue
       moved ??= []
       moved.push(id)
     }
-    if (moved !== undefined) this.#follow(moved)
+    if (moved !== undefined) this.#applyChanges(moved)
     this.fingers?.update(touched)
   }
 
   /** Whether a node's liveness, pointers or keys have changed. Most steps change only its pending requests. */
-  #hasMoved(id: Id): boolean {
+  #hasRelevantChange(id: Id): boolean {
     const before = this.#seen.get(id)
     const state = this.#world.state(id) as ChordState
     const isLive = this.#world.status(id) === 'up'
@@ -99,8 +99,8 @@ export class RingInMotion {
   }
 
   /** Whether some key is missing from the node at which its lookup ends. */
-  get missesKeys(): boolean {
-    return this.#keys.isMissed
+  get hasUnreachableKey(): boolean {
+    return this.#keys.hasUnreachableKey
   }
 
   /** Whether a successor list skips a live node that is in the list of a node directly before it. */
@@ -120,7 +120,7 @@ export class RingInMotion {
     return this.#base.size > this.listLength
   }
 
-  #follow(touched: Iterable<Id>): void {
+  #applyChanges(touched: Iterable<Id>): void {
     const isFirst = this.#seen.size === 0
     const stores: (readonly [Store, Store])[] = []
     /** The nodes whose pointers may have become wrong or correct. */
@@ -137,9 +137,9 @@ export class RingInMotion {
       this.#count(before, -1)
       this.#count(now, 1)
       pointing.add(id)
-      const change = this.ring.look(id, now.isLive, now.state)
+      const change = this.ring.updateNode(id, now.isLive, now.state)
       if (change !== undefined || isFirst) listing.push(id)
-      if (now.isLive !== before.isLive && !isFirst) this.#addNeighbours(id, pointing)
+      if (now.isLive !== before.isLive && !isFirst) this.#addNeighbors(id, pointing)
     }
     for (const [before, now] of stores) this.#keys.replace(before, now)
     for (const id of pointing) this.#comparePointers(id)
@@ -157,9 +157,9 @@ export class RingInMotion {
   }
 
   /** Adds the neighbors of a node that has appeared or disappeared, because their correct pointers have changed. */
-  #addNeighbours(id: Id, to: Set<Id>): void {
+  #addNeighbors(id: Id, to: Set<Id>): void {
     const { live } = this.ring
-    const place = live.place(id)
+    const place = live.indexAtOrAfter(id)
     for (let i = -Math.min(this.listLength, live.size); i <= 1; i++) {
       const neighbour = live.at(place + i)
       if (neighbour !== undefined) to.add(neighbour)
@@ -169,7 +169,7 @@ export class RingInMotion {
   #comparePointers(id: Id): void {
     const { live } = this.ring
     const { state, isLive } = this.#seen.get(id) as Seen
-    const place = live.place(id)
+    const place = live.indexAtOrAfter(id)
     const isAlone = live.size === 1 && state.predecessor === null
     put(this.wrongSuccessors, id, isLive && state.successor !== live.at(place + 1))
     put(this.wrongPredecessors, id, isLive && !isAlone && state.predecessor !== live.at(place - 1))
@@ -183,12 +183,12 @@ export class RingInMotion {
     for (const id of changed) for (const one of ring.listedBy(id)) knowing.add(one)
     for (const id of knowing) put(this.#knowSkipped, id, this.#knowsSkipped(id))
     if (this.listLength <= 1) return
-    if (!this.hasBase || changed.some((id) => this.#harmsBase(id))) this.#base = this.#findBase()
+    if (!this.hasBase || changed.some((id) => this.#invalidatesBase(id))) this.#base = this.#findBase()
   }
 
   #knowsSkipped(id: Id): boolean {
     const { pointers } = this.ring
-    const best = this.ring.best(id)
+    const best = this.ring.bestSuccessor(id)
     if (best === null) return false
     const list = [best, ...successorsOf(pointers.get(best) as Pointers)]
     const known = successorsOf(pointers.get(id) as Pointers)
@@ -196,7 +196,7 @@ export class RingInMotion {
   }
 
   /** Whether a node was in the base and is no longer a member, or its list skips a node of the base. */
-  #harmsBase(id: Id): boolean {
+  #invalidatesBase(id: Id): boolean {
     const pointers = this.ring.pointers.get(id)
     if (pointers === undefined) return this.#base.has(id)
     return successorsOf(pointers).some((entry, i, list) => {

@@ -116,7 +116,7 @@ function membershipFaults(action: Fields, index: number, { present, down, joined
     for (const id of moving) {
       present.add(id)
       if (action.do === 'join') joined.add(id)
-      down.comesBack(id)
+      down.markUp(id)
     }
   } else if (DEPARTURES.includes(action.do)) {
     for (const id of moving) {

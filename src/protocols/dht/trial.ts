@@ -27,7 +27,7 @@ export function trialOf<S, M, T, C>(
       forgetRequests(state)
       return [address, state] as const
     })
-    const run = new Run({ ...protocol, population: () => population }, {
+    const run = new Run({ ...protocol, initialNodes: () => population }, {
       ...scenario,
       actions,
       network: { latency_ms: scenario.network.latency_ms, loss: 0, duplication: 0 },

@@ -4,10 +4,10 @@ import type { Bend } from '../../engine/scenario/bends.ts'
 export const bends: readonly Bend[] = [
   // Without the barrier, a reducer uses only the outputs that exist so far, and finishes before the other map tasks.
   { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' } },
-  { line: 'map.finish', canGo: true },
+  { line: 'map.finish', canDisable: true },
   // A combiner is a partial reduce. An average of averages is neither the overall average nor the sum.
   { line: 'map.combine', instead: { average: 'average the values of each key' } },
-  { line: 'reduce.sort', canGo: true },
-  { line: 'tick.rerun', canGo: true },
-  { line: 'store.forward', canGo: true },
+  { line: 'reduce.sort', canDisable: true },
+  { line: 'tick.rerun', canDisable: true },
+  { line: 'store.forward', canDisable: true },
 ]

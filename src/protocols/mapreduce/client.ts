@@ -137,7 +137,7 @@ function writeGoesOn(c: ClientState, settings: Settings, ctx: MapReduceContext):
 function submit(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
   c.phase = 'submitting'
   ctx.send(MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })
-  c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.wait(0), 'foreground')
+  c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
   ctx.explain?.({ line: 'submit.job', value: 'job', sends: say`submits the job to the ${node(MASTER)}` })
 }
 

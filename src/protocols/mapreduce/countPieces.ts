@@ -41,15 +41,15 @@ export class FarThread<T, R> {
     this.#send = send
   }
 
-  readonly work = (task: T): Promise<R> =>
+  readonly request = (task: T): Promise<R> =>
     new Promise((resolve, reject) => {
       this.#waiting.push({ resolve, reject })
       this.#send(task)
     })
 
-  readonly hear = (done: R): void => this.#waiting.shift()?.resolve(done)
+  readonly onReply = (done: R): void => this.#waiting.shift()?.resolve(done)
 
-  readonly fail = (error: unknown): void => {
+  readonly onError = (error: unknown): void => {
     for (const { reject } of this.#waiting.splice(0)) reject(error)
   }
 }
@@ -156,24 +156,24 @@ export async function overPieces<R>(
 
 /** Counts the words of one chunk at a time. */
 export class PieceCounter {
-  readonly #standing = new WordTable()
-  readonly #plain = new WordTable()
+  readonly #rawWords = new WordTable()
+  readonly #plainWords = new WordTable()
   #spent: TableData | undefined
 
   /** @param spent the buffers of a table that is no longer needed, for reuse. */
   count(piece: Piece, how: How, spent?: TableData): TableData {
     if (how.words !== 'plain') {
-      this.#standing.count(piece, how)
-      return this.#standing.take(spent)
+      this.#rawWords.count(piece, how)
+      return this.#rawWords.take(spent)
     }
     // All spellings of a word within one split form a single pair, so normalize and merge the words of each split
     // separately.
     for (const part of partsOf(piece, how)) {
-      this.#standing.count(part, how)
-      this.#spent = this.#standing.take(this.#spent)
-      this.#plain.addPlain(this.#spent)
+      this.#rawWords.count(part, how)
+      this.#spent = this.#rawWords.take(this.#spent)
+      this.#plainWords.addPlain(this.#spent)
     }
-    return this.#plain.take(spent)
+    return this.#plainWords.take(spent)
   }
 }
 

@@ -32,14 +32,14 @@ export function exploring({ config }: Scenario): Exploring<MapReduceState, MapRe
   const settings = settingsOf(config as MapReduceConfig)
   return {
     // Users' operations matter only in scenarios without a job.
-    forgetsOperations: !settings.hdfsAlone,
-    timing: ({ kind }) => TIMINGS[kind] ?? 'timeout',
-    isSign: ({ kind }) => SIGNS.has(kind),
-    essence: (state) => essence(state, settings),
+    ignoresOperations: !settings.isHdfsOnly,
+    classifyTimer: ({ kind }) => TIMINGS[kind] ?? 'timeout',
+    isHeartbeat: ({ kind }) => SIGNS.has(kind),
+    canonicalState: (state) => essence(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
     rules: [
       'The model checker crashes only workers. It does not limit the number of heartbeats.',
-      ...(settings.hdfsAlone
+      ...(settings.isHdfsOnly
         ? []
         : ['The model checker does not run re-replication, so it does not check that lost replicas are replaced.']),
     ],

@@ -23,7 +23,7 @@ type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'b
 export const mapReduceFormat: ScenarioFormat = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
   properties: mapReduceProperties.properties.map((property) => property.name),
-  bends,
+  mutations: bends,
   files(scenario: Scenario) {
     const { input } = scenario.config as MapReduceConfig
     return input !== undefined && 'file' in input ? [input.file] : []

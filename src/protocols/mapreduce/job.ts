@@ -60,7 +60,7 @@ export function startJob(
     reduceTicks: { sum: 0, count: 0 },
     version: 0,
     tries: 0,
-    timer: ctx.setTimer({ kind: 'noAnswer' }, settings.wait(0), 'foreground'),
+    timer: ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground'),
   }
   ctx.explain?.({
     line: 'run.splits',
@@ -154,7 +154,7 @@ export function endJob(
   }
   ctx.reply(job.operation, { state: job.phase })
   ctx.send(CLIENT, { kind: 'jobEnded', run: job.run, why })
-  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.wait(0), 'foreground')
+  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
   ctx.announce?.({
     line: 'done.end',
     value: job.phase,

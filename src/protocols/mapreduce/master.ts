@@ -192,5 +192,5 @@ function noAnswer(m: MasterState, job: Job, settings: Settings, ctx: MapReduceCo
     ctx.send(CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
     ctx.explain?.({ sends: say`tells the ${node(CLIENT)} again that the job has ended` })
   }
-  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.wait(0), 'foreground')
+  job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
 }

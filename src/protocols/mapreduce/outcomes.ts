@@ -164,7 +164,7 @@ export function workerLost(
     const record = found?.attempts[attempt]
     if (found === undefined || record === undefined) continue
     end(m, record, id, 'lost', ctx)
-    if (lines.runsAgain && waitAgain(job, kind, task)) again.push(found.id)
+    if (lines.reexecutesTasks && waitAgain(job, kind, task)) again.push(found.id)
   }
   ctx.announce?.({
     line: 'tick.lost',
@@ -175,7 +175,7 @@ export function workerLost(
       : say`The ${node(ctx.self)} learns that ${change(`worker ${name} has restarted`)}`,
     milestone: milestones.workerFailed(name),
   })
-  if (lines.runsAgain) again.push(...runLostMapsAgain(m, job, ctx))
+  if (lines.reexecutesTasks) again.push(...runLostMapsAgain(m, job, ctx))
   if (again.length === 0) return
   ctx.explain?.({
     line: 'tick.rerun',

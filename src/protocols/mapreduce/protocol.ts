@@ -53,10 +53,10 @@ export const mapreduce: MapReduceProtocol = {
   fieldLabels,
   skipsAction,
   monitors,
-  exploring,
+  modelCheckSpec: exploring,
   listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : LISTING),
   parameters,
-  behaviour: (scenario) => {
+  behavior: (scenario) => {
     const settings = settingsOf(scenario.config as MapReduceConfig, codeOf(scenario))
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
     const roles: Readonly<Record<string, AnyRole>> = {
@@ -74,10 +74,10 @@ export const mapreduce: MapReduceProtocol = {
         message.kind === 'heartbeat' && message.blocks !== undefined && message.isBack !== true,
     }
   },
-  population: (scenario) => population(scenario.config as MapReduceConfig, scenario.files),
+  initialNodes: (scenario) => population(scenario.config as MapReduceConfig, scenario.files),
   // With a job, datanodes send heartbeats in response to the master's pings. Without a job, they must start their own
   // timers.
-  opening: ({ config }) => {
+  startupInstructions: ({ config }) => {
     const { input, workers } = config as MapReduceConfig
     if (input !== undefined) return []
     return workersOf({ workers }).map(({ name }) => ({ do: 'command', node: name, command: { do: 'beat' } }))
@@ -106,16 +106,16 @@ export const mapreduce: MapReduceProtocol = {
         return [{ do: 'command', node: NAMENODE, command: { do: 'rebalance' } }]
     }
   },
-  objections,
-  isLater: ({ kind }) => kind === 'mapped',
-  unfinished: (world) => {
+  checkPreconditions: objections,
+  isTimerAddedAfterRelease: ({ kind }) => kind === 'mapped',
+  hasUnfinishedWork: (world) => {
     const cluster = clusterOf(world)
     return (world.status(MASTER) === 'up' && isRunning(cluster)) || isMaintenancePending(world, cluster)
   },
   whenSettled: startMaintenanceOnDemand,
-  givesUp: isRepairBlocked,
+  shouldStopWaiting: isRepairBlocked,
   stuck,
-  ownFault,
+  userCodeFailure: ownFault,
   label,
   result,
 }

@@ -141,7 +141,7 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
       const reducer = a.id
       a.fetching = { map, attempt, worker }
       ctx.send(worker, { kind: 'fetch', map, attempt, partition: a.task, reducer })
-      a.timer = ctx.setTimer({ kind: 'noPiece', attempt: reducer }, settings.wait(bytes), 'foreground')
+      a.timer = ctx.setTimer({ kind: 'noPiece', attempt: reducer }, settings.replyTimeout(bytes), 'foreground')
       ctx.explain?.({
         line: 'reduce.fetch',
         value: `m${map} on ${worker}`,
@@ -154,7 +154,7 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
     ctx.explain?.({
       says: say`It reads ${change(localPieces.length === 1 ? briefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
     })
-  const needed = settings.lines.beginsEarly ? 1 : a.sources.length
+  const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
   a.phase = 'sorting'
   const bytes = a.pieces.reduce((sum, piece) => sum + piece.bytes, 0)

@@ -49,7 +49,7 @@ function giveMaps(m: MasterState, job: Job, ctx: MapReduceContext): Assigned[] {
 export function mayReduce(job: Job, { slowstart, lines }: Settings): boolean {
   // Once some reducers have started, a re-executed map task does not block the remaining reducers.
   const haveBegun = job.waitingReduces.length < job.reduces.length
-  return haveBegun || job.mapsDone >= (lines.beginsEarly ? 1 : Math.ceil(slowstart * job.maps.length))
+  return haveBegun || job.mapsDone >= (lines.skipsBarrier ? 1 : Math.ceil(slowstart * job.maps.length))
 }
 
 function giveReduces(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContext): Assigned[] {

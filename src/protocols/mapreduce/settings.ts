@@ -25,14 +25,14 @@ export interface Settings {
   /** The number of consecutive heartbeats that a node may miss before it is marked dead. */
   readonly patience: number
   /** Returns the timeout for a request that carries `bytes` of data over `hops` hops. */
-  wait(bytes: number, hops?: number): Microseconds
+  replyTimeout(bytes: number, hops?: number): Microseconds
   /** Returns the time to map `bytes` on a worker of this speed. */
   mapTime(bytes: number, speed: number): Microseconds
   /** Returns the time to sort and reduce `bytes` on a worker of this speed. */
   reduceTime(bytes: number, speed: number): Microseconds
   /** Returns the transit time of a message: the network delay plus the time to transfer its data at `net_mb_s`. */
   transit(message: MapReduceMessage, network: Transit, from: Address, to: Address): Microseconds
-  readonly hdfsAlone: boolean
+  readonly isHdfsOnly: boolean
   /**
    * Whether block reports and re-replication run from the start. In the MapReduce lab's jobs, they start on demand
    * (`startMaintenanceOnDemand`).
@@ -43,10 +43,10 @@ export interface Settings {
   /** The effects of the pseudocode lines that the user can disable or replace. */
   readonly lines: {
     /** Whether a reducer proceeds with the output of only one map task. */
-    readonly beginsEarly: boolean
+    readonly skipsBarrier: boolean
     readonly finishesRecords: boolean
     readonly sorts: boolean
-    readonly runsAgain: boolean
+    readonly reexecutesTasks: boolean
     readonly forwards: boolean
   }
 }
@@ -89,7 +89,7 @@ export function settingsOf(config: MapReduceConfig, code = codeOf({})): Settings
     speculative: config.speculative,
     heartbeat_us: fromSeconds(config.heartbeat_s),
     patience: Math.max(1, Math.ceil(config.timeout_s / config.heartbeat_s)),
-    wait: (bytes, hops = 1) => hops * (timeout_us + 2 * transfer_us(bytes)),
+    replyTimeout: (bytes, hops = 1) => hops * (timeout_us + 2 * transfer_us(bytes)),
     mapTime: (bytes, speed) => work_us(bytes / read_mb_s + bytes / map_mb_s, speed),
     reduceTime: (bytes, speed) => work_us(bytes / reduce_mb_s, speed),
     transit(message, network, from, to) {
@@ -106,14 +106,14 @@ export function settingsOf(config: MapReduceConfig, code = codeOf({})): Settings
       const isMove = message.kind === 'replica' && message.moves === true
       return delay_us + (isMove ? Math.ceil(bytes / Math.min(net_mb_s, BALANCER_mb_s)) : transfer_us(bytes))
     },
-    hdfsAlone,
+    isHdfsOnly: hdfsAlone,
     keepsBlocks: hdfsAlone,
     placesTasks: true,
     lines: {
-      beginsEarly: code.formOf('schedule.barrier') === 'early',
+      skipsBarrier: code.formOf('schedule.barrier') === 'early',
       finishesRecords: code.has('map.finish'),
       sorts: code.has('reduce.sort'),
-      runsAgain: code.has('tick.rerun'),
+      reexecutesTasks: code.has('tick.rerun'),
       forwards: code.has('store.forward'),
     },
   }

@@ -95,7 +95,7 @@ export class WordTable {
         if (++at === end) break
         byte = bytes[at] as number
       } while (byte > SPACE || !isBetweenWords(byte))
-      this.#add(this.#placeOf(bytes, start, at - start, hash, low, high), 1, 1, split, split)
+      this.#add(this.#findOrInsert(bytes, start, at - start, hash, low, high), 1, 1, split, split)
     }
     return at
   }
@@ -108,7 +108,7 @@ export class WordTable {
       const length = field(at + LENGTH)
       if (length === 0) continue
       const hash = hashOf(letters, start, length)
-      const place = this.#placeOf(letters, start, length, hash, field(at + LOW), field(at + HIGH))
+      const place = this.#findOrInsert(letters, start, length, hash, field(at + LOW), field(at + HIGH))
       this.#add(place, field(at + COUNT), field(at + SPLITS), field(at + FIRST), field(at + LAST))
     }
     this.#lines += lines
@@ -123,7 +123,7 @@ export class WordTable {
       if (length === 0) continue
       const [count, split] = [records[at + COUNT] as number, records[at + FIRST] as number]
       for (const word of plainWords(decoder.decode(letters.subarray(start, start + length)))) {
-        this.#add(this.#placeOfWord(encoder.encode(word)), count, 1, split, split)
+        this.#add(this.#findOrInsertWord(encoder.encode(word)), count, 1, split, split)
       }
     }
     this.#lines += lines
@@ -140,7 +140,7 @@ export class WordTable {
 
   /** Returns the most frequent words with their counts. Ties are sorted by the words' bytes. */
   top(most: number): [string, number][] {
-    const places = [...this.#places()]
+    const places = [...this.#usedSlots()]
     const counts = Int32Array.from(places, (place) => this.#field(place, COUNT)).sort()
     const least = counts[Math.max(0, counts.length - most)] ?? 0
     const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
@@ -155,7 +155,7 @@ export class WordTable {
   /** Returns Hadoop's counters for the whole job. */
   counters(splits: number, reducers: number) {
     let [words, written, pairs, inFiles, bytes] = [0, 0, 0, splits * reducers * EMPTY_FILE_BYTES, 0]
-    for (const place of this.#places()) {
+    for (const place of this.#usedSlots()) {
       // Only the key's length is needed to compute the size of a pair.
       const pair: Pair = [{ length: this.#field(place, LENGTH) } as Bytes, 1]
       const [count, ofSplits] = [this.#field(place, COUNT), this.#field(place, SPLITS)]
@@ -179,7 +179,7 @@ export class WordTable {
     }
   }
 
-  *#places(): Generator<number> {
+  *#usedSlots(): Generator<number> {
     for (let place = 0; place < this.#records.length; place += FIELDS) {
       if (this.#records[place + LENGTH] !== 0) yield place
     }
@@ -204,7 +204,7 @@ export class WordTable {
   }
 
   /** Returns the offset of a word's record, and creates the record if it does not exist. */
-  #placeOf(bytes: Uint8Array, start: number, length: number, hash: number, low: number, high: number): number {
+  #findOrInsert(bytes: Uint8Array, start: number, length: number, hash: number, low: number, high: number): number {
     const records = this.#records
     let place = placeFor(hash, records)
     for (; records[place + LENGTH] !== 0; place = (place + FIELDS) & (records.length - 1)) {
@@ -213,8 +213,8 @@ export class WordTable {
       if (length <= ENDING || this.#hasLetters(records[place + START] as number, bytes, start, length)) return place
     }
     if (this.#words * 2 * FIELDS >= records.length) {
-      this.#spread()
-      return this.#placeOf(bytes, start, length, hash, low, high)
+      this.#grow()
+      return this.#findOrInsert(bytes, start, length, hash, low, high)
     }
     this.#words++
     this.#letters = withRoom(this.#letters, this.#lettersUsed + length)
@@ -227,13 +227,13 @@ export class WordTable {
     return place
   }
 
-  #placeOfWord(word: Uint8Array): number {
+  #findOrInsertWord(word: Uint8Array): number {
     let [low, high] = [0, 0]
     for (const byte of word.subarray(-ENDING)) {
       high = (high << 8) | (low >>> 24)
       low = (low << 8) | byte
     }
-    return this.#placeOf(word, 0, word.length, hashOf(word, 0, word.length), low, high)
+    return this.#findOrInsert(word, 0, word.length, hashOf(word, 0, word.length), low, high)
   }
 
   #hasLetters(known: number, bytes: Uint8Array, start: number, length: number): boolean {
@@ -243,9 +243,9 @@ export class WordTable {
   }
 
   /** Doubles the capacity and rehashes all words. */
-  #spread(): void {
+  #grow(): void {
     const records = new Int32Array(this.#records.length * 2)
-    for (const old of this.#places()) {
+    for (const old of this.#usedSlots()) {
       const hash = hashOf(this.#letters, this.#field(old, START), this.#field(old, LENGTH))
       let place = placeFor(hash, records)
       while (records[place + LENGTH] !== 0) place = (place + FIELDS) & (records.length - 1)

@@ -153,14 +153,14 @@ export function worker(settings: Settings): Role<WorkerState, MapReduceMessage, 
       w.registrations = 0
       forgetTasks(w)
       ctx.explain?.({
-        says: settings.hdfsAlone
+        says: settings.isHdfsOnly
           ? say`Datanode ${node(ctx.self)} ${change('recovers')}, and its blocks are still on its disk`
           : say`Worker ${node(ctx.self)} recovers with its HDFS blocks, but ${change('has lost its tasks and map output')}`,
       })
       forgetUsers(w, ctx)
       if (settings.keepsBlocks || w.reportsBlocks) beat(w, true, settings, ctx)
       else ctx.send(NAMENODE, { kind: 'heartbeat' })
-      if (!settings.hdfsAlone) register(w, settings, ctx)
+      if (!settings.isHdfsOnly) register(w, settings, ctx)
     },
   }
 }
@@ -185,7 +185,7 @@ function register(w: WorkerState, settings: Settings, ctx: MapReduceContext): vo
 /** Restarts the timer that waits for the master's next message. */
 function watch(w: WorkerState, settings: Settings, ctx: MapReduceContext): void {
   if (w.watchdog !== null) ctx.cancelTimer(w.watchdog)
-  const silence_us = settings.wait(0) + 2 * settings.heartbeat_us
+  const silence_us = settings.replyTimeout(0) + 2 * settings.heartbeat_us
   w.watchdog = ctx.setTimer({ kind: 'silence' }, silence_us, 'background')
 }
 

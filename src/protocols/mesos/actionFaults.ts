@@ -19,7 +19,7 @@ export function actionFaults(document: Fields, cast: Cast, sound: Sound): Fault[
   actions.forEach((action, i) => {
     const path = ['actions', i]
     if (!sound(path)) {
-      cast.incomplete = true
+      cast.isIncomplete = true
       return
     }
     if (action.at_step !== undefined) later.push([action, path])
@@ -32,37 +32,37 @@ export function actionFaults(document: Fields, cast: Cast, sound: Sound): Fault[
 
 /** Validates an action against the current cluster membership, then applies the action's changes to that membership. */
 function faultsOf(action: Fields, path: Path, cast: Cast, down: DownNodes): Fault[] {
-  const there = (name: unknown) => (cast.isThere(name) ? cast.roleOf(name) : undefined)
+  const there = (name: unknown) => (cast.isPresent(name) ? cast.roleOf(name) : undefined)
   const faults = [...entranceOf(action, path, cast), ...namesIn(action, path, cast, there)]
   const { do: verb, node } = action
   if (verb === 'crash' || verb === 'fail') down.crash(node)
   // Which master is the leader at that time is known only during the run.
   else if (verb === 'failMaster') down.crashSomeOf(cast.masters)
   else if (verb === 'recover' && faults.length === 0) faults.push(...down.recover(node, [...path, 'node']))
-  else if (verb === 'removeAgent' || verb === 'removeFramework') cast.leave(action.agent ?? action.framework)
+  else if (verb === 'removeAgent' || verb === 'removeFramework') cast.removeNode(action.agent ?? action.framework)
   return faults
 }
 
 /** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
 function entranceOf(action: Fields, path: Path, cast: Cast): Fault[] {
   if (action.do === 'addAgent') {
-    return cast.enter((action.agent as Fields).name, 'agent', [...path, 'agent', 'name'])
+    return cast.addNode((action.agent as Fields).name, 'agent', [...path, 'agent', 'name'])
   }
   if (action.do === 'addFramework') {
     const framework = action.framework as Fields
     return [
-      ...cast.enter(framework.name, 'framework', [...path, 'framework', 'name']),
-      ...cast.enterTasks(framework, [...path, 'framework']),
+      ...cast.addNode(framework.name, 'framework', [...path, 'framework', 'name']),
+      ...cast.addTasks(framework, [...path, 'framework']),
     ]
   }
-  return action.do === 'submit' ? cast.enterTask(action.framework, action.task as Fields, [...path, 'task']) : []
+  return action.do === 'submit' ? cast.addTask(action.framework, action.task as Fields, [...path, 'task']) : []
 }
 
 type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined
 
 /** Checks that every name in an action refers to a node of the right kind. */
 function namesIn(action: Fields, path: Path, cast: Cast, roleOf: RoleOf): Fault[] {
-  if (cast.incomplete) return []
+  if (cast.isIncomplete) return []
   const wordsFor = (name: unknown, role: 'agent' | 'framework' | 'node'): string | undefined => {
     const found = roleOf(name)
     const isNode = found !== undefined || cast.masters.includes(name as string)
@@ -84,6 +84,6 @@ function namesIn(action: Fields, path: Path, cast: Cast, roleOf: RoleOf): Fault[
     ...listAt(action, 'launches').flatMap(({ agent }, i) => demand(agent, 'agent', ['launches', i, 'agent'])),
     ...agents.flatMap((agent, i) => demand(agent, 'agent', ['agents', i])),
     ...groupFaults(groups, [...path, 'groups'], (name) => wordsFor(name, 'node'), cast.namesOf('node')),
-    ...(task === undefined ? [] : cast.unknownAgents(task.prefers, [...path, 'task', 'prefers'])),
+    ...(task === undefined ? [] : cast.validateAgentNames(task.prefers, [...path, 'task', 'prefers'])),
   ]
 }

@@ -3,31 +3,31 @@ import type { Bend, Code } from '../../engine/scenario/bends.ts'
 /** The lines of the Mesos listing that a scenario can disable or replace. */
 export const bends: readonly Bend[] = [
   { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
-  { line: 'accept.book', canGo: true },
-  { line: 'decline.back', canGo: true },
+  { line: 'accept.book', canDisable: true },
+  { line: 'decline.back', canDisable: true },
   { line: 'decline.filter', instead: { forever: 'never offer them to f again' } },
-  { line: 'status.free', canGo: true },
-  { line: 'update.requeue', canGo: true },
-  { line: 'rescind.back', canGo: true },
+  { line: 'status.free', canDisable: true },
+  { line: 'update.requeue', canDisable: true },
+  { line: 'rescind.back', canDisable: true },
 ]
 
 /** The behavior that remains after a scenario's mutations, as flags that the roles read. */
 export interface Lines {
   readonly countsTwice: boolean
-  readonly books: boolean
-  readonly takesBack: boolean
+  readonly recordsAllocations: boolean
+  readonly freesDeclined: boolean
   readonly endsFilters: boolean
-  readonly frees: boolean
-  readonly requeues: boolean
-  readonly rescinds: boolean
+  readonly freesEndedTasks: boolean
+  readonly requeuesLostTasks: boolean
+  readonly rescindsOffers: boolean
 }
 
 export const linesOf = (code: Code): Lines => ({
   countsTwice: code.formOf('register.agent') === 'twice',
-  books: code.has('accept.book'),
-  takesBack: code.has('decline.back'),
+  recordsAllocations: code.has('accept.book'),
+  freesDeclined: code.has('decline.back'),
   endsFilters: code.formOf('decline.filter') !== 'forever',
-  frees: code.has('status.free'),
-  requeues: code.has('update.requeue'),
-  rescinds: code.has('rescind.back'),
+  freesEndedTasks: code.has('status.free'),
+  requeuesLostTasks: code.has('update.requeue'),
+  rescindsOffers: code.has('rescind.back'),
 })

@@ -16,13 +16,13 @@ export function listAt(fields: Fields, name: string): Fields[] {
 /** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
 export class Cast {
   /** Whether some names could not be parsed. If so, an unknown name is not necessarily an error. */
-  incomplete = false
+  isIncomplete = false
   /** Total number of tasks. */
   tasks = 0
   /** The names of the masters. */
   readonly masters: readonly string[]
   readonly #roles = new Map<unknown, 'agent' | 'framework'>()
-  readonly #gone = new Set<unknown>()
+  readonly #removed = new Set<unknown>()
   readonly #tasksOf = new Map<unknown, Set<string>>()
 
   constructor(masters: number) {
@@ -30,7 +30,7 @@ export class Cast {
   }
 
   /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
-  enter(name: unknown, role: 'agent' | 'framework', path: Path): Fault[] {
+  addNode(name: unknown, role: 'agent' | 'framework', path: Path): Fault[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
       return [fault(pathText(path), 'a name that is not already in use', name)]
     }
@@ -38,8 +38,8 @@ export class Cast {
     return []
   }
 
-  leave(name: unknown): void {
-    this.#gone.add(name)
+  removeNode(name: unknown): void {
+    this.#removed.add(name)
   }
 
   roleOf(name: unknown): 'agent' | 'framework' | undefined {
@@ -47,8 +47,8 @@ export class Cast {
   }
 
   /** Returns whether the node has been added and not removed. */
-  isThere(name: unknown): boolean {
-    return this.#roles.has(name) && !this.#gone.has(name)
+  isPresent(name: unknown): boolean {
+    return this.#roles.has(name) && !this.#removed.has(name)
   }
 
   /**
@@ -67,11 +67,11 @@ export class Cast {
   }
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
-  enterTasks(framework: Fields, path: Path): Fault[] {
-    return listAt(framework, 'tasks').flatMap((task, i) => this.enterTask(framework.name, task, [...path, 'tasks', i]))
+  addTasks(framework: Fields, path: Path): Fault[] {
+    return listAt(framework, 'tasks').flatMap((task, i) => this.addTask(framework.name, task, [...path, 'tasks', i]))
   }
 
-  enterTask(framework: unknown, task: Fields, path: Path): Fault[] {
+  addTask(framework: unknown, task: Fields, path: Path): Fault[] {
     const count = (task.count as number | undefined) ?? 1
     const known = this.#tasksOf.get(framework) ?? new Set<string>()
     this.#tasksOf.set(framework, known)
@@ -85,8 +85,8 @@ export class Cast {
   }
 
   /** Returns a validation error for each name that is not an agent at any time in the scenario. */
-  unknownAgents(names: unknown, path: Path): Fault[] {
-    if (this.incomplete || !Array.isArray(names)) return []
+  validateAgentNames(names: unknown, path: Path): Fault[] {
+    if (this.isIncomplete || !Array.isArray(names)) return []
     return names.flatMap((name, i) =>
       this.#roles.get(name) === 'agent'
         ? []

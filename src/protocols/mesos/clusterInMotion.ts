@@ -24,32 +24,32 @@ export class ClusterInMotion implements Standings {
   readonly overloaded: Set<string>
   readonly unbalanced: Set<string>
   readonly offeredTwice: Set<string>
-  readonly unlikeBook: Set<string>
+  readonly outOfSync: Set<string>
   readonly waiting: Set<string>
   readonly #world: LiveWorld<MesosState>
   #steps: number
-  #book: MasterState
+  #master: MasterState
   #offered: ReadonlyMap<string, Resources>
   /** For each framework, the task that was most recently found to have never run. */
-  readonly #unrun = new Map<string, string>()
+  readonly #unstartedTask = new Map<string, string>()
 
   constructor(world: LiveWorld<MesosState>) {
     this.#world = world
     this.#steps = world.steps
-    this.#book = bookOf(world)
-    this.#offered = offeredOf(this.#book)
-    const { hasAgents, hasTasks, overloaded, unbalanced, offeredTwice, unlikeBook, waiting } = survey(world)
+    this.#master = bookOf(world)
+    this.#offered = offeredOf(this.#master)
+    const { hasAgents, hasTasks, overloaded, unbalanced, offeredTwice, outOfSync, waiting } = survey(world)
     this.hasAgents = hasAgents
     this.hasTasks = hasTasks
     this.overloaded = new Set(overloaded)
     this.unbalanced = new Set(unbalanced)
     this.offeredTwice = new Set(offeredTwice)
-    this.unlikeBook = new Set(unlikeBook)
+    this.outOfSync = new Set(outOfSync)
     this.waiting = new Set(waiting)
   }
 
   /** Checks the nodes that have changed since the last call. */
-  keepUp(): void {
+  update(): void {
     const touched = this.#world.touchedSince(this.#steps)
     this.#steps = this.#world.steps
     /** Agents whose checks against the master's allocation state may have a different result now. */
@@ -63,19 +63,19 @@ export class ClusterInMotion implements Standings {
         put(this.overloaded, name, isLive && isOverloaded(state))
       }
       if (state?.role !== 'framework') continue
-      put(this.waiting, name, isLive && this.#waits(name, state.tasks))
+      put(this.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
       this.hasTasks ||= hasAny(state.tasks)
     }
-    this.#compareBook(agents)
-    for (const name of agents) this.#judge(name)
+    this.#collectChangedAgents(agents)
+    for (const name of agents) this.#checkAgent(name)
   }
 
   /** Adds to `agents` each agent whose entry at the master, or whose resources in open offers, may have changed. */
-  #compareBook(agents: Set<string>): void {
-    const before = this.#book
+  #collectChangedAgents(agents: Set<string>): void {
+    const before = this.#master
     const now = bookOf(this.#world)
     if (now === before) return
-    this.#book = now
+    this.#master = now
     if (now.agents !== before.agents) {
       this.hasAgents = hasAny(now.agents)
       for (const name of Object.keys(now.agents)) if (now.agents[name] !== before.agents[name]) agents.add(name)
@@ -89,30 +89,30 @@ export class ClusterInMotion implements Standings {
     }
   }
 
-  #judge(name: string): void {
-    const entry = this.#book.agents[name]
+  #checkAgent(name: string): void {
+    const entry = this.#master.agents[name]
     const standing =
       entry?.state === 'active'
         ? standingOf(entry, this.#offered.get(name) ?? NOTHING, itselfOf(this.#world, name, entry))
         : undefined
     put(this.unbalanced, name, standing?.isBalanced === false)
     put(this.offeredTwice, name, standing?.isOfferedOnce === false)
-    put(this.unlikeBook, name, standing?.isLikeBook === false)
+    put(this.outOfSync, name, standing?.isInSync === false)
   }
 
   /**
    * Returns whether a framework has a task that has never run. Searches again only after the task found last time has
    * run.
    */
-  #waits(framework: string, tasks: FrameworkState['tasks']): boolean {
-    const known = this.#unrun.get(framework)
+  #hasUnstartedTask(framework: string, tasks: FrameworkState['tasks']): boolean {
+    const known = this.#unstartedTask.get(framework)
     if (known !== undefined && hasNotRun(tasks[known]?.state)) return true
     for (const name in tasks) {
       if (!hasNotRun(tasks[name]?.state)) continue
-      this.#unrun.set(framework, name)
+      this.#unstartedTask.set(framework, name)
       return true
     }
-    this.#unrun.delete(framework)
+    this.#unstartedTask.delete(framework)
     return false
   }
 }

@@ -28,11 +28,11 @@ export function exploring(
 ): Exploring<MesosState, MesosMessage, MesosTimer> {
   const isReliable = losses + duplicates === 0
   return {
-    forgetsOperations: true,
-    timing: ({ kind }) => TIMINGS[kind],
-    isSign: ({ kind }) => SIGNS.has(kind),
-    essence: (state) => essence(state, isReliable),
-    confirms: (message) => isReliable && confirms(message),
+    ignoresOperations: true,
+    classifyTimer: ({ kind }) => TIMINGS[kind],
+    isHeartbeat: ({ kind }) => SIGNS.has(kind),
+    canonicalState: (state) => essence(state, isReliable),
+    arrivesImmediately: (message) => isReliable && confirms(message),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
     rules: [
       'Only agents can crash; masters and frameworks cannot.',

@@ -12,7 +12,7 @@ import { mesosProperties } from './properties.ts'
 export const mesosFormat: ScenarioFormat = {
   schema: scenarioSchema('mesos', mesosConfigSchema, mesosActionSchema),
   properties: mesosProperties.properties.map((property) => property.name),
-  bends,
+  mutations: bends,
   check(document, sound) {
     if (typeof document.config !== 'object' || document.config === null) return []
     const config = document.config as Fields
@@ -34,26 +34,26 @@ export const mesosFormat: ScenarioFormat = {
 }
 
 function agentFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
-  if (!sound(['config', 'agents'])) cast.incomplete = true
+  if (!sound(['config', 'agents'])) cast.isIncomplete = true
   const { agents } = config
   if (!Array.isArray(agents)) {
     if (!sound(['config', 'agents']) || agents === undefined) return []
     const { count } = agents as { count: number }
-    for (let i = 1; i <= count; i++) cast.enter(`S${i}`, 'agent', ['config', 'agents'])
+    for (let i = 1; i <= count; i++) cast.addNode(`S${i}`, 'agent', ['config', 'agents'])
     return []
   }
   return agents.flatMap((agent: Fields, i) => {
     const path = ['config', 'agents', i, 'name']
-    return sound(path) && sound(path.slice(0, 3)) ? cast.enter(agent.name, 'agent', path) : []
+    return sound(path) && sound(path.slice(0, 3)) ? cast.addNode(agent.name, 'agent', path) : []
   })
 }
 
 function frameworkFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
-  if (!sound(['config', 'frameworks'])) cast.incomplete = true
+  if (!sound(['config', 'frameworks'])) cast.isIncomplete = true
   return listAt(config, 'frameworks').flatMap((framework, i) => {
     const path = ['config', 'frameworks', i]
     if (!sound(path)) return []
-    return [...cast.enter(framework.name, 'framework', [...path, 'name']), ...cast.enterTasks(framework, path)]
+    return [...cast.addNode(framework.name, 'framework', [...path, 'name']), ...cast.addTasks(framework, path)]
   })
 }
 
@@ -86,7 +86,7 @@ function preferenceFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
   return listAt(config, 'frameworks').flatMap((framework, f) =>
     listAt(framework, 'tasks').flatMap((task, t) => {
       const path = ['config', 'frameworks', f, 'tasks', t, 'prefers']
-      return sound(path) && sound(path.slice(0, 5)) ? cast.unknownAgents(task.prefers, path) : []
+      return sound(path) && sound(path.slice(0, 5)) ? cast.validateAgentNames(task.prefers, path) : []
     }),
   )
 }

@@ -30,7 +30,7 @@ const properties: readonly (Property & { readonly check: (found: Standings) => V
     meaning:
       'The tasks that the master has recorded are exactly the tasks that the agents are running (Mesos paper, NSDI 2011, section 3.2).',
     kind: 'eventually',
-    check: (found) => ofAgents(found, found.unlikeBook),
+    check: (found) => ofAgents(found, found.outOfSync),
   },
   {
     name: 'EveryTaskRuns',
@@ -54,7 +54,7 @@ export const mesosProperties = propertySuite<MesosState, Standings>(survey, prop
     sent: () => {},
     ended: () => {},
     verdicts() {
-      cluster.keepUp()
+      cluster.update()
       return properties.map(({ check }) => inShort(check(cluster)))
     },
   }

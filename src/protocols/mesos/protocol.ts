@@ -66,10 +66,10 @@ export const mesos: MesosProtocol = {
   monitors,
   fieldLabels,
   skipsAction,
-  exploring,
+  modelCheckSpec: exploring,
   listing: (scenario) => mesosListing(scenario.config as MesosConfig),
   parameters,
-  behaviour: (scenario) => {
+  behavior: (scenario) => {
     const node = nodeOf(scenario)
     return {
       role: () => node,
@@ -79,17 +79,17 @@ export const mesos: MesosProtocol = {
       isBackground: isMaintenance,
     }
   },
-  population,
-  opening: (scenario) => population(scenario).map(([address]) => command(String(address), { do: 'start' })),
+  initialNodes: population,
+  startupInstructions: (scenario) => population(scenario).map(([address]) => command(String(address), { do: 'start' })),
   instructions: (action, world, { config }) => {
     const own = spellOut(action)
     return own === undefined ? [] : instructions(own, world, config as MesosConfig)
   },
-  objections,
-  unfinished,
+  checkPreconditions: objections,
+  hasUnfinishedWork: unfinished,
   stuck,
   label,
-  crashMeans: (node, world) => crashWords(String(node), world),
+  explainCrash: (node, world) => crashWords(String(node), world),
   // A new master repeats its announcement to the nodes that have not registered.
   isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
   result,

@@ -19,7 +19,7 @@ export interface Standings {
   /** Agents whose allocated and offered resources together exceed their capacity. */
   readonly offeredTwice: ReadonlySet<string>
   /** Agents whose running tasks differ from the tasks that the master has recorded. */
-  readonly unlikeBook: ReadonlySet<string>
+  readonly outOfSync: ReadonlySet<string>
   /** Live frameworks that have tasks that have never run. */
   readonly waiting: ReadonlySet<string>
 }
@@ -53,7 +53,7 @@ export function standingOf(
   entry: AgentEntry,
   offered: Resources,
   itself: AgentState | undefined,
-): { isBalanced: boolean; isOfferedOnce: boolean; isLikeBook: boolean } {
+): { isBalanced: boolean; isOfferedOnce: boolean; isInSync: boolean } {
   const { total, allocated, free, tasks } = entry
   const held = sum(tasks)
   return {
@@ -63,7 +63,7 @@ export function standingOf(
       same(entry.offered, offered) &&
       fits(NOTHING, free),
     isOfferedOnce: fits(plus(held, offered), total),
-    isLikeBook: itself === undefined || names(tasks) === names(itself.tasks),
+    isInSync: itself === undefined || names(tasks) === names(itself.tasks),
   }
 }
 
@@ -89,7 +89,7 @@ export function survey(world: World<MesosState>): Standings {
     overloaded: new Set<string>(),
     unbalanced: new Set<string>(),
     offeredTwice: new Set<string>(),
-    unlikeBook: new Set<string>(),
+    outOfSync: new Set<string>(),
     waiting: new Set<string>(),
   }
   const offered = offeredOf(book)
@@ -98,7 +98,7 @@ export function survey(world: World<MesosState>): Standings {
     const standing = standingOf(entry, offered.get(name) ?? NOTHING, itselfOf(world, name, entry))
     if (!standing.isBalanced) found.unbalanced.add(name)
     if (!standing.isOfferedOnce) found.offeredTwice.add(name)
-    if (!standing.isLikeBook) found.unlikeBook.add(name)
+    if (!standing.isInSync) found.outOfSync.add(name)
   }
   for (const address of world.addresses) {
     const state = world.state(address)

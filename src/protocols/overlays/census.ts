@@ -11,11 +11,11 @@ interface Stored {
   /** Whether any member stores a key. */
   readonly hasKeys: boolean
   /** The members that store a key whose owner has no pointer to it and has either no value or an older value. */
-  readonly strays: readonly Id[]
+  readonly misplacedKeyHolders: readonly Id[]
   /** The members that should hold a replica of a key, but lack its latest value. */
   readonly missingReplicas: readonly Id[]
   /** The crashed or non-member nodes that hold a key that no live member has. */
-  readonly missed: readonly Id[]
+  readonly lostKeyHolders: readonly Id[]
 }
 
 /** A global view of all live members, for checking invariants. It updates incrementally as a run proceeds. */
@@ -25,10 +25,10 @@ export class Census {
   readonly #rules: Rules
   /** Shallow copies of the node states, because the simulation mutates states in place. */
   readonly #members = new Map<Id, Peer>()
-  #truth: Truth<Peer> | undefined
-  readonly #faulty = new Map<NodeProperty, Set<Id>>()
-  #unjudged: Set<Id> | 'all' = 'all'
-  #stored: Stored | undefined
+  #groundTruth: Truth<Peer> | undefined
+  readonly #violators = new Map<NodeProperty, Set<Id>>()
+  #unchecked: Set<Id> | 'all' = 'all'
+  #keyStatus: Stored | undefined
   #steps: number
 
   /** @param steps The number of steps that the world has already run. Only needed if `catchUp` will be called. */
@@ -37,76 +37,82 @@ export class Census {
     this.#steps = steps
     this.#rules = (world.state(world.addresses[0] as Id) as Peer).rules
     this.overlay = OVERLAYS[this.#rules.overlay]
-    for (const id of world.addresses) this.#look(id as Id)
+    for (const id of world.addresses) this.#refreshNode(id as Id)
   }
 
   /** Refreshes the nodes that have acted since the last update. */
   catchUp(world: LiveWorld<Peer>): this {
-    for (const id of world.touchedSince(this.#steps)) this.#look(id as Id)
+    for (const id of world.touchedSince(this.#steps)) this.#refreshNode(id as Id)
     this.#steps = world.steps
     return this
   }
 
-  #look(id: Id): void {
+  #refreshNode(id: Id): void {
     const { overlay } = this
     const before = this.#members.get(id)
     const state = this.world.state(id)
     const now = this.world.status(id) === 'up' && state?.isMember ? state : undefined
     if (now !== undefined) this.#members.set(id, { ...now })
     else if (!this.#members.delete(id)) return
-    if (now === undefined || before === undefined || overlay.basis?.(before) !== overlay.basis?.(now)) {
-      this.#truth = undefined
-      this.#stored = undefined
-      this.#unjudged = 'all'
+    if (
+      now === undefined ||
+      before === undefined ||
+      overlay.groundTruthInput?.(before) !== overlay.groundTruthInput?.(now)
+    ) {
+      this.#groundTruth = undefined
+      this.#keyStatus = undefined
+      this.#unchecked = 'all'
       return
     }
-    if (this.#unjudged !== 'all') this.#unjudged.add(id)
-    if (before.keys !== now.keys || overlay.pointers?.(before) !== overlay.pointers?.(now)) this.#stored = undefined
+    if (this.#unchecked !== 'all') this.#unchecked.add(id)
+    if (before.keys !== now.keys || overlay.pointers?.(before) !== overlay.pointers?.(now)) this.#keyStatus = undefined
   }
 
   get members(): ReadonlyMap<Id, Peer> {
     return this.#members
   }
 
-  get truth(): Truth<Peer> {
-    this.#truth ??= this.overlay.truth(this.#members, this.#rules)
-    return this.#truth
+  get groundTruth(): Truth<Peer> {
+    this.#groundTruth ??= this.overlay.groundTruth(this.#members, this.#rules)
+    return this.#groundTruth
   }
 
   /** Returns the members that violate a property. */
-  faulty(property: NodeProperty): ReadonlySet<Id> {
-    if (this.#unjudged === 'all') this.#faulty.clear()
-    for (const id of this.#unjudged === 'all' ? this.#members.keys() : this.#unjudged) {
+  violatorsOf(property: NodeProperty): ReadonlySet<Id> {
+    if (this.#unchecked === 'all') this.#violators.clear()
+    for (const id of this.#unchecked === 'all' ? this.#members.keys() : this.#unchecked) {
       const n = this.#members.get(id) as Peer
       const knowsDead = this.overlay.contacts(n).some((other) => !this.#members.has(other))
-      for (const nodes of this.#faulty.values()) nodes.delete(id)
-      for (const found of [...this.truth.faultsAt(n, id), knowsDead && ('NoDeadEntries' as const)]) {
-        if (found !== false) this.#faulty.set(found, (this.#faulty.get(found) ?? new Set<Id>()).add(id))
+      for (const nodes of this.#violators.values()) nodes.delete(id)
+      for (const found of [...this.groundTruth.violationsAt(n, id), knowsDead && ('NoDeadEntries' as const)]) {
+        if (found !== false) this.#violators.set(found, (this.#violators.get(found) ?? new Set<Id>()).add(id))
       }
     }
-    this.#unjudged = new Set()
-    return this.#faulty.get(property) ?? new Set()
+    this.#unchecked = new Set()
+    return this.#violators.get(property) ?? new Set()
   }
 
-  get stored(): Stored {
-    if (this.#stored !== undefined) return this.#stored
+  get keyStatus(): Stored {
+    if (this.#keyStatus !== undefined) return this.#keyStatus
     const holders = [...this.#members].filter(([, n]) => storedKeys(n).length > 0)
-    const strays = holders.flatMap(([id, n]) => (storedKeys(n).every((key) => this.#isFound(key, n, id)) ? [] : [id]))
+    const strays = holders.flatMap(([id, n]) =>
+      storedKeys(n).every((key) => this.#isKnownToOwner(key, n, id)) ? [] : [id],
+    )
     const held = new Set(holders.flatMap(([, n]) => storedKeys(n)))
     const missed = (this.world.addresses as readonly Id[]).filter(
       (id) => !this.#members.has(id) && storedKeys(this.world.state(id) as Peer).some((key) => !held.has(key)),
     )
-    this.#stored = {
+    this.#keyStatus = {
       hasKeys: holders.length > 0,
-      strays,
+      misplacedKeyHolders: strays,
       missingReplicas: this.#findMissingReplicas(),
-      missed,
+      lostKeyHolders: missed,
     }
-    return this.#stored
+    return this.#keyStatus
   }
 
   #findMissingReplicas(): Id[] {
-    const { holdersOf } = this.truth
+    const { holdersOf } = this.groundTruth
     if (holdersOf === undefined) return []
     const latestVersions = new Map<Id, number>()
     for (const n of this.#members.values())
@@ -117,8 +123,8 @@ export class Census {
     )
   }
 
-  #isFound(key: Id, n: Peer, holder: Id): boolean {
-    const owner = this.#members.get(this.truth.ownerOf(key) ?? -1)
+  #isKnownToOwner(key: Id, n: Peer, holder: Id): boolean {
+    const owner = this.#members.get(this.groundTruth.ownerOf(key) ?? -1)
     if (owner === undefined) return false
     return (
       (owner.keys[key]?.version ?? -1) >= (n.keys[key] as Item).version ||

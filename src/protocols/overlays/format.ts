@@ -20,7 +20,7 @@ export const overlayFormat: ScenarioFormat = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
   resolve: resolveIdentifiers,
   warnings: nameWarnings,
-  bends: OPTIONAL_LINES.map((line) => ({ line, canGo: true })),
+  mutations: OPTIONAL_LINES.map((line) => ({ line, canDisable: true })),
   properties: overlayProperties.properties.map(({ name }) => name),
   check(document, sound) {
     if (!isObject(document.config) || !sound(['config', 'bits'])) return []

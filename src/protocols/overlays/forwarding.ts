@@ -18,7 +18,7 @@ export interface Forwarder<S> {
    * Chooses and narrates the next hop. The hop has `owner` set if the query has arrived. Returns null if there is no
    * route.
    */
-  decide(n: S, query: Query, ctx: PeerContext): Hop | null
+  chooseNextHop(n: S, query: Query, ctx: PeerContext): Hop | null
   /** Handles a query that has reached its destination. */
   deliver(n: S, query: Query, ctx: PeerContext): void
 }
@@ -77,7 +77,7 @@ function queryOf(n: Peer, errand: Errand, dead: readonly Id[], ctx: PeerContext)
 }
 
 function route<S extends Peer>(by: Forwarder<S>, n: S, query: Query, ctx: PeerContext): void {
-  const hop = by.decide(n, query, ctx)
+  const hop = by.chooseNextHop(n, query, ctx)
   if (hop === null) return respond(n, query, NO_ANSWER, ctx)
   if (hop.owner) return by.deliver(n, query, ctx)
   const request = expect(n, hop.next, { for: 'hop', query }, ctx)

@@ -14,10 +14,10 @@ export interface OverlayJudgement extends Judgement {
 
 export function judge({ description, result }: Operation, world: LiveWorld<Peer>): OverlayJudgement {
   const { owner, value } = result as Answer
-  const { truth, overlay } = censusOf(world)
-  const responsible = truth.ownerOf((description as Question).key) ?? null
+  const { groundTruth, overlay } = censusOf(world)
+  const responsible = groundTruth.ownerOf((description as Question).key) ?? null
   return {
-    ok: owner !== null && (owner === responsible || (value !== null && overlay.readsCopies)),
+    ok: owner !== null && (owner === responsible || (value !== null && overlay.readsAnyReplica)),
     responsible,
   }
 }

@@ -23,7 +23,7 @@ export interface Truth<S> {
   /** Returns all nodes that should store a key. Only for overlays that replicate keys. */
   holdersOf?(key: Id): readonly Id[]
   /** Returns the properties that a node violates. `false` entries are ignored. */
-  faultsAt(n: S, self: Id): readonly (TableProperty | false)[]
+  violationsAt(n: S, self: Id): readonly (TableProperty | false)[]
 }
 
 /** The interface that CAN, Pastry, Tapestry and Kademlia implement. `S` is the state of a node. */
@@ -36,29 +36,29 @@ export interface Overlay<S extends Peer> {
   parameters(rules: Rules): Record<string, string>
 
   /** Returns the state of a node that has no contacts yet. */
-  empty(rules: Rules): S
+  initialState(rules: Rules): S
   /** Computes members with correct routing tables, without simulating any messages. `ids` is in join order. */
-  computed(ids: readonly Id[], rules: Rules, random: RandomStream): Iterable<readonly [Id, S]>
+  computeStates(ids: readonly Id[], rules: Rules, random: RandomStream): Iterable<readonly [Id, S]>
 
-  ask(n: S, errand: Errand, ctx: PeerContext): void
+  startTask(n: S, errand: Errand, ctx: PeerContext): void
   join(n: S, via: Id, ctx: PeerContext): void
   /** Starts a repair. `extraContacts` are additional nodes to contact, which this node may not know yet. */
   repair(n: S, besides: readonly Id[], ctx: PeerContext): void
   receive(n: S, message: OverlayMessage, from: Id, ctx: PeerContext): void
-  timedOut(n: S, waiting: Waiting, ctx: PeerContext): void
+  onTimeout(n: S, waiting: Waiting, ctx: PeerContext): void
 
   /** Returns the distinct nodes in a node's routing tables. */
   contacts(n: S): readonly Id[]
   /** Returns a node's routing tables in the format of the run's result. */
   tables(n: S): Record<string, unknown>
-  truth(members: ReadonlyMap<Id, S>, rules: Rules): Truth<S>
+  groundTruth(members: ReadonlyMap<Id, S>, rules: Rules): Truth<S>
   /** Returns the part of a node's state that `groundTruth` depends on, apart from membership. */
-  basis?(n: S): unknown
+  groundTruthInput?(n: S): unknown
   /**
    * For overlays in which a key stays on the node that put it: maps each key to the nodes that store it, as known by
    * this node.
    */
   pointers?(n: S): Readonly<Record<Id, readonly Id[]>>
   /** Whether a get may be answered by any replica of the key, not only by its owner. */
-  readonly readsCopies: boolean
+  readonly readsAnyReplica: boolean
 }

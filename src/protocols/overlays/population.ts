@@ -37,7 +37,7 @@ export function joinOrder(
 function kernelOf(config: OverlayConfig, ids: readonly Id[], seed: number): OverlayKernel {
   const rules = rulesOf({ config, network: DEFAULT_NETWORK })
   const kernel: OverlayKernel = new Kernel(behaviourOf(rules), DEFAULT_NETWORK, seed)
-  for (const [id, state] of OVERLAYS[rules.overlay].computed(ids, rules, new RandomStream(seed, 'choices')))
+  for (const [id, state] of OVERLAYS[rules.overlay].computeStates(ids, rules, new RandomStream(seed, 'choices')))
     kernel.addNode(id, state)
   return kernel
 }
@@ -72,13 +72,13 @@ function built(config: OverlayConfig, seed: number, workload: RandomStream): Ove
   const kernel = kernelOf(config, tables === 'joined' ? ids.slice(0, 1) : ids, seed)
   for (let i = kernel.addresses.length; i < ids.length; i++)
     settle(kernel, ids[i] as Id, { do: 'join', via: ids[workload.below(i)] as Id })
-  const { truth, overlay } = new Census(kernel)
+  const { groundTruth, overlay } = new Census(kernel)
   for (const [key, value] of atOnce(firstKeys(config, workload))) {
     // Simulate the put only if it leaves pointers along its route (Tapestry). Otherwise store the key directly.
     if (overlay.pointers !== undefined)
       settle(kernel, ids[workload.below(ids.length)] as Id, { do: 'put', key, value, version: 0 })
     else
-      for (const id of truth.holdersOf?.(key) ?? [truth.ownerOf(key) as Id])
+      for (const id of groundTruth.holdersOf?.(key) ?? [groundTruth.ownerOf(key) as Id])
         store(kernel.state(id) as Peer, key, { value, version: 0 })
   }
   return kernel

@@ -92,8 +92,8 @@ const PROPERTIES: readonly Judged[] = [
       ...property,
       against(census) {
         if (!census.overlay.properties.includes(property.name)) return NOT_APPLICABLE
-        if (property.name === 'OneRoot' && !census.stored.hasKeys) return vacuous('no objects')
-        return census.members.size === 0 ? NOBODY : census.faulty(property.name)
+        if (property.name === 'OneRoot' && !census.keyStatus.hasKeys) return vacuous('no objects')
+        return census.members.size === 0 ? NOBODY : census.violatorsOf(property.name)
       },
     }),
   ),
@@ -102,7 +102,7 @@ const PROPERTIES: readonly Judged[] = [
     label: 'Tables list only live nodes',
     meaning: 'No routing table contains a node that has crashed or is not a member.',
     kind: 'eventually',
-    against: (census) => (census.members.size === 0 ? NOBODY : census.faulty('NoDeadEntries')),
+    against: (census) => (census.members.size === 0 ? NOBODY : census.violatorsOf('NoDeadEntries')),
   },
   {
     name: 'KeysAtOwners',
@@ -110,7 +110,8 @@ const PROPERTIES: readonly Judged[] = [
     label: 'Keys are on the responsible nodes',
     meaning: 'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
-    against: (census) => (census.stored.hasKeys ? new Set(census.stored.strays) : vacuous('no keys')),
+    against: (census) =>
+      census.keyStatus.hasKeys ? new Set(census.keyStatus.misplacedKeyHolders) : vacuous('no keys'),
   },
   {
     name: 'KeysReplicated',
@@ -119,9 +120,9 @@ const PROPERTIES: readonly Judged[] = [
     meaning:
       'Each of the k live nodes closest to a stored key has its latest value (Maymounkov and Mazières 2002, section 2.5).',
     kind: 'eventually',
-    against({ truth, stored }) {
-      if (truth.holdersOf === undefined) return NOT_APPLICABLE
-      return stored.hasKeys ? new Set(stored.missingReplicas) : vacuous('no keys')
+    against({ groundTruth, keyStatus }) {
+      if (groundTruth.holdersOf === undefined) return NOT_APPLICABLE
+      return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : vacuous('no keys')
     },
   },
   {
@@ -131,7 +132,8 @@ const PROPERTIES: readonly Judged[] = [
     meaning:
       'Every stored key is still on at least one live node. If all nodes with a key crash, repair cannot restore it.',
     kind: 'eventually',
-    against: ({ stored: { hasKeys, missed } }) => (hasKeys || missed.length > 0 ? new Set(missed) : vacuous('no keys')),
+    against: ({ keyStatus: { hasKeys, lostKeyHolders } }) =>
+      hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : vacuous('no keys'),
   },
   {
     name: 'AnswersRight',

@@ -51,21 +51,21 @@ export const overlays: OverlayProtocol = {
       ...overlay.parameters(rules),
     }
   },
-  behaviour(scenario) {
+  behavior(scenario) {
     const behaviour = behaviourOf(rulesOf(scenario))
     return duplicatesMessages(scenario) ? suppressingDuplicates(behaviour) : behaviour
   },
-  population,
+  initialNodes: population,
   instructions: (action, world) => instructions(action as unknown as OverlayAction, world),
-  objections: (action, world) => objections(action, world, (n) => n.isMember, 'overlay'),
+  checkPreconditions: (action, world) => objections(action, world, (n) => n.isMember, 'overlay'),
   skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.isMember),
-  judge,
+  evaluateResult: judge,
   remark,
   label,
   // The loss of a maintenance message is routine, because the timeout that follows is narrated.
   isLossRoutine: (message) =>
     message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
-  exploring: () => ({ confirms: ({ kind }) => kind === 'ack' }),
+  modelCheckSpec: () => ({ arrivesImmediately: ({ kind }) => kind === 'ack' }),
   stuck: (world, scenario) => stuck(world, trialOf(overlays, world, scenario, forgetWork)),
   legend,
   result,

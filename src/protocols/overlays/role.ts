@@ -34,13 +34,13 @@ export function behaviourOf(rules: Rules): Behaviour<Peer, OverlayMessage, Timeo
     },
     onTimer(n, { request }, ctx) {
       const waiting = endWait(n, request, ctx)
-      if (waiting !== undefined) overlay.timedOut(n, waiting, ctx)
+      if (waiting !== undefined) overlay.onTimeout(n, waiting, ctx)
     },
     onRecover: forgetWork,
   }
   return {
     role: () => role,
-    spawn: (_, command) => (command.do === 'join' ? overlay.empty(rules) : undefined),
+    spawn: (_, command) => (command.do === 'join' ? overlay.initialState(rules) : undefined),
   }
 }
 
@@ -48,7 +48,7 @@ export function behaviourOf(rules: Rules): Behaviour<Peer, OverlayMessage, Timeo
 function join(overlay: Overlay<Peer>, n: Peer, via: Id, ctx: PeerContext): void {
   for (const { timer } of n.waiting ?? NONE) ctx.cancelTimer(timer)
   forgetWork(n)
-  Object.assign(n, overlay.empty(n.rules), { keys: n.keys })
+  Object.assign(n, overlay.initialState(n.rules), { keys: n.keys })
   overlay.join(n, via, ctx)
 }
 
@@ -68,7 +68,7 @@ function ask(overlay: Overlay<Peer>, n: Peer, command: Extract<OverlayCommand, {
   const operation = ctx.begin(question)
   const item = command.do === 'put' ? { value: command.value, version: command.version ?? operation } : undefined
   const errand: Errand = { do: command.do, key: command.key, item, operation }
-  if (n.isMember) return overlay.ask(n, errand, ctx)
+  if (n.isMember) return overlay.startTask(n, errand, ctx)
   ctx.reply(operation, NO_ANSWER)
   tellOutside(errandLabel(errand), ctx)
 }

@@ -51,9 +51,9 @@ function outOfDate(census: Census): Id[] {
   const properties = [...census.overlay.properties, 'NoDeadEntries' as const]
   return ascending(
     new Set([
-      ...properties.flatMap((name) => [...census.faulty(name)]),
-      ...census.stored.strays,
-      ...census.stored.missingReplicas,
+      ...properties.flatMap((name) => [...census.violatorsOf(name)]),
+      ...census.keyStatus.misplacedKeyHolders,
+      ...census.keyStatus.missingReplicas,
     ]),
   )
 }

@@ -8,7 +8,7 @@ export const bends: readonly Bend[] = [
   { line: 'put.wait', instead: { oneLess: 'wait for W − 1 acks' } },
   { line: 'get.wait', instead: { oneLess: 'wait for R − 1 responses' } },
   { line: 'get.return', instead: { first: 'return the first response' } },
-  { line: 'get.repair', canGo: true },
-  { line: 'get.acks', canGo: true },
-  { line: 'write.if', canGo: true },
+  { line: 'get.repair', canDisable: true },
+  { line: 'get.acks', canDisable: true },
+  { line: 'write.if', canDisable: true },
 ]

@@ -30,14 +30,14 @@ export function exploring({ config, actions, instead }: Scenario, property: stri
   const isNamed = nodes.some((name) => named.includes(JSON.stringify(name)))
   return {
     // Replicas are interchangeable if each stores every key and no action or placement names one.
-    alike: nodes.length === n && !isNamed ? nodes : [],
-    recalls: ({ description, result, judgement }) => {
+    symmetricNodes: nodes.length === n && !isNamed ? nodes : [],
+    relevantResult: ({ description, result, judgement }) => {
       const { status } = result as PutResult | GetResult
       if (property !== 'Linearizable') return [result, judgement]
       return (description as Asked).do === 'put' ? status : [status, (result as GetResult).copy]
     },
-    matters,
-    essence: (state) => (state.role === 'client' ? withoutReturned(state) : state),
+    isMessageRelevant: matters,
+    canonicalState: (state) => (state.role === 'client' ? withoutReturned(state) : state),
   }
 }
 

@@ -23,7 +23,7 @@ const DEFAULTS = {
 export const quorumFormat: ScenarioFormat = {
   schema: scenarioSchema('quorum', quorumConfigSchema, quorumActionSchema),
   properties: quorumProperties.properties.map((property) => property.name),
-  bends,
+  mutations: bends,
   check(document, sound) {
     const given = document.config as Partial<QuorumConfig> | undefined
     if (!sound(['config', 'nodes']) || !Array.isArray(given?.nodes)) return []

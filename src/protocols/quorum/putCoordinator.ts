@@ -138,7 +138,7 @@ export function refused(client: ClientState, op: PutState, from: Name, quorum: Q
     return
   }
   const isSloppy = quorum.sloppy
-  const able = op.replicas.length + (isSloppy ? quorum.standInsOf(op.key).length : 0)
+  const able = op.replicas.length + (isSloppy ? quorum.fallbacksOf(op.key).length : 0)
   const fails = op.refused.length > able - op.need
   ctx.explain?.({
     line: 'put.failed',

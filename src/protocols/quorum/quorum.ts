@@ -46,7 +46,7 @@ export interface Quorum {
   /** Returns a key's N replicas in order of preference. */
   replicasOf(key: string): readonly Name[]
   /** Returns the remaining nodes, in the order in which they are used as fallbacks. */
-  standInsOf(key: string): readonly Name[]
+  fallbacksOf(key: string): readonly Name[]
 }
 
 export function quorumOf(config: QuorumConfig, code: Code): Quorum {
@@ -74,6 +74,6 @@ export function quorumOf(config: QuorumConfig, code: Code): Quorum {
     antiEntropy_us: antiEntropy_s === undefined ? undefined : fromSeconds(antiEntropy_s),
     merkleDepth,
     replicasOf: placementOf(config),
-    standInsOf: standInsOf(config),
+    fallbacksOf: standInsOf(config),
   }
 }

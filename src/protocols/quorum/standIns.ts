@@ -9,8 +9,8 @@ type ClientContext = Context<QuorumMessage, QuorumTimer>
  * Assigns the next unused fallback node to each of the given replicas (sloppy quorum, Dynamo 2007, section 4.6).
  * Returns fewer assignments, or none, when the fallback nodes run out.
  */
-export function standInsFor(op: PutState | GetState, homes: readonly Name[], { standInsOf }: Quorum): StandIn[] {
-  const free = standInsOf(op.key).filter((name) => !op.standIns.some((one) => one.node === name))
+export function standInsFor(op: PutState | GetState, homes: readonly Name[], { fallbacksOf }: Quorum): StandIn[] {
+  const free = fallbacksOf(op.key).filter((name) => !op.standIns.some((one) => one.node === name))
   return homes.slice(0, free.length).map((home, i) => ({ home, node: free[i] as Name }))
 }
 
@@ -32,10 +32,10 @@ function waitedFor(op: PutState | GetState): readonly Name[] {
 /** Starts the timer for switching to fallback nodes, if the quorum is sloppy and unused fallback nodes remain. */
 export function waitForHomes(
   op: PutState | GetState,
-  { sloppy, standIn_us, standInsOf }: Quorum,
+  { sloppy, standIn_us, fallbacksOf }: Quorum,
   ctx: ClientContext,
 ): void {
-  const isLeft = sloppy && standIn_us !== undefined && op.standIns.length < standInsOf(op.key).length
+  const isLeft = sloppy && standIn_us !== undefined && op.standIns.length < fallbacksOf(op.key).length
   op.standInTimer = isLeft ? ctx.setTimer({ operation: op.id, do: 'standIn' }, standIn_us, 'foreground') : null
 }
 

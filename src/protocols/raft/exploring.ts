@@ -51,8 +51,9 @@ export function exploring(
         ...(forgetsVotes ? ['crash', 'recover'].map((verb) => ({ do: verb, node })) : []),
       ]
     }),
-    mayInWords: `a server starts an election and appends a no-op entry if it wins; a leader sends one entry to one follower${forgetsVotes ? '; a server crashes or recovers' : ''}`,
-    onlyOrders: (action) => !(action.do === 'change' || (isOfClients && (action.do === 'put' || action.do === 'get'))),
+    mayDescription: `a server starts an election and appends a no-op entry if it wins; a leader sends one entry to one follower${forgetsVotes ? '; a server crashes or recovers' : ''}`,
+    isOrderingOnly: (action) =>
+      !(action.do === 'change' || (isOfClients && (action.do === 'put' || action.do === 'get'))),
     allows({ do: verb, node }, world) {
       // The first call receives the initial state of the search.
       lastTerm ??= Math.max(...serversOf(world).map(([, s]) => s.currentTerm)) + terms
@@ -62,8 +63,8 @@ export function exploring(
         ? s.role !== 'leader' && s.currentTerm < lastTerm
         : verb !== 'replicate' || s.role === 'leader'
     },
-    essence: (s) => (s.role === 'leader' ? { ...s, votes: [], campaign: {} } : s),
-    alike: hasUnheard || changesMembers ? [] : servers.filter((name) => name !== (leader ?? servers[0])),
+    canonicalState: (s) => (s.role === 'leader' ? { ...s, votes: [], campaign: {} } : s),
+    symmetricNodes: hasUnheard || changesMembers ? [] : servers.filter((name) => name !== (leader ?? servers[0])),
     ownBounds: [{ name: 'terms', value: terms, unit: 'new term' }],
     restrictions: isOfClients ? [] : ['no client reads or writes'],
     rules: [

@@ -10,7 +10,7 @@ import { entriesWords, label } from './words.ts'
 interface Result {
   readonly success: boolean
   readonly index: number
-  readonly deeds: readonly Sentence[]
+  readonly effects: readonly Sentence[]
 }
 
 /** The receiver of AppendEntries (figure 2) and of InstallSnapshot (figure 13). */
@@ -25,11 +25,13 @@ export function onLeaderMessage(
   const isStale = settings.code.has(`${procedure}.older`) && isOlder(turn, message.term, procedure)
   const first = heeded || (!isStale && s.leaderId !== leader && `accepts ${leader} as leader`)
   if (!isStale) follow(turn, leader)
-  const { success, index, deeds } = isStale
+  const { success, index, effects } = isStale
     ? {
         success: false,
         index: lastLogIndex(s),
-        deeds: [say`rejects it, because the sender’s term ${message.term} is older than its own term ${s.currentTerm}`],
+        effects: [
+          say`rejects it, because the sender’s term ${message.term} is older than its own term ${s.currentTerm}`,
+        ],
       }
     : message.kind === 'appendEntries'
       ? appendEntries(turn, message)
@@ -44,7 +46,7 @@ export function onLeaderMessage(
     round: isStale ? 0 : message.round,
   } as const
   ctx.send(leader, answer)
-  const actions = first ? [[first], ...deeds] : deeds
+  const actions = first ? [[first], ...effects] : effects
   const received =
     message.kind === 'installSnapshot'
       ? 'InstallSnapshot'
@@ -77,7 +79,7 @@ function appendEntries(
       return {
         success: false,
         index: Math.min(prevLogIndex - 1, last),
-        deeds: [
+        effects: [
           own === undefined
             ? say`finds that its log is missing entry ${prevLogIndex}`
             : say`finds that its entry ${prevLogIndex} has term ${own}, not term ${prevLogTerm}`,
@@ -112,17 +114,17 @@ function appendEntries(
     ctx.explain?.({ line: 'append.apply' })
     applyUpTo(turn, committed)
   }
-  return { success: true, index, deeds }
+  return { success: true, index, effects: deeds }
 }
 
 function installSnapshot({ s, self, ctx }: Turn, { snapshot }: Message<'installSnapshot'>): Result {
   const index = snapshot.lastIncludedIndex
-  if (index <= s.commitIndex) return { success: true, index, deeds: [] }
+  if (index <= s.commitIndex) return { success: true, index, effects: [] }
   s.log = termAt(s, index) === snapshot.lastIncludedTerm ? entriesBetween(s, index) : Object.freeze([])
   s.snapshot = snapshot
   s.machine = snapshot.machine
   s.commitIndex = index
   ctx.explain?.({ line: 'install.keep', value: String(s.log.length) })
   ctx.announce?.({ line: 'install.reset', milestone: milestones.installSnapshot(self) })
-  return { success: true, index, deeds: [[change(`loads the snapshot of ${entriesWords(1, index)}`)]] }
+  return { success: true, index, effects: [[change(`loads the snapshot of ${entriesWords(1, index)}`)]] }
 }

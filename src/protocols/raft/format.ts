@@ -13,7 +13,7 @@ import { startWarnings } from './startWarnings.ts'
 /** The format of Raft scenarios: the schema, and the constraints between fields. */
 export const raftFormat: ScenarioFormat = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
-  bends,
+  mutations: bends,
   warnings: startWarnings,
   properties: raftProperties.properties.map(({ name }) => name),
   check(document, sound) {

@@ -117,4 +117,4 @@ export const bends: readonly Bend[] = [
   'serve.known',
   'serve.confirm',
   'change.ownTerm',
-].map((line) => ({ line, canGo: true }))
+].map((line) => ({ line, canDisable: true }))

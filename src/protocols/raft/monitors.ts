@@ -20,7 +20,7 @@ export function monitors(world: World<RaftState>): InvariantMonitors {
         const [before, now] = [lastInputs.get(node), inputs(state)]
         if (before?.every((value, i) => value === now[i])) return false
         lastInputs.set(node, now)
-        return isViolation(raftProperties.judge(world, property))
+        return isViolation(raftProperties.checkProperty(world, property))
       },
     }
   }

@@ -44,25 +44,25 @@ export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> =
   fieldLabels,
   listing: (scenario) => listingOf(configOf(scenario)),
   parameters: (scenario) => parameters(configOf(scenario)),
-  behaviour: (scenario) => behaviour(configOf(scenario), codeOf(scenario)),
-  population: (scenario) => population(configOf(scenario)),
-  opening: (scenario) =>
+  behavior: (scenario) => behaviour(configOf(scenario), codeOf(scenario)),
+  initialNodes: (scenario) => population(configOf(scenario)),
+  startupInstructions: (scenario) =>
     configOf(scenario).held ? [] : configOf(scenario).servers.map((name) => to(name, { do: 'start' })),
   instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
-  objections: ({ do: verb, node: name, client = name }, world) =>
+  checkPreconditions: ({ do: verb, node: name, client = name }, world) =>
     verb !== 'recover' && world.status(client as Address) === 'crashed'
       ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
       : [],
-  judge: (_, { operations }) => operations.length,
-  unfinished,
-  givesUp: (world, waited_us, scenario) => givesUp(world, waited_us, configOf(scenario)),
+  evaluateResult: (_, { operations }) => operations.length,
+  hasUnfinishedWork: unfinished,
+  shouldStopWaiting: (world, waited_us, scenario) => givesUp(world, waited_us, configOf(scenario)),
   missedWhileDown: (name, world) =>
     world.state(name)?.isHeld === isHeld(world) ? [] : [to(name, { do: isHeld(world) ? 'hold' : 'release' })],
   stuck,
-  exploring,
+  modelCheckSpec: exploring,
   label,
   isLossRoutine: isBeat,
-  crashMeans: (name, world) =>
+  explainCrash: (name, world) =>
     world.state(name)?.role === 'leader'
       ? say`Leader ${node(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
       : undefined,

@@ -70,7 +70,7 @@ export function handoverLabel(handover: Handover): string {
 export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
 
 export interface StackContext extends PartContext<unknown, unknown> {
-  hand(part: Part, to: Address, handover: Handover): void
+  handOver(part: Part, to: Address, handover: Handover): void
 }
 
 /** An input to a node, together with a function that runs the original lab's handler for that input. */
@@ -78,8 +78,8 @@ export interface Happening {
   readonly kind: 'message' | 'timer' | 'command' | 'recover'
   readonly input: unknown
   /** Undefined if the input is not a command. */
-  readonly handover: Handover | undefined
-  asAlone(ctx: StackContext): void
+  readonly request: Handover | undefined
+  runOriginal(ctx: StackContext): void
 }
 
 /**
@@ -87,10 +87,16 @@ export interface Happening {
  */
 export function around<S>(lab: unknown, step: (state: S, happening: Happening, ctx: StackContext) => void): AnyRole {
   const role = lab as AnyRole
-  const run = (state: unknown, kind: Happening['kind'], input: unknown, ctx: unknown, asAlone: Happening['asAlone']) =>
+  const run = (
+    state: unknown,
+    kind: Happening['kind'],
+    input: unknown,
+    ctx: unknown,
+    asAlone: Happening['runOriginal'],
+  ) =>
     step(
       state as S,
-      { kind, input, handover: kind === 'command' ? (input as Handover) : undefined, asAlone },
+      { kind, input, request: kind === 'command' ? (input as Handover) : undefined, runOriginal: asAlone },
       ctx as StackContext,
     )
   return {

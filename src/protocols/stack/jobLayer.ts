@@ -45,14 +45,14 @@ export function jobRoles(config: MapReduceConfig, datanode_timeout_s: number): (
 }
 
 function waitingClient(settings: Settings, patience_s: number): AnyRole {
-  return around<ClientState & { patience?: TimerId }>(client(settings), (c, { input, asAlone }, ctx) => {
+  return around<ClientState & { patience?: TimerId }>(client(settings), (c, { input, runOriginal }, ctx) => {
     const wasIdle = c.phase === 'idle'
     const isInVain = Object(input).kind === 'patience'
     if (isInVain)
       ctx.explain?.({
         says: say`The ${node(ctx.self)} stops waiting, because the job has not finished after ${patience_s} s`,
       })
-    else asAlone(ctx)
+    else runOriginal(ctx)
     if (wasIdle && c.phase !== 'idle')
       c.patience = ctx.setTimer({ kind: 'patience' }, fromSeconds(patience_s), 'foreground')
     if (c.patience === undefined || (!isInVain && c.phase !== 'done' && c.phase !== 'failed')) return
@@ -66,16 +66,16 @@ function waitingClient(settings: Settings, patience_s: number): AnyRole {
  * no crash can occur between the two.
  */
 function storingWorker(settings: Settings): AnyRole {
-  return around<WorkerState>(worker(settings), (w, { kind, asAlone }, ctx) => {
+  return around<WorkerState>(worker(settings), (w, { kind, runOriginal }, ctx) => {
     // The worker is the last node on a machine to restart, so the replica is already up.
-    if (kind === 'recover') ctx.hand(QUORUM, STORE, { do: 'back' })
+    if (kind === 'recover') ctx.handOver(QUORUM, STORE, { do: 'back' })
     const open = Object.keys(w.reduces).filter((id) => w.reduces[id]?.phase !== 'done')
-    asAlone(ctx)
+    runOriginal(ctx)
     for (const id of open) {
       const attempt = w.reduces[id]
       if (attempt?.phase !== 'done') continue
       const pairs = pairsIn(attempt.output ?? '').map(([word, count]) => [toText(word), String(count)] as const)
-      ctx.hand(QUORUM, STORE, { do: 'results', reduce: attempt.task, pairs })
+      ctx.handOver(QUORUM, STORE, { do: 'results', reduce: attempt.task, pairs })
       ctx.explain?.({ sends: say`passes its counts to the key-value store` })
     }
   })

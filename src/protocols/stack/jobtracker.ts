@@ -32,15 +32,15 @@ function taskIn(job: Job, slot: string): Task {
  * each task where Mesos has allocated resources.
  */
 export function jobtracker(settings: Settings): AnyRole {
-  return around<Jobtracker>(master(settings), (m, { kind, handover, asAlone }, ctx) => {
-    if (handover?.do === 'launched') launched(m, handover.slot, handover.machine, ctx)
-    else if (handover?.do === 'lost') lost(m, handover.slot, handover.machine, settings, ctx)
+  return around<Jobtracker>(master(settings), (m, { kind, request, runOriginal }, ctx) => {
+    if (request?.do === 'launched') launched(m, request.slot, request.machine, ctx)
+    else if (request?.do === 'lost') lost(m, request.slot, request.machine, settings, ctx)
     else if (kind === 'timer' && (m.job?.phase === 'done' || m.job?.phase === 'failed'))
       ctx.announce?.({
         routine: true,
         says: say`The ${node(ctx.self)} stops pinging the workers, because the job has ended`,
       })
-    else asAlone(ctx)
+    else runOriginal(ctx)
     if (m.job === null) return
     giveBack(m, m.job, ctx)
     if (m.job.phase === 'running') askForRoom(m, m.job, settings, ctx)
@@ -104,7 +104,7 @@ function giveBack(m: Jobtracker, job: Job, ctx: StackContext): void {
     const isUsed = attempts.some(({ worker, state }) => worker === machine && state === 'running')
     if (isUsed) continue
     delete m.slots[slot]
-    ctx.hand(MESOS, machine, { do: 'finish', framework: HADOOP, task: slot })
+    ctx.handOver(MESOS, machine, { do: 'finish', framework: HADOOP, task: slot })
     if (m.workers[machine]?.alive) ctx.explain?.({ sends: say`releases the resources of ${id}` })
   }
 }
@@ -130,6 +130,6 @@ function askForRoom(m: Jobtracker, job: Job, settings: Settings, ctx: StackConte
       prefers: hosts.filter((host) => m.workers[host]?.alive),
     }
   })
-  ctx.hand(MESOS, HADOOP, { do: 'submit', tasks })
+  ctx.handOver(MESOS, HADOOP, { do: 'submit', tasks })
   ctx.explain?.({ line: 'slots.ask', sends: say`requests resources for ${shortList(unplaced)}` })
 }

@@ -17,11 +17,12 @@ export const LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
 export type Layer = (typeof LAYERS)[number]
 
 export const machinesIn = ({ addresses }: World<unknown>): string[] =>
-  addresses.map((address) => QUORUM.inner(address)).filter(isMachine) as string[]
-export const isUp = (world: World<unknown>, machine: string): boolean => world.status(MAPREDUCE.outer(machine)) === 'up'
+  addresses.map((address) => QUORUM.toLocal(address)).filter(isMachine) as string[]
+export const isUp = (world: World<unknown>, machine: string): boolean =>
+  world.status(MAPREDUCE.toGlobal(machine)) === 'up'
 export const jobIn = (world: World<unknown>): Cluster => clusterOf(worldOf<MapReduceState>(MAPREDUCE, world))
 export const replicaOn = (world: World<unknown>, machine: string): StoreReplica =>
-  world.state(QUORUM.outer(machine)) as StoreReplica
+  world.state(QUORUM.toGlobal(machine)) as StoreReplica
 export const storeIn = (world: World<unknown>): StoreClient => world.state(STORE) as StoreClient
 
 export const liveRing = (world: World<unknown>): string[] =>
@@ -59,7 +60,7 @@ export function countsOn(world: World<unknown>, layer: Layer, machine: string): 
     case 'mapreduce':
       return jobIn(world).master.workers[machine]?.alive === true
     case 'mesos':
-      return (world.state(MESOS.outer('master')) as MasterState).agents[machine]?.state === 'active'
+      return (world.state(MESOS.toGlobal('master')) as MasterState).agents[machine]?.state === 'active'
     case 'hdfs':
       return jobIn(world).namenode.datanodes[machine]?.alive === true
     case 'chord':

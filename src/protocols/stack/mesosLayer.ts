@@ -13,20 +13,20 @@ const KEPT_MILESTONES: readonly (keyof typeof milestones)[] = ['markDead']
  * scheduler notifies it when a task is lost.
  */
 export function mesosRole(lab: AnyRole): AnyRole {
-  return around<MesosState>(lab, (state, { kind, input, asAlone }, ctx) => {
+  return around<MesosState>(lab, (state, { kind, input, runOriginal }, ctx) => {
     const message = kind === 'message' ? (input as MesosMessage) : undefined
     const count = () =>
       state.role === 'agent' ? state.tasks.length : state.role === 'framework' ? state.queue.length : 0
     const before = count()
     const layerContext = withoutMilestones(ctx, KEPT_MILESTONES)
-    if (message?.kind === 'revive') withBriefRevive(layerContext, asAlone)
-    else asAlone(layerContext)
+    if (message?.kind === 'revive') withBriefRevive(layerContext, runOriginal)
+    else runOriginal(layerContext)
     // A duplicate or outdated message adds no task, so there is nothing to report.
     if (count() <= before) return
     if (message?.kind === 'runTask' && message.launch.framework === HADOOP)
-      ctx.hand(MAPREDUCE, MASTER, { do: 'launched', slot: message.launch.task, machine: ctx.self as string })
+      ctx.handOver(MAPREDUCE, MASTER, { do: 'launched', slot: message.launch.task, machine: ctx.self as string })
     else if (message?.kind === 'statusUpdate' && ctx.self === HADOOP)
-      ctx.hand(MAPREDUCE, MASTER, { do: 'lost', slot: message.update.task, machine: message.agent })
+      ctx.handOver(MAPREDUCE, MASTER, { do: 'lost', slot: message.update.task, machine: message.agent })
     else return
     ctx.explain?.({ sends: say`notifies the jobtracker` })
   })

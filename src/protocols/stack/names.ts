@@ -16,9 +16,9 @@ function partOf(name: string, onMachine: string, others: Readonly<Record<string,
   const prefix = `${onMachine} `
   return {
     name,
-    outer: (local) => (Object.hasOwn(others, local) ? (others[local] as string) : prefix + local),
+    toGlobal: (local) => (Object.hasOwn(others, local) ? (others[local] as string) : prefix + local),
     labelOf: (local) => (Object.hasOwn(others, local) ? (others[local] as string) : String(local)),
-    inner: (address) =>
+    toLocal: (address) =>
       String(address).startsWith(prefix) ? String(address).slice(prefix.length) : inners.get(address),
   }
 }
@@ -33,8 +33,8 @@ export const QUORUM = partOf('quorum', 'replica', { [STORE]: STORE })
 /** Chord IDs need no prefix, because no other part uses numeric addresses. */
 export const CHORD: Part = {
   name: 'chord',
-  outer: (id) => id,
-  inner: (address) => (typeof address === 'number' ? address : undefined),
+  toGlobal: (id) => id,
+  toLocal: (address) => (typeof address === 'number' ? address : undefined),
 }
 
 const AGENTS = partOf('mesos', 'agent', { master: 'Mesos' })
@@ -46,13 +46,13 @@ const AGENTS = partOf('mesos', 'agent', { master: 'Mesos' })
 export const isFramework = (name: Address): boolean =>
   name !== 'master' &&
   !isMachine(name) &&
-  [MAPREDUCE, QUORUM, CHORD, AGENTS].every((part) => part.inner(name) === undefined)
+  [MAPREDUCE, QUORUM, CHORD, AGENTS].every((part) => part.toLocal(name) === undefined)
 
 export const MESOS: Part = {
   name: 'mesos',
-  outer: (local) => (local === 'master' || isMachine(local) ? AGENTS.outer(local) : local),
+  toGlobal: (local) => (local === 'master' || isMachine(local) ? AGENTS.toGlobal(local) : local),
   labelOf: (local) => (local === 'master' ? 'Mesos master' : String(local)),
-  inner: (address) => AGENTS.inner(address) ?? (isFramework(address) ? address : undefined),
+  toLocal: (address) => AGENTS.toLocal(address) ?? (isFramework(address) ? address : undefined),
 }
 
 export const PARTS = { mapreduce: MAPREDUCE, mesos: MESOS, chord: CHORD, quorum: QUORUM } as const

@@ -30,7 +30,7 @@ export const isUpkeep = (handover: unknown): boolean => ['share', 'neighbours'].
 export function behaviour(scenario: Scenario): Behaviour<unknown, Envelope, unknown, unknown> {
   const config = scenario.config as StackConfig
   const { parts } = config
-  const alone = (part: PartName) => PROTOCOLS[part].behaviour(partScenario(scenario, part))
+  const alone = (part: PartName) => PROTOCOLS[part].behavior(partScenario(scenario, part))
   const machineOf = (id: Id) => machinesOf(config).find((name) => ringId(name) === id) as string
   const quorum = quorumOf(partScenario(scenario, 'quorum').config as QuorumConfig, codeOf({}))
   const [client, replica] = [
@@ -56,13 +56,13 @@ export function population(scenario: Scenario, workload: RandomStream): Map<Addr
   const config = scenario.config as StackConfig
   const nodes = new Map<Address, unknown>()
   for (const part of PART_NAMES)
-    for (const [local, state] of PROTOCOLS[part].population(partScenario(scenario, part), workload))
-      nodes.set(PARTS[part].outer(local), state)
+    for (const [local, state] of PROTOCOLS[part].initialNodes(partScenario(scenario, part), workload))
+      nodes.set(PARTS[part].toGlobal(local), state)
   const add = (address: Address, more: object) => nodes.set(address, { ...(nodes.get(address) as object), ...more })
-  add(MAPREDUCE.outer(MASTER), { slots: {}, slotsAsked: {} })
+  add(MAPREDUCE.toGlobal(MASTER), { slots: {}, slotsAsked: {} })
   add(NAMENODE, { lacking: [] })
   for (const name of machinesOf(config))
-    add(QUORUM.outer(name), { neighbours: neighboursOf(nodes.get(ringId(name)) as ChordState) })
+    add(QUORUM.toGlobal(name), { neighbours: neighboursOf(nodes.get(ringId(name)) as ChordState) })
   return nodes.set(STORE, {
     ...newClient(),
     copies: config.parts.quorum.n,
@@ -75,10 +75,13 @@ export function population(scenario: Scenario, workload: RandomStream): Map<Addr
 
 export function* opening(scenario: Scenario, world: World<unknown>): Generator<Instruction<unknown>> {
   for (const part of PART_NAMES)
-    for (const one of PROTOCOLS[part].opening?.(partScenario(scenario, part), worldOf(PARTS[part], world)) ?? [])
-      if (one.do === 'command') yield { ...one, node: PARTS[part].outer(one.node) }
+    for (const one of PROTOCOLS[part].startupInstructions?.(
+      partScenario(scenario, part),
+      worldOf(PARTS[part], world),
+    ) ?? [])
+      if (one.do === 'command') yield { ...one, node: PARTS[part].toGlobal(one.node) }
   for (const name of machinesOf(scenario.config as StackConfig)) {
-    yield { do: 'command', node: MAPREDUCE.outer(name), command: { do: 'beat' } }
-    yield { do: 'command', node: QUORUM.outer(name), command: { do: 'round' } }
+    yield { do: 'command', node: MAPREDUCE.toGlobal(name), command: { do: 'beat' } }
+    yield { do: 'command', node: QUORUM.toGlobal(name), command: { do: 'round' } }
   }
 }

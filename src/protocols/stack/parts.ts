@@ -32,10 +32,10 @@ export const machinesOf = ({ machines }: StackConfig): string[] =>
 
 /** Returns the addresses of the nodes on a machine, from the bottom layer to the top. */
 export const nodesOn = (machine: string): Address[] => [
-  QUORUM.outer(machine),
+  QUORUM.toGlobal(machine),
   ringId(machine),
-  MESOS.outer(machine),
-  MAPREDUCE.outer(machine),
+  MESOS.toGlobal(machine),
+  MAPREDUCE.toGlobal(machine),
 ]
 
 function configsOf(config: StackConfig): Record<PartName, object> {

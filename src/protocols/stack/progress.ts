@@ -26,9 +26,11 @@ export function unfinished(world: World<unknown>): boolean {
   const live = machinesIn(world).filter((name) => isUp(world, name))
   if (live.length === 0) return false
   return (
-    (['mapreduce', 'mesos'] as const).some((part) => PROTOCOLS[part].unfinished?.(worldOf(PARTS[part], world))) ||
+    (['mapreduce', 'mesos'] as const).some((part) =>
+      PROTOCOLS[part].hasUnfinishedWork?.(worldOf(PARTS[part], world)),
+    ) ||
     live.some((name) => !countsOn(world, 'hdfs', name)) ||
-    !stackProperties.judge(world, WHOLE.chord).holds ||
+    !stackProperties.checkProperty(world, WHOLE.chord).holds ||
     wordsLacking(world).length > 0
   )
 }
@@ -37,7 +39,7 @@ export function stuck(world: World<unknown>): Stuck[] {
   const { phase, why } = jobIn(world).client
   if (phase === 'idle') return []
   if (phase === 'failed') return [{ says: say`The job has failed: ${formatFailureCode(why)}` }]
-  const broken = LAYERS.find((layer) => !stackProperties.judge(world, WHOLE[layer]).holds)
+  const broken = LAYERS.find((layer) => !stackProperties.checkProperty(world, WHOLE[layer]).holds)
   const label = stackProperties.properties.find(({ name }) => broken && name === WHOLE[broken])?.label
   if (label === undefined) return []
   const down = machinesIn(world).filter((name) => !isUp(world, name))

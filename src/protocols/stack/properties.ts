@@ -18,7 +18,7 @@ function ofPart(part: PartName, name: string): Property & { check(world: World<u
     meaning,
     kind,
     ...(isViolationPermanent && { isViolationPermanent }),
-    check: (world) => suite.judge(worldOf(PARTS[part], world), name),
+    check: (world) => suite.checkProperty(worldOf(PARTS[part], world), name),
   }
 }
 

@@ -54,12 +54,12 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
       R: `R = ${r}`,
     }
   },
-  behaviour,
-  population,
-  opening,
+  behavior: behaviour,
+  initialNodes: population,
+  startupInstructions: opening,
   instructions,
-  objections(action, world) {
-    if (action.do === 'submit') return PROTOCOLS.mapreduce.objections?.(action, worldOf(MAPREDUCE, world)) ?? []
+  checkPreconditions(action, world) {
+    if (action.do === 'submit') return PROTOCOLS.mapreduce.checkPreconditions?.(action, worldOf(MAPREDUCE, world)) ?? []
     const isSo =
       ['crash', 'fail', 'recover'].includes(action.do) &&
       isUp(world, action.node as string) === (action.do === 'recover')
@@ -74,13 +74,13 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   },
   skipsAction: (action, world) =>
     action.do === 'submit' ? PROTOCOLS.mapreduce.skipsAction?.(action, worldOf(MAPREDUCE, world)) : undefined,
-  judge,
-  unfinished,
-  givesUp,
+  evaluateResult: judge,
+  hasUnfinishedWork: unfinished,
+  shouldStopWaiting: givesUp,
   stuck,
-  exploring: () => ({
+  modelCheckSpec: () => ({
     allows: (action) => action.do !== 'crash',
-    timing: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
+    classifyTimer: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
     rules: [
       'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer in its own lab.',
     ],

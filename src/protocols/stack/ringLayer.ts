@@ -15,27 +15,27 @@ export const neighboursOf = (n: ChordState): Neighbours =>
  * replicas: itself and its successors.
  */
 export function ringRole(lab: AnyRole, copies: number, machineOf: (id: Id) => string): AnyRole {
-  return around<ChordState>(lab, (n, { input, handover, asAlone }, ctx) => {
-    if (handover?.do === 'introduce') return introduce(n, handover.key, copies, ctx)
+  return around<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
+    if (request?.do === 'introduce') return introduce(n, request.key, copies, ctx)
     const before = neighboursOf(n)
-    const sought: Id | undefined = handover?.do === 'lookup' ? handover.key : Object(input).query?.key
-    asAlone({
+    const sought: Id | undefined = request?.do === 'lookup' ? request.key : Object(input).query?.key
+    runOriginal({
       ...withoutMilestones(ctx),
       reply(operation, answer) {
         const { owner } = answer as Answer
         ctx.reply(operation, answer)
-        if (owner !== null && sought !== undefined) ctx.hand(CHORD, owner, { do: 'introduce', key: sought })
+        if (owner !== null && sought !== undefined) ctx.handOver(CHORD, owner, { do: 'introduce', key: sought })
       },
     })
     const after = neighboursOf(n)
-    if (!isSameData(before, after)) ctx.hand(QUORUM, machineOf(ctx.self as Id), { do: 'neighbours', ...after })
+    if (!isSameData(before, after)) ctx.handOver(QUORUM, machineOf(ctx.self as Id), { do: 'neighbours', ...after })
     else if (sought === undefined) ctx.announce?.({ routine: true })
   })
 }
 
 function introduce(n: ChordState, id: Id, copies: number, ctx: StackContext): void {
   const nodes = [...new Set([ctx.self as Id, ...successorsOf(n)])].slice(0, copies)
-  ctx.hand(QUORUM, STORE, { do: 'placed', key: id, nodes })
+  ctx.handOver(QUORUM, STORE, { do: 'placed', key: id, nodes })
   ctx.explain?.({
     line: 'introduce.name',
     value: nodes.join(', '),

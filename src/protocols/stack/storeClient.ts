@@ -64,7 +64,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
       return lookUp(c, ctx)
     }
     const id = ringId(errand.word)
-    ctx.hand(CHORD, ringId(quorum.nodes[c.entry] as string), { do: 'lookup', key: id })
+    ctx.handOver(CHORD, ringId(quorum.nodes[c.entry] as string), { do: 'lookup', key: id })
     c.lookupTimer = ctx.setTimer({ do: 'noPlace' }, quorum.timeout_us, 'foreground')
     ctx.explain?.({
       line: 'place.lookup',
@@ -101,16 +101,16 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
     clientOf({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(c, command, withoutMilestones(ctx))
   }
 
-  return around<StoreClient>(clientOf(quorum), (c, { kind, input, handover, asAlone }, ctx) => {
+  return around<StoreClient>(clientOf(quorum), (c, { kind, input, request, runOriginal }, ctx) => {
     const asked: { do?: string; key: string } = Object(input)
-    if (handover?.do === 'placed') return placed(c, handover.key, handover.nodes, ctx)
-    if (handover?.do === 'results') {
+    if (request?.do === 'placed') return placed(c, request.key, request.nodes, ctx)
+    if (request?.do === 'results') {
       ctx.explain?.({
-        says: say`${theClient(ctx.self)} receives ${handover.pairs.length} word ${handover.pairs.length === 1 ? 'count' : 'counts'} from reducer ${handover.reduce}`,
+        says: say`${theClient(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
       })
-      return take(c, handover.pairs, ctx)
+      return take(c, request.pairs, ctx)
     }
-    if (handover?.do === 'back') {
+    if (request?.do === 'back') {
       const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
       ctx.announce?.({
         ...(pairs.length === 0 && { routine: true }),
@@ -131,7 +131,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
       return lookUp(c, ctx)
     }
     let goesOn = kind === 'recover'
-    asAlone({
+    runOriginal({
       ...withoutMilestones(ctx, KEPT_MILESTONES),
       reply(operation, result) {
         ctx.reply(operation, result)

@@ -28,23 +28,23 @@ function copiesIn({ copies }: StoreReplica, after: Id, owner: string): [string, 
  * deleted.
  */
 export function storeReplica(quorum: Quorum, period_us: Microseconds, machineOf: (id: Id) => string): AnyRole {
-  return around<StoreReplica>(replicaOf(quorum), (n, { kind, input, handover, asAlone }, ctx) => {
+  return around<StoreReplica>(replicaOf(quorum), (n, { kind, input, request, runOriginal }, ctx) => {
     const self = ctx.self as string
-    if (handover?.do === 'share') return compare(n, handover, ctx)
-    if (handover?.do === 'neighbours') {
-      n.neighbours = Object.freeze({ predecessor: handover.predecessor, successors: handover.successors })
+    if (request?.do === 'share') return compare(n, request, ctx)
+    if (request?.do === 'neighbours') {
+      n.neighbours = Object.freeze({ predecessor: request.predecessor, successors: request.successors })
       return ctx.announce?.({
         routine: true,
         says: say`Replica ${node(self)} learns its new neighbors on the Chord ring`,
       })
     }
-    if (kind !== 'recover' && Object(input).do !== 'round') return asAlone(ctx)
+    if (kind !== 'recover' && Object(input).do !== 'round') return runOriginal(ctx)
     const { predecessor: after, successors } = n.neighbours
     // With N = 1, the successor gets no entries. It is still contacted, because it may have stored some while this node
     // was down.
     if (after !== null)
       for (const id of successors.slice(0, Math.max(1, quorum.n - 1)))
-        ctx.hand(QUORUM, machineOf(id), {
+        ctx.handOver(QUORUM, machineOf(id), {
           do: 'share',
           from: self,
           after,
@@ -65,7 +65,8 @@ function compare(n: StoreReplica, { from, after, copies }: Handover & { do: 'sha
   for (const [word, copy] of missing) n.copies[word] = duplicate(copy)
   const extra =
     after === null ? [] : copiesIn(n, after, from).filter(([word, copy]) => !includes(theirs.get(word), copy))
-  if (extra.length > 0) ctx.hand(QUORUM, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
+  if (extra.length > 0)
+    ctx.handOver(QUORUM, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
   if (missing.length === 0)
     return ctx.announce?.({
       routine: true,

@@ -32,7 +32,7 @@ export function setupOf({ config, without = [] }: Pick<Scenario, 'config' | 'wit
   return Object.freeze({
     program,
     variant: variant ?? (Object.keys(own.variants)[0] as string),
-    threads: threads ?? own.threads.usual,
+    threads: threads ?? own.threads.defaultCount,
     rounds,
     without,
   })
@@ -76,7 +76,7 @@ export class Code {
   }
 
   /** Returns the IDs of a thread's lines, from top to bottom. */
-  idsOf(name: string): string[] {
+  lineIdsOf(name: string): string[] {
     const prefix = `${this.routineOf(name).name}.`
     return [...this.lines.keys()].filter((id) => id.startsWith(prefix))
   }
@@ -85,7 +85,7 @@ export class Code {
     return line === null ? undefined : this.lines.get(line)
   }
 
-  ownOf(name: string, { round, locals }: Thread): Own {
+  localContextOf(name: string, { round, locals }: Thread): Own {
     return { i: this.routineOf(name).threads.indexOf(name) + 1, round, locals }
   }
 
@@ -93,12 +93,12 @@ export class Code {
   nextAccessOf(name: string, thread: Thread): Access | undefined {
     const { access, sets } = this.lineAt(thread) ?? {}
     if (access || !sets) return this.accessOf(name, thread)
-    const ids = this.idsOf(name)
+    const ids = this.lineIdsOf(name)
     return this.nextAccessOf(name, { ...thread, line: ids[ids.indexOf(thread.line as string) + 1] ?? null })
   }
 
   /** Returns the shared memory access of a thread's current line, if it has one. */
   accessOf(name: string, thread: Thread): Access | undefined {
-    return this.lineAt(thread)?.access?.(this.ownOf(name, thread))
+    return this.lineAt(thread)?.access?.(this.localContextOf(name, thread))
   }
 }

@@ -10,8 +10,8 @@ import { threadsProperties } from './properties.ts'
 
 const OPTIONAL_LINES = PROGRAM_NAMES.flatMap((program) =>
   Object.keys(PROGRAMS[program].variants).flatMap((variant) =>
-    [...Code.of(setupOf({ config: { program, variant, rounds: MOST_ROUNDS } })).lines].flatMap(([id, { canGo }]) =>
-      canGo ? id : [],
+    [...Code.of(setupOf({ config: { program, variant, rounds: MOST_ROUNDS } })).lines].flatMap(
+      ([id, { canDisable: canGo }]) => (canGo ? id : []),
     ),
   ),
 )
@@ -19,7 +19,7 @@ const OPTIONAL_LINES = PROGRAM_NAMES.flatMap((program) =>
 /** The format of threads scenarios: the schema and the checks that involve several fields. */
 export const threadsFormat: ScenarioFormat = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
-  bends: [...new Set(OPTIONAL_LINES)].map((line) => ({ line, canGo: true })),
+  mutations: [...new Set(OPTIONAL_LINES)].map((line) => ({ line, canDisable: true })),
   properties: threadsProperties.properties.map(({ name }) => name),
   check({ config, actions, network }, sound) {
     if (!isObject(config) || !sound(['config'])) return []
@@ -42,8 +42,8 @@ export const threadsFormat: ScenarioFormat = {
 }
 
 /** Formats the number of threads that a program accepts, for a validation error: `2 to 4 threads`. */
-export function formatThreadRange({ called, min, max }: Program['threads']): string {
-  return `${min === max ? min : `${min} to ${max}`} ${called}`
+export function formatThreadRange({ noun, min, max }: Program['threads']): string {
+  return `${min === max ? min : `${min} to ${max}`} ${noun}`
 }
 
 function configFaults(config: ThreadsConfig): Fault[] {

@@ -32,11 +32,11 @@ export interface Line {
   /** The line to jump to, instead of the next one. `end` ends the round, and `exit` ends the thread. */
   readonly goto?: string
   /** Returns the safety violation that this line has just caused, if any. */
-  readonly wrong?: (own: Own, got: Got) => Violation | false
+  readonly violation?: (own: Own, got: Got) => Violation | false
   /** Returns narration that replaces the default description of the access. It omits the thread's name. */
   readonly says?: (own: Own, got: Got) => Sentence
   /** Whether the user can disable the line. */
-  readonly canGo?: true
+  readonly canDisable?: true
   /** Whether blocking here means that the thread has no work, so blocking forever is not a deadlock. */
   readonly isIdle?: true
 }
@@ -61,7 +61,7 @@ export interface Shared {
   /** The initial value. For a barrier, the number of threads that must arrive. */
   readonly value?: number
   /** The routine whose threads can unblock the threads that wait on this object. */
-  readonly givenBy?: string
+  readonly signaledBy?: string
   /** The lock associated with a condition variable. */
   readonly lock?: string
 }
@@ -73,21 +73,21 @@ export interface Program {
   readonly variants: Readonly<Record<string, string>>
   /** The plural noun for the threads whose number is configurable, and the allowed range of that number. */
   readonly threads: {
-    readonly called: string
+    readonly noun: string
     /** The singular of `noun`. Needed if `min` is 1. */
     readonly singular?: string
     readonly min: number
-    readonly usual: number
+    readonly defaultCount: number
     readonly max: number
   }
   /** The safety invariant that holds as long as no line reports a violation. */
-  readonly promise?: Omit<Property, 'kind'>
+  readonly invariant?: Omit<Property, 'kind'>
   /** The word for a lock in this program's narration, such as "fork". */
-  readonly lockWord?: string
+  readonly lockNoun?: string
   shared(setup: Setup): Readonly<Record<string, Shared>>
   routines(setup: Setup): readonly Routine[]
   /** Returns an outcome code if work remains although no thread is waiting to do it. */
-  undone?(cells: Readonly<Record<string, Cell>>): string | false
+  leftoverWork?(cells: Readonly<Record<string, Cell>>): string | false
   /** Returns the outcome code of a run in which all threads finish. */
   outcome(cells: Readonly<Record<string, Cell>>, wrong: Thread['wrong']): string
 }
@@ -96,7 +96,7 @@ export interface Program {
 export const calling = (op: Access['op'], on: string): Line => ({
   text: `${op}(${on})`,
   access: () => ({ op, on }),
-  canGo: true,
+  canDisable: true,
 })
 
 export const reading =

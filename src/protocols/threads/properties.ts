@@ -4,7 +4,7 @@ import type { ProgramName } from './config.ts'
 import type { ThreadsState } from './state.ts'
 import { Survey } from './survey.ts'
 
-const PROMISES = Object.values(PROGRAMS).flatMap(({ promise }) => promise ?? [])
+const PROMISES = Object.values(PROGRAMS).flatMap(({ invariant }) => invariant ?? [])
 
 export const threadsProperties = propertySuite<ThreadsState, Survey>(
   (world) => new Survey(world),
@@ -13,7 +13,7 @@ export const threadsProperties = propertySuite<ThreadsState, Survey>(
       ...promise,
       kind: 'always' as const,
       check: (survey: Survey) =>
-        survey.code.program.promise === promise ? holdsUnless(survey.wrongdoers) : NOT_APPLICABLE,
+        survey.code.program.invariant === promise ? holdsUnless(survey.violators) : NOT_APPLICABLE,
     })),
     {
       name: 'NoDeadlock',
@@ -50,4 +50,4 @@ export const threadsProperties = propertySuite<ThreadsState, Survey>(
 
 /** Returns the names of the invariants that belong to other programs and do not apply to this one. */
 export const foreignProperties = (program: ProgramName): string[] =>
-  PROMISES.filter((promise) => promise !== PROGRAMS[program].promise).map(({ name }) => name)
+  PROMISES.filter((promise) => promise !== PROGRAMS[program].invariant).map(({ name }) => name)

@@ -52,16 +52,16 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
     const {
       title,
       variants,
-      threads: { called, singular = called },
+      threads: { noun, singular = noun },
     } = PROGRAMS[program]
     return {
       program: title,
       variant: variants[variant] as string,
-      threads: `${count} ${count === 1 ? singular : called}`,
+      threads: `${count} ${count === 1 ? singular : noun}`,
       rounds: rounds === 1 ? '1 round' : `${rounds} rounds`,
     }
   },
-  behaviour(scenario) {
+  behavior(scenario) {
     const code = Code.of(setupOf(scenario))
     const [memory, thread] = [memoryRole(code), threadRole(code)]
     return {
@@ -71,37 +71,37 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
       transit: () => 0,
     }
   },
-  population,
-  opening: (scenario) =>
+  initialNodes: population,
+  startupInstructions: (scenario) =>
     Code.of(setupOf(scenario)).threads.map((name) => ({
       do: 'command',
       node: name,
       command: { do: 'start' },
     })),
   instructions,
-  objections: ({ do: verb, node: name }, world) =>
+  checkPreconditions: ({ do: verb, node: name }, world) =>
     verb === 'run' && !new Survey(world).ready.includes(name as string)
       ? [{ path: '', text: `Thread ${name} cannot run now.` }]
       : [],
-  unfinished(world) {
+  hasUnfinishedWork(world) {
     const { memory, ready } = new Survey(world)
     return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < LONGEST_us
   },
   stuck,
-  exploring: () => ({
-    timing: () => 'work',
+  modelCheckSpec: () => ({
+    classifyTimer: () => 'work',
     settles: true,
     move: 'turn',
-    confirms: ({ kind }) => kind !== 'mail',
-    onlyOrders: (action) => action.do === 'run' || action.do === 'chance',
+    arrivesImmediately: ({ kind }) => kind !== 'mail',
+    isOrderingOnly: (action) => action.do === 'run' || action.do === 'chance',
     allows: (action) => action.node !== MEMORY,
     rules: [
       'The model checker ignores the order of threads in the scenario: any thread that is not blocked may run next.',
     ],
   }),
-  crashMeans: (name) => say`Thread ${node(name)} is killed. Any locks that it holds are never released`,
+  explainCrash: (name) => say`Thread ${node(name)} is killed. Any locks that it holds are never released`,
   label,
-  eventWords: ({ kind, node: name, from }) =>
+  describeEvent: ({ kind, node: name, from }) =>
     kind === 'timer' || (kind === 'message' && from === MEMORY) ? `${name} runs a line` : undefined,
   result,
 }
@@ -115,7 +115,7 @@ function* population(scenario: Scenario): Generator<[string, ThreadsState]> {
       {
         role: 'thread',
         phase: 'ready',
-        line: code.idsOf(name)[0] as string,
+        line: code.lineIdsOf(name)[0] as string,
         round: 0,
         locals: {},
         inbox: [],

@@ -15,8 +15,9 @@ export function waitWords({ memory }: Survey, { waitsAt }: Seen): string {
 /** Returns why a run ended with work left. A run that is only waiting for the user to pick a thread is not stuck. */
 export function stuck(world: World<ThreadsState>): Stuck[] {
   const survey = new Survey(world)
-  const { deadlocked, ring, ready } = survey
-  if (ring.length > 1) return [{ says: say`Deadlock: threads ${threadsInWords(ring)} wait for each other in a cycle` }]
+  const { deadlocked, deadlockCycle, ready } = survey
+  if (deadlockCycle.length > 1)
+    return [{ says: say`Deadlock: threads ${threadsInWords(deadlockCycle)} wait for each other in a cycle` }]
   if (deadlocked.length > 0) {
     const waits = survey.threads
       .filter(({ name }) => deadlocked.includes(name))

@@ -55,12 +55,12 @@ export class Survey {
     return this.#names(({ isBusy }) => isBusy)
   }
 
-  get wrongdoers(): string[] {
+  get violators(): string[] {
     return this.#names(({ state }) => state.wrong !== null)
   }
 
   /** The code of a safety violation that any thread has caused, or null. */
-  get wrong(): string | null {
+  get violationCode(): string | null {
     return this.threads.find(({ state }) => state.wrong !== null)?.state.wrong ?? null
   }
 
@@ -76,7 +76,7 @@ export class Survey {
     const couldGive = (other: Seen) =>
       at === undefined
         ? code.routineOf(other.name) !== code.routineOf(name)
-        : code.routineOf(other.name).name === code.shared[at]?.givenBy && other.waitsAt !== at
+        : code.routineOf(other.name).name === code.shared[at]?.signaledBy && other.waitsAt !== at
     return this.#names((other) => other.phase !== 'done' && couldGive(other))
   }
 
@@ -84,7 +84,7 @@ export class Survey {
    * The threads that wait for each other's locks in a cycle. Empty until the last of them has received its answer and
    * blocked.
    */
-  get ring(): string[] {
+  get deadlockCycle(): string[] {
     const ring = this.threads.filter(({ name }) => isInRing(this.memory, name))
     return ring.some(({ phase }) => phase === 'running') ? [] : ring.map(({ name }) => name)
   }
@@ -94,7 +94,7 @@ export class Survey {
     const isStill = this.ready.length === 0 && this.#world.messagesInFlight().length === 0
     return isStill && this.busy.length > 0
       ? this.#names(({ phase }) => phase === 'waiting' || phase === 'running')
-      : this.ring
+      : this.deadlockCycle
   }
 
   /** All busy threads, if each of them has backed off and none has made progress since. Otherwise empty. */
@@ -120,8 +120,8 @@ export class Survey {
     if (this.threads.some(({ phase, state }) => phase === 'killed' && state.phase !== 'done'))
       return { code: OUTCOME_CODES.threadKilled, isWrong: true }
     const { program } = this.code
-    const code = program.outcome(this.memory.cells, this.wrong)
-    const undone = program.undone?.(this.memory.cells)
-    return undone ? { code: undone, isWrong: true } : { code, isWrong: this.wrong !== null }
+    const code = program.outcome(this.memory.cells, this.violationCode)
+    const undone = program.leftoverWork?.(this.memory.cells)
+    return undone ? { code: undone, isWrong: true } : { code, isWrong: this.violationCode !== null }
   }
 }

@@ -66,7 +66,7 @@ function getReady(thread: Thread, ctx: ThreadsContext): void {
 function takeTurn(code: Code, thread: Thread, ctx: ThreadsContext): void {
   const line = code.lineAt(thread)
   if (line === undefined || thread.phase !== 'ready') return
-  const own = code.ownOf(ctx.self as string, thread)
+  const own = code.localContextOf(ctx.self as string, thread)
   if (line.access) {
     const access = { kind: 'access', ...line.access(own) } as const
     thread.phase = 'running'
@@ -121,11 +121,11 @@ function block(thread: Thread, words: Sentence, ctx: ThreadsContext): void {
 function finishLine(code: Code, thread: Thread, got: Got, words: Sentence, ctx: ThreadsContext): void {
   const name = ctx.self as string
   const line = code.lineAt(thread) as Line
-  const set = line.sets?.(code.ownOf(name, thread), got)
+  const set = line.sets?.(code.localContextOf(name, thread), got)
   if (set) thread.locals = { ...thread.locals, ...set }
-  const own = code.ownOf(name, thread)
+  const own = code.localContextOf(name, thread)
   const outcome = line.test?.holds(own, got)
-  const violation = line.wrong?.(own, got)
+  const violation = line.violation?.(own, got)
   ctx.explain?.({
     line: thread.line as string,
     ...(set && { value: Object.values(set).join(', ') }),
@@ -144,7 +144,7 @@ function finishLine(code: Code, thread: Thread, got: Got, words: Sentence, ctx: 
 }
 
 function moveOn(code: Code, name: string, thread: Thread, target: string | undefined): void {
-  const ids = code.idsOf(name)
+  const ids = code.lineIdsOf(name)
   const { name: routine, rounds } = code.routineOf(name)
   const next = target === undefined ? ids[ids.indexOf(thread.line as string) + 1] : `${routine}.${target}`
   if (target === 'exit') thread.line = null

@@ -20,12 +20,12 @@ export function threadsInWords(names: readonly string[]): Sentence {
   return names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), node(name)])
 }
 
-const ringWords = ({ program }: Code): string => `each thread waits for another’s ${program.lockWord ?? 'lock'}`
+const ringWords = ({ program }: Code): string => `each thread waits for another’s ${program.lockNoun ?? 'lock'}`
 
 /** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
 export function accessWords(code: Code, thread: string, { op, on }: Access, answer: Answer): Sentence {
   const { before, value, waits, holder, woken } = answer
-  const lock = code.program.lockWord === undefined ? `lock ${on}` : on
+  const lock = code.program.lockNoun === undefined ? `lock ${on}` : on
   const guard = code.shared[on]?.lock
   const others = threadsInWords(woken)
   switch (op) {

@@ -6,8 +6,8 @@ import type { TiersMessage, TiersState, TiersTimer } from './messages.ts'
  * affect a page.
  */
 export const exploring: Exploring<TiersState, TiersMessage, TiersTimer> = {
-  timing: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
-  essence(state) {
+  classifyTimer: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
+  canonicalState(state) {
     if (state.role === 'copy') return { ...state, hits: 0, misses: 0 }
     if (state.role === 'web')
       return {

@@ -11,7 +11,7 @@ import { tiersProperties } from './properties.ts'
 
 export const tiersFormat: ScenarioFormat = {
   schema: scenarioSchema('tiers', tiersConfigSchema, tiersActionSchema),
-  bends,
+  mutations: bends,
   properties: tiersProperties.properties.map(({ name }) => name),
   check(document, sound) {
     if (

@@ -37,20 +37,20 @@ export const tiers: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersComma
   fieldLabels,
   listing: ({ config }) => listing(config as TiersConfig),
   parameters,
-  behaviour,
-  population: ({ config }) => population(config as TiersConfig),
+  behavior: behaviour,
+  initialNodes: ({ config }) => population(config as TiersConfig),
   instructions: (action) => instructions(action as TiersAction),
-  objections(action, world) {
+  checkPreconditions(action, world) {
     const who = action.do === 'rebuild' ? JOBS : ((action.user as Address | undefined) ?? action.node)
     const needed = action.do === 'recover' ? 'crashed' : 'up'
     return who === undefined || world.status(who) === needed
       ? []
       : [fault('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', who)]
   },
-  judge: judgeStale,
+  evaluateResult: judgeStale,
   remark: (one) =>
     say` after ${Math.round(latencyOf(one) ?? 0)} ms${isStale(one) ? say`. This is ${wrong('a stale read')}: a newer version was confirmed before the request` : ''}`,
-  exploring: () => exploring,
+  modelCheckSpec: () => exploring,
   stuck,
   label,
   result,

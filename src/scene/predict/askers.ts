@@ -27,7 +27,7 @@ export const askReceiver: Asker = (step, trace) => {
     .sort((a, b) => byName.compare(a.label, b.label))
   return {
     kind: 'receiver',
-    asks: say`${occasionOf(step, trace)} Which node does it send a message to?`,
+    prompt: say`${occasionOf(step, trace)} Which node does it send a message to?`,
     choices: [...others, { label: 'It sends no message', isRight: receivers.size === 0 }],
   }
 }
@@ -40,7 +40,7 @@ export const askCondition: Asker = (step, trace) => {
   const comesTo = (outcome: boolean) => step.notes.some((note) => note.line === id && note.outcome === outcome)
   return {
     kind: 'condition',
-    asks: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${call(condition.text)}?`,
+    prompt: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${call(condition.text)}?`,
     choices: [
       { label: 'Yes', isRight: comesTo(true) },
       { label: 'No', isRight: comesTo(false) },
@@ -61,7 +61,7 @@ export const askLine: Asker = (step, trace) => {
   )
   return {
     kind: 'line',
-    asks: say`${occasionOf(step, trace)} Which of these lines runs?`,
+    prompt: say`${occasionOf(step, trace)} Which of these lines runs?`,
     choices: offered.map(({ id, text }) => ({ label: text, line: id, isRight: ran.has(id) })),
   }
 }
@@ -77,7 +77,7 @@ export const askValue: Asker = (step, trace) => {
   const seen = [...new Set(stepsNear(step, trace).flatMap(valuesOf))].sort(byName.compare)
   return {
     kind: 'value',
-    asks: say`${occasionOf(step, trace)} What is the result of ${call(line.text)}?`,
+    prompt: say`${occasionOf(step, trace)} What is the result of ${call(line.text)}?`,
     choices: seen.map((label) => ({ label, isRight: found.includes(label) })),
   }
 }
@@ -89,7 +89,7 @@ export const askChange: Asker = (step, trace) => {
   const own = stepsNear(step, trace).filter(({ node }) => node === step.node)
   return {
     kind: 'change',
-    asks: say`${occasionOf(step, trace)} Which part of its state changes?`,
+    prompt: say`${occasionOf(step, trace)} Which part of its state changes?`,
     choices: [
       ...[...new Set(own.flatMap(fieldsOf))].sort().map((label) => ({ label, isRight: changed.includes(label) })),
       { label: 'Nothing changes', isRight: changed.length === 0 },

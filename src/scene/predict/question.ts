@@ -14,7 +14,7 @@ export interface Choice {
   /** Extra information that is known before the step, such as "now 58". */
   readonly detail?: string
   /** A CSS selector for the shapes in the figure that represent this choice. */
-  readonly marks?: string
+  readonly figureSelector?: string
   /** The id of the pseudocode line, if the choice is a line. */
   readonly line?: string
   /** The explanation that is shown if the user picks this choice and it is wrong. */
@@ -24,7 +24,7 @@ export interface Choice {
 /** A proposed question about the next step. It is used only if exactly one choice is correct. */
 export interface Draft {
   readonly kind: string
-  readonly asks: Sentence
+  readonly prompt: Sentence
   /** Information that the user needs for the answer and that the figure does not show. */
   readonly given?: string
   /** The order of the choices must not depend on which choice is correct. */
@@ -55,7 +55,7 @@ export type Asker = (step: NodeStep, trace: Trace) => Draft | undefined
 
 export function nodeChoice(address: Address, isRight: boolean): Choice {
   const label = String(address)
-  return { label, isRight, marks: `[data-node=${JSON.stringify(label)}]` }
+  return { label, isRight, figureSelector: `[data-node=${JSON.stringify(label)}]` }
 }
 
 /** Returns the procedure in which a step begins. Showing the procedure in which it ends could reveal the answer. */

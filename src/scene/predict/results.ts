@@ -27,7 +27,7 @@ export function csvOfAnswers(title: string, answers: readonly Answer[], trace: T
   const rows = answers.map(({ question, choice }) => [
     quoted(title),
     question.step,
-    ...[plain(question.asks), choice.label, question.right.label].map(quoted),
+    ...[plain(question.prompt), choice.label, question.right.label].map(quoted),
     Number(choice.isRight),
     quoted(reasonOf(question, trace)),
   ])

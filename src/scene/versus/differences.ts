@@ -13,7 +13,7 @@ export interface Standing {
 /** The differences between the frames of two runs. */
 export interface Differences {
   /** The invariants that both runs check and whose status differs. */
-  readonly checks: readonly { readonly label: string; readonly standings: Both<Standing> }[]
+  readonly checks: readonly { readonly label: string; readonly statuses: Both<Standing> }[]
   readonly nodes: readonly Address[]
   readonly values: readonly (DifferingValue & { readonly node: Address })[]
   /** Whether some values or nodes were left out because of the size limits. */
@@ -71,7 +71,7 @@ function differingChecks(runs: Both<ComparedRun>, frames: Both<Frame<unknown>>):
   )
   return [...labels].flatMap(([name, label]) => {
     const [a, b] = both(runs, (run, side) => standingOf(name, run, frames[side]))
-    return a && b && a.state !== b.state ? [{ label, standings: [a, b] as const }] : []
+    return a && b && a.state !== b.state ? [{ label, statuses: [a, b] as const }] : []
   })
 }
 

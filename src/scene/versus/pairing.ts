@@ -22,7 +22,7 @@ export interface Pairing {
   /** The positions at which both runs start the same action. */
   readonly actions: readonly { readonly position: number; readonly label: string }[]
   /** The ranges of positions (inclusive) in which the runs have different events. */
-  readonly apart: readonly { readonly from: number; readonly to: number }[]
+  readonly divergences: readonly { readonly from: number; readonly to: number }[]
 }
 
 /** The total table size for matching two runs. This takes some tens of milliseconds. */
@@ -52,7 +52,7 @@ export function pair(runs: Both<ComparedRun>): Pairing {
   )
   const actions = shared.map(([{ step, label }]) => ({ position: alignment.positionOf(0, step), label }))
   const deeds = both(stops, (steps, side) => steps.map(({ sent }, i) => `${events[side][i]} ${sent.length}`))
-  return { alignment, actions, apart: stretchesApart(alignment, deeds) }
+  return { alignment, actions, divergences: stretchesApart(alignment, deeds) }
 }
 
 /** Returns the index pairs at which the runs are aligned: the shared actions and the equal events between them. */
@@ -68,11 +68,11 @@ function meetings(events: Both<readonly string[]>, actions: readonly Match[]): M
   })
 }
 
-function stretchesApart(alignment: Alignment, deeds: Both<readonly string[]>): Pairing['apart'] {
+function stretchesApart(alignment: Alignment, deeds: Both<readonly string[]>): Pairing['divergences'] {
   const apart: { from: number; to: number }[] = []
   const done: [number, number] = [0, 0]
   for (let position = 1; position <= alignment.length; position++) {
-    const [a, b] = both(deeds, (all, side) => (alignment.waitsAt(side, position) ? undefined : all[done[side]++]))
+    const [a, b] = both(deeds, (all, side) => (alignment.isWaitingAt(side, position) ? undefined : all[done[side]++]))
     if (a === b) continue
     const last = apart.at(-1)
     if (last?.to === position - 1) last.to = position
@@ -111,5 +111,5 @@ function beginnings(stops: readonly Step<unknown>[], actions: readonly Action[])
 function eventOf(step: Step<unknown>, protocol: AnyProtocol): string {
   const { kind, node, from, input, messageId, lost } = step
   const what = kind === 'command' ? JSON.stringify(input) : messageId === null ? '' : protocol.label(input)
-  return [kind, node, from, lost, protocol.eventWords?.(step) ?? what].join(' ')
+  return [kind, node, from, lost, protocol.describeEvent?.(step) ?? what].join(' ')
 }

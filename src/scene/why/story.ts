@@ -16,19 +16,19 @@ type AnyStep = Step<unknown>
 export interface Link {
   readonly step: number
   /** The step in the chain that this step is attached to. */
-  readonly of?: number | undefined
+  readonly parentStep?: number | undefined
   /**
    * The kind of connection: a message or timer (`chain`), a node's state (`state`), or a message that did not arrive
    * (`missed`).
    */
   readonly kind: 'chain' | 'state' | 'missed'
   /** A short description of the connection to the parent step. */
-  readonly how: string
+  readonly relation: string
   readonly sentence: Sentence
   /** The pseudocode lines that the step evaluated, with their results. */
-  readonly found?: readonly { readonly line: string; readonly result: string }[]
+  readonly lineResults?: readonly { readonly line: string; readonly result: string }[]
   /** The narration that the affected step would have had without this cause. */
-  readonly otherwise?: Sentence | undefined
+  readonly counterfactual?: Sentence | undefined
 }
 
 /** The run data needed to trace causes and effects. */
@@ -64,17 +64,17 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
     const effect = chain[i - 1]
     yield {
       ...linkOf(run, step),
-      of: effect?.index,
-      how: effect ? howLed(run, step, effect) : '',
+      parentStep: effect?.index,
+      relation: effect ? howLed(run, step, effect) : '',
       ...(effect ? {} : hanging),
     }
     const obstacle = causes.obstacle(step)
     if (obstacle)
       yield {
         ...linkOf(run, obstacle),
-        of: step.index,
+        parentStep: step.index,
         kind: 'state',
-        how: `Caused the message loss in step ${formatStepNumber(run.recording, step.index)}`,
+        relation: `Caused the message loss in step ${formatStepNumber(run.recording, step.index)}`,
       }
     yield* missedBy(run, step)
     const writers = causes.writers(step).filter((writer) => !told.has(writer.step))
@@ -83,10 +83,10 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
       if (told.has(writer.step)) continue
       told.add(writer.step)
       const hangs = {
-        of: step.index,
+        parentStep: step.index,
         kind: 'state',
         how: `Changed ${written(run, writer, step)}`,
-        otherwise: instead(
+        counterfactual: instead(
           run,
           step,
           writer.otherwise,
@@ -122,12 +122,12 @@ export function* effectsOf(run: Asking, asked: AnyStep): Story {
     reached.add(step)
     yield {
       ...linkOf(run, step),
-      of,
+      parentStep: of,
       kind: cause ? 'chain' : 'state',
-      how: writer
+      relation: writer
         ? `Reads ${written(run, writer, step)}, written in step ${formatStepNumber(run.recording, of)}`
         : `Caused by step ${formatStepNumber(run.recording, of)}`,
-      otherwise: instead(
+      counterfactual: instead(
         run,
         step,
         (writer ?? missed)?.otherwise,
@@ -145,11 +145,11 @@ function* missedBy(run: Asking, step: AnyStep): Story {
     const fate = wrong(record.endStep < step.index ? 'was lost' : 'is still in flight')
     yield {
       step: record.sentStep,
-      of: step.index,
+      parentStep: step.index,
       kind: 'missed',
-      how: 'Sent a message that did not arrive in time',
+      relation: 'Sent a message that did not arrive in time',
       sentence: say`${describeMessage(run.names.label(record.message), record.from)} to ${named(record.to)} ${fate}.`,
-      otherwise,
+      counterfactual: otherwise,
     }
   }
 }
@@ -164,9 +164,9 @@ function linkOf({ names, listing }: Asking, step: AnyStep): Link {
   return {
     step: step.index,
     kind: 'chain',
-    how: '',
+    relation: '',
     sentence: narrate(step, names),
-    found: found.slice(-MOST_FOUND),
+    lineResults: found.slice(-MOST_FOUND),
   }
 }
 

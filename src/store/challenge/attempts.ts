@@ -8,11 +8,11 @@ import { actionsLeft, deedsOf } from './allowed.ts'
 /** A branch, evaluated as an attempt to reach the goal of a challenge. */
 export interface Attempt extends GoalVerdict {
   readonly branch: BranchId
-  readonly deeds: readonly Action[]
+  readonly moves: readonly Action[]
   /** Whether the attempt has no moves left. */
   readonly isOver: boolean
   /** Whether the attempt is the sample solution rather than the user's own. */
-  readonly isShown: boolean
+  readonly isSampleSolution: boolean
 }
 
 /** Extending a branch creates a new object, so a cached verdict never becomes stale. */
@@ -32,7 +32,14 @@ export function attemptOf(
   // Check the moves again, because a branch from a link or from the model checker bypasses the challenge's limits.
   const left = allowed === undefined ? Number.POSITIVE_INFINITY : actionsLeft(allowed, deeds)
   const isShown = id !== 0 && deeds[0] === solution?.[0]
-  return { ...verdict, met: verdict.met && left !== undefined, branch: id, deeds, isOver: !left, isShown }
+  return {
+    ...verdict,
+    met: verdict.met && left !== undefined,
+    branch: id,
+    moves: deeds,
+    isOver: !left,
+    isSampleSolution: isShown,
+  }
 }
 
 /** Returns an attempt for each leaf branch, except the original run. */

@@ -26,18 +26,18 @@ interface Place {
 
 interface CanBreak {
   /** Undefined if no check is open. */
-  readonly asked: Place | undefined
-  readonly allowed: Allowed
+  readonly target: Place | undefined
+  readonly faultBudget: Allowed
   /** The worker's latest report. Undefined until the first report arrives. */
   readonly report: Report | undefined
   /** Starts a search for a violation of the property, beginning at the current step. */
-  ask: (property: string) => void
-  allow: (change: Partial<Allowed>) => void
+  startCheck: (property: string) => void
+  setFaultBudget: (change: Partial<Allowed>) => void
   stop: () => void
   /** Resumes the search where it stopped. */
-  lookFurther: () => void
+  continueSearch: () => void
   /** Opens the counterexample as a branch and moves to its first step. */
-  play: () => void
+  showCounterexample: () => void
   close: () => void
 }
 
@@ -48,7 +48,7 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
 
   function search(asked: Place, allowed: Allowed): void {
     worker?.terminate()
-    set({ asked, allowed, report: undefined })
+    set({ target: asked, faultBudget: allowed, report: undefined })
     const { opened } = useSession.getState()
     if (opened === undefined) return
     const { property, branch, step } = asked
@@ -68,60 +68,60 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
   }
 
   return {
-    asked: undefined,
-    allowed: NOTHING,
+    target: undefined,
+    faultBudget: NOTHING,
     report: undefined,
 
-    ask(property) {
+    startCheck(property) {
       const { opened } = useSession.getState()
-      if (opened !== undefined) search({ property, branch: opened.branch, step: opened.cursor }, get().allowed)
+      if (opened !== undefined) search({ property, branch: opened.branch, step: opened.cursor }, get().faultBudget)
     },
 
-    allow(change) {
-      const { asked, allowed } = get()
-      if (asked !== undefined) search(asked, { ...allowed, ...change })
+    setFaultBudget(change) {
+      const { target, faultBudget } = get()
+      if (target !== undefined) search(target, { ...faultBudget, ...change })
     },
 
     stop: () => tell('stop'),
 
-    lookFurther() {
+    continueSearch() {
       const { report } = get()
       if (report?.kind === 'resting') set({ report: { ...report, kind: 'working' } })
       tell('further')
     },
 
-    play() {
-      const { asked, report } = get()
+    showCounterexample() {
+      const { target, report } = get()
       const way = report?.kind === 'resting' ? report.found.way : undefined
-      const { opened, grow, switchTo } = useSession.getState()
-      if (asked === undefined || way === undefined || opened === undefined) return
+      const { opened, addBranch, switchTo } = useSession.getState()
+      if (target === undefined || way === undefined || opened === undefined) return
       // Reuse the existing branch if this counterexample was opened before.
       const known = opened.tree.branches.find(({ origin }) => origin?.action === way.origin.action)
-      if (known === undefined) grow({ parent: asked.branch, ...way.origin })
+      if (known === undefined) addBranch({ parent: target.branch, ...way.origin })
       else switchTo(known.id)
-      usePlayer.getState().setPace('events')
-      usePlayer.getState().seek(way.steps[0]?.step ?? asked.step)
+      usePlayer.getState().setSteppingMode('events')
+      usePlayer.getState().seek(way.steps[0]?.step ?? target.step)
     },
 
     close() {
       worker?.terminate()
       worker = undefined
-      set({ asked: undefined, report: undefined })
+      set({ target: undefined, report: undefined })
     },
   }
 })
 
 /** The result applies only to one run. Restart the check after an edit, and close it when another scenario opens. */
-useSession.subscribe(({ opened, deeds }, before) => {
-  const { asked, ask, close } = useCanBreak.getState()
-  if (asked === undefined) return
-  const isThere = opened?.tree.branches[asked.branch] !== undefined
+useSession.subscribe(({ opened, undoHistory }, before) => {
+  const { target, startCheck, close } = useCanBreak.getState()
+  if (target === undefined) return
+  const isThere = opened?.tree.branches[target.branch] !== undefined
   if (isThere && opened.scenario === before.opened?.scenario) return
-  if (deeds.list.length > 0 && opened?.protocol === before.opened?.protocol) ask(asked.property)
+  if (undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol) startCheck(target.property)
   else close()
 })
 
 /** If a check is open when presenter mode starts, keep it visible beside the figure. */
 useView.subscribe(({ presenting, showPane }, before) => {
-  if (presenting && !before.presenting && useCanBreak.getState().asked !== undefined) showPane('Checks')
+  if (presenting && !before.presenting && useCanBreak.getState().target !== undefined) showPane('Checks')
 })

@@ -46,7 +46,7 @@ const FURTHER = 4
 /** Runs the model checker in short time slices to find a violation of a property. */
 export class Search {
   readonly #question: Question<unknown, unknown, unknown, unknown>
-  readonly #explorer: Explorer<unknown, unknown, unknown, unknown>
+  readonly #checker: Explorer<unknown, unknown, unknown, unknown>
   readonly #move: string | undefined
   readonly #step: number
   readonly #rules: readonly string[]
@@ -56,30 +56,32 @@ export class Search {
     this.#question = questionAt(protocol, scenario, step, { property, bounds })
     this.#step = step
     this.#move = usualIn(protocol, scenario, property).move
-    this.#explorer = new Explorer(this.#question)
+    this.#checker = new Explorer(this.#question)
     this.#rules = rulesOf(this.#question)
     this.#bounds = { ...BOUNDS, ...bounds }
   }
 
   /** Continues the search for about the given time. */
-  goOn(milliseconds: number): Found {
+  runFor(milliseconds: number): Found {
     const end = performance.now() + milliseconds
-    const explored = this.#explorer.goOn(() => performance.now() >= end)
+    const explored = this.#checker.search(() => performance.now() >= end)
     const bounds = statedBoundsOf({ ...this.#question, bounds: this.#bounds })
     const found = { ...explored, bounds, rules: this.#rules }
-    return explored.outcome === 'violated' && explored.depth > 0 ? { ...found, way: this.#way() } : found
+    return explored.outcome === 'violated' && explored.depth > 0
+      ? { ...found, way: this.#buildCounterexample() }
+      : found
   }
 
   /** Raises the depth and state bounds, and keeps the states that were already visited. */
-  widen(): void {
+  raiseBounds(): void {
     const { depth, states } = this.#bounds
     this.#bounds = { ...this.#bounds, depth: depth * FURTHER, states: states * FURTHER }
-    this.#explorer.widen(this.#bounds)
+    this.#checker.raiseLimits(this.#bounds)
   }
 
-  #way(): WayShown {
+  #buildCounterexample(): WayShown {
     const { protocol, run, scenario: asked } = this.#question
-    const { scenario, steps } = replayOf(this.#question, this.#explorer.wayToBreak())
+    const { scenario, steps } = replayOf(this.#question, this.#checker.counterexampleTrace())
     const from = run.kernel.steps
     const [action, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step) as [
       Action,

@@ -25,7 +25,7 @@ const report = (words: Report) => self.postMessage(words)
  */
 async function look(search: Search): Promise<void> {
   do {
-    last = search.goOn(isOn ? SLICE_ms : 0)
+    last = search.runFor(isOn ? SLICE_ms : 0)
     isOn &&= last.outcome === 'unfinished'
     report({ kind: isOn ? 'working' : 'resting', found: last })
     // Yield to the event loop, so that commands can arrive between slices.
@@ -43,7 +43,7 @@ async function obey(order: Order): Promise<void> {
   // Set the flag before loading the protocol, because a stop command may arrive during loading.
   isOn = true
   if (order === 'further') {
-    if (last?.outcome === 'bounded') search?.widen()
+    if (last?.outcome === 'bounded') search?.raiseBounds()
   } else {
     await prepareScenario(order.scenario)
     search = new Search(protocolOf(order.scenario.lab), order)

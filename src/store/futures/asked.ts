@@ -7,25 +7,25 @@ interface Asked {
   /** Whether the "What if?" panel is open. */
   readonly isOpen: boolean
   /** The delivery order that the user is previewing. The figure and the timeline number its messages. */
-  readonly order: readonly MessageId[]
+  readonly previewedOrder: readonly MessageId[]
   open: () => void
   close: () => void
-  point: (order: readonly MessageId[]) => void
+  previewOrder: (order: readonly MessageId[]) => void
 }
 
 const NONE: readonly MessageId[] = []
 
 export const useAsked = create<Asked>()((set) => ({
   isOpen: false,
-  order: NONE,
+  previewedOrder: NONE,
   open: () => set({ isOpen: true }),
-  close: () => set({ isOpen: false, order: NONE }),
-  point: (order) => set({ order }),
+  close: () => set({ isOpen: false, previewedOrder: NONE }),
+  previewOrder: (order) => set({ previewedOrder: order }),
 }))
 
 /** Returns whether the messages in flight after the current step can be reordered. */
 export function canAsk({ frame }: Pick<Opened, 'frame'>): boolean {
-  return frame.foretells && frame.inFlight.filter(({ from, to }) => from !== to).length > 1
+  return frame.revealsFuture && frame.inFlight.filter(({ from, to }) => from !== to).length > 1
 }
 
 // The panel applies to one step, so close it when the user moves to another step or run.

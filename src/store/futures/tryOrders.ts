@@ -33,8 +33,8 @@ export async function tryOrders({ scenario, step }: Moment, report: (report: Try
   try {
     await prepareScenario(scenario)
     const futures = new Futures(protocolOf(scenario.lab), scenario, step)
-    const { travellers, others, total } = futures
-    report({ kind: 'begun', tried: { travellers, others, total } })
+    const { messages, others, total } = futures
+    report({ kind: 'begun', tried: { travellers: messages, others, total } })
     let found: Future[] = []
     let said_ms = performance.now()
     for (let future = futures.next(); future !== undefined; future = futures.next()) {

@@ -5,14 +5,14 @@ import type { Moment, Tried, TryingReport } from './tryOrders.ts'
 /** The progress and results of simulating all delivery orders after a step. */
 export interface Trying {
   /** Undefined until the worker has reported which messages are in flight. */
-  readonly tried: Tried | undefined
-  readonly futures: readonly Future[]
+  readonly reordering: Tried | undefined
+  readonly results: readonly Future[]
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
   /** The error message, if the simulation failed. */
   readonly why?: string
 }
 
-const BEGUN: Trying = { tried: undefined, futures: [], state: 'working' }
+const BEGUN: Trying = { reordering: undefined, results: [], state: 'working' }
 
 /** Simulates all delivery orders in a worker. Stops the worker when the component unmounts. */
 export function useTrying({ scenario, step }: Moment): Trying & { readonly cancel: () => void } {
@@ -36,8 +36,8 @@ export function useTrying({ scenario, step }: Moment): Trying & { readonly cance
 }
 
 function withReport(before: Trying, report: TryingReport): Trying {
-  if (report.kind === 'begun') return { ...before, tried: report.tried }
+  if (report.kind === 'begun') return { ...before, reordering: report.tried }
   if (report.kind === 'failed') return { ...before, state: 'failed', why: report.why }
-  const futures = [...before.futures, ...report.futures]
-  return { ...before, futures, state: futures.length === before.tried?.total ? 'done' : 'working' }
+  const futures = [...before.results, ...report.futures]
+  return { ...before, results: futures, state: futures.length === before.reordering?.total ? 'done' : 'working' }
 }

@@ -21,7 +21,7 @@ export function keepAnswers(run: Run, all: readonly Answer[]): void {
 /** Moves to the point just before a step and asks the question about that step. */
 export function pose(run: Run, step: number): void {
   usePlayer.getState().seek(run.stopBefore(step))
-  useView.setState({ posed: { step } })
+  useView.setState({ posedQuestion: { step } })
 }
 
 /** Records the answer and plays the step. Only the first answer to a question is scored. */
@@ -33,30 +33,30 @@ export function give(run: Run, answer: Answer): void {
       run,
       [...all, answer].sort((a, b) => a.question.step - b.question.step),
     )
-  const { pace, seek, forward, forwardOtherwise } = usePlayer.getState()
+  const { steppingMode, seek, forward, forwardInOtherMode } = usePlayer.getState()
   // Seek first. If a message's arrival is already being animated, stepping forward would advance one step too far.
   seek(run.stopBefore(step))
-  useView.setState({ posed: { step, guess: answer.choice.label } })
-  if (pace === 'events') forward()
-  else forwardOtherwise()
+  useView.setState({ posedQuestion: { step, guess: answer.choice.label } })
+  if (steppingMode === 'events') forward()
+  else forwardInOtherMode()
 }
 
 /** Asks the question about the next step. */
 export function beginAsking(): void {
   const step = shownRun()?.frame.next?.index
   // Keep an existing question, because the speaker window's mirror receives its question from the main window.
-  if (step !== undefined) useView.setState(({ posed }) => ({ posed: posed ?? { step } }))
+  if (step !== undefined) useView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
 }
 
 // A question stays open until the user moves to another step, even while the "Why?" panel covers it.
 useSession.subscribe(({ opened }, { opened: before }) => {
-  const { posed } = useView.getState()
+  const { posedQuestion } = useView.getState()
   const isSameRun = opened?.recording === before?.recording
-  if (posed === undefined || (isSameRun && opened?.cursor === before?.cursor)) return
-  const about = posed.guess === undefined ? shownRun()?.frame.next?.index : opened?.cursor
-  if (!isSameRun || about !== posed.step) useView.setState({ posed: undefined })
+  if (posedQuestion === undefined || (isSameRun && opened?.cursor === before?.cursor)) return
+  const about = posedQuestion.guess === undefined ? shownRun()?.frame.next?.index : opened?.cursor
+  if (!isSameRun || about !== posedQuestion.step) useView.setState({ posedQuestion: undefined })
 })
 
 useView.subscribe(({ predicting }, before) => {
-  if (before.predicting && !predicting) useView.setState({ posed: undefined })
+  if (before.predicting && !predicting) useView.setState({ posedQuestion: undefined })
 })

@@ -13,7 +13,7 @@ interface Asking {
   /** Picks a lettered choice by its index. Defined only while a question is open. */
   readonly choose?: ((place: number) => void) | undefined
   /** Undefined if there are no more questions. */
-  readonly goOn?: (() => void) | undefined
+  readonly goToNextQuestion?: (() => void) | undefined
 }
 
 export const useAsking = create<Asking>()(() => ({}))

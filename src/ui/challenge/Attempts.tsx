@@ -13,10 +13,10 @@ export function Attempts({ opened, attempts }: { opened: Opened; attempts: reado
     <div className={styles.part}>
       <h3 className={styles.heading}>Attempts</h3>
       <ol className={styles.attempts}>
-        {attempts.map(({ branch, deeds, parts, isShown }, i) => {
+        {attempts.map(({ branch, moves, parts, isSampleSolution }, i) => {
           const met = parts.filter((part) => part.met).length
           const recording = opened.tree.recording(branch) ?? opened.recording
-          const words = deeds.map((deed) => actionWords(deed, opened.protocol, recording)).join(', ')
+          const words = moves.map((deed) => actionWords(deed, opened.protocol, recording)).join(', ')
           return (
             <li key={branch}>
               <button
@@ -26,7 +26,7 @@ export function Attempts({ opened, attempts }: { opened: Opened; attempts: reado
                 onClick={() => switchTo(branch)}
               >
                 <span className={styles.number}>{i + 1}</span>
-                <span className={styles.words}>{isShown ? 'Sample solution' : words}</span>
+                <span className={styles.words}>{isSampleSolution ? 'Sample solution' : words}</span>
                 <meter className="visually-hidden" min={0} max={parts.length} value={met} />
                 <svg className={styles.bar} aria-hidden="true">
                   <rect width="100%" height="6" y="5" className={styles.track} />

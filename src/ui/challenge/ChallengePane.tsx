@@ -86,12 +86,12 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
 const WORDS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
 
 /** Describes how many moves the solution took, and whether fewer moves are enough. */
-function solvedWords({ deeds, isShown }: Attempt, { solution }: Scenario): string {
+function solvedWords({ moves, isSampleSolution }: Attempt, { solution }: Scenario): string {
   const count = (deed: number) => (deed === 1 ? 'one move' : `${deed} moves`)
-  if (isShown) return `This sample solution takes ${count(deeds.length)}.`
-  const solved = `Solved in ${count(deeds.length)}`
+  if (isSampleSolution) return `This sample solution takes ${count(moves.length)}.`
+  const solved = `Solved in ${count(moves.length)}`
   if (solution === undefined) return `${solved}.`
-  return solution.length < deeds.length
+  return solution.length < moves.length
     ? `${solved}. Can you solve it in ${count(solution.length)}?`
     : `${solved}, the minimum.`
 }
@@ -102,7 +102,7 @@ function Help({ opened, attempts }: { opened: Opened; attempts: readonly Attempt
   const name = goal?.says ?? ''
   const taken = useHints((state) => state.taken[name] ?? 0)
   const take = useHints((state) => state.take)
-  const shown = attempts.find(({ isShown }) => isShown)
+  const shown = attempts.find(({ isSampleSolution }) => isSampleSolution)
   const isSolved = attempts.some(({ met }) => met)
   const mayShow = solution !== undefined && (attempts.length > 0 || taken >= hints.length)
   return (
@@ -133,7 +133,7 @@ function Help({ opened, attempts }: { opened: Opened; attempts: readonly Attempt
               const [action, ...later] = solution
               if (action === undefined) return
               usePlayer.getState().pause()
-              if (shown === undefined) useSession.getState().grow({ parent: 0, action, later })
+              if (shown === undefined) useSession.getState().addBranch({ parent: 0, action, later })
               else useSession.getState().switchTo(shown.branch)
               usePlayer.getState().seek(action.at_step ?? 0)
               usePlayer.getState().play()

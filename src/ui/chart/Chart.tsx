@@ -28,12 +28,12 @@ export interface Choice {
  * @param small Uses the compact style for the sidebar.
  */
 export function Chart({
-  picture,
+  chart,
   height,
   small = false,
   choice,
 }: {
-  picture: Picture
+  chart: Picture
   height: number
   small?: boolean
   choice?: Choice | undefined
@@ -44,39 +44,39 @@ export function Chart({
   const fontSize = !small && width >= WIDE_px ? 15 : 13
   const layout = useMemo(
     () =>
-      layOut(picture, {
+      layOut(chart, {
         width,
         height,
         fontSize,
         small,
         measure: (text) => textWidth(text, `600 ${fontSize}px Inter`, fonts),
       }),
-    [picture, width, height, fontSize, small, fonts],
+    [chart, width, height, fontSize, small, fonts],
   )
   return (
     <div ref={box} className={styles.chart} style={{ height }}>
-      <svg width={width} height={height} role="img" aria-label={describe(picture)}>
-        <Drawing picture={picture} layout={layout} fontSize={fontSize} small={small} palette={PAGE} />
+      <svg width={width} height={height} role="img" aria-label={describe(chart)}>
+        <Drawing chart={chart} layout={layout} fontSize={fontSize} small={small} palette={PAGE} />
       </svg>
-      <Probe picture={picture} layout={layout} width={width} choice={choice} />
+      <Probe chart={chart} layout={layout} width={width} choice={choice} />
     </div>
   )
 }
 
 /** Shows a vertical line at the nearest data point and a tooltip with the values of the curves there. */
 function Probe({
-  picture,
+  chart,
   layout,
   width,
   choice,
 }: {
-  picture: Picture
+  chart: Picture
   layout: Layout
   width: number
   choice: Choice | undefined
 }) {
   const [at, setAt] = useState<number>()
-  const readings = useMemo(() => readingsOf(picture), [picture])
+  const readings = useMemo(() => readingsOf(chart), [chart])
   const { area, x } = layout
   if (readings.length === 0) return null
   // Clamp the index, because the chart may have fewer points than when the index was set.
@@ -110,11 +110,11 @@ function Probe({
         }}
         role="slider"
         tabIndex={0}
-        aria-label={`Values of ${picture.title}`}
+        aria-label={`Values of ${chart.title}`}
         aria-valuemin={0}
         aria-valuemax={readings.length - 1}
         aria-valuenow={index}
-        aria-valuetext={readingText(picture, reading)}
+        aria-valuetext={readingText(chart, reading)}
         onPointerMove={point}
         onPointerDown={point}
         onPointerLeave={() => setAt(undefined)}
@@ -135,13 +135,13 @@ function Probe({
             }
           >
             <div>
-              <dt>{picture.x.label}</dt>
-              <dd>{valueText(picture.x, reading.x)}</dd>
+              <dt>{chart.x.label}</dt>
+              <dd>{valueText(chart.x, reading.x)}</dd>
             </div>
             {reading.values.map(({ name, y }) => (
               <div key={name}>
                 <dt>{name}</dt>
-                <dd>{valueText(picture.y, y)}</dd>
+                <dd>{valueText(chart.y, y)}</dd>
               </div>
             ))}
           </dl>

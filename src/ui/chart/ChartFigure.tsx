@@ -10,49 +10,49 @@ import { standaloneSvg } from './standalone.tsx'
 
 /** A chart with its title, its sources, a table view and an SVG download button. */
 export function ChartFigure({
-  picture,
+  chart,
   height,
   fileName,
   choice,
 }: {
-  picture: Picture
+  chart: Picture
   height: number
   /** The name of the downloaded file, without the extension. */
   fileName: string
   choice?: Choice
 }) {
   const [asTable, setAsTable] = useState(false)
-  const isEmpty = picture.curves.every(({ points }) => points.length === 0)
+  const isEmpty = chart.curves.every(({ points }) => points.length === 0)
   return (
     <figure className={styles.figure}>
       <div className={styles.head} data-aside>
-        <h2>{picture.title}</h2>
+        <h2>{chart.title}</h2>
         <label>
           <input type="checkbox" checked={asTable} onChange={(event) => setAsTable(event.target.checked)} />
           Table view
         </label>
         <Button
           weight="quiet"
-          aria-label={`Download ${picture.title} as SVG`}
+          aria-label={`Download ${chart.title} as SVG`}
           title="Download as SVG"
           disabled={isEmpty}
-          onClick={() => download(`${fileName}.svg`, 'image/svg+xml', standaloneSvg(picture))}
+          onClick={() => download(`${fileName}.svg`, 'image/svg+xml', standaloneSvg(chart))}
         >
           <Download size={16} aria-hidden="true" />
           SVG
         </Button>
       </div>
       <div className={styles.body} style={{ height }}>
-        {asTable ? <ChartTable picture={picture} /> : <Chart picture={picture} height={height} choice={choice} />}
+        {asTable ? <ChartTable chart={chart} /> : <Chart chart={chart} height={height} choice={choice} />}
       </div>
-      <Sources picture={picture} />
+      <Sources chart={chart} />
     </figure>
   )
 }
 
 /** Cites the sources of the dashed reference curves. */
-function Sources({ picture }: { picture: Picture }) {
-  const lines = sourceLines(picture)
+function Sources({ chart }: { chart: Picture }) {
+  const lines = sourceLines(chart)
   if (lines.length === 0) return null
   return <figcaption className={styles.sources}>{lines.join(' ')}</figcaption>
 }

@@ -7,21 +7,21 @@ import { readingsOf } from './probe.ts'
 const MOST_ROWS = 300
 
 /** A chart's data as a table, with a row for each x value and a column for each curve. */
-export function ChartTable({ picture }: { picture: Picture }) {
-  const readings = readingsOf(picture)
-  const curves = picture.curves.filter((curve) => !isUpright(curve))
-  const uprights = picture.curves.filter(isUpright)
+export function ChartTable({ chart }: { chart: Picture }) {
+  const readings = readingsOf(chart)
+  const curves = chart.curves.filter((curve) => !isUpright(curve))
+  const uprights = chart.curves.filter(isUpright)
   const left = readings.length - MOST_ROWS
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <section className={styles.rows} tabIndex={0} aria-label={`${picture.title} (table view)`}>
-      <TwinTable caption={picture.y.label} titles={[picture.x.label, ...curves.map(({ name }) => name)]}>
+    <section className={styles.rows} tabIndex={0} aria-label={`${chart.title} (table view)`}>
+      <TwinTable caption={chart.y.label} titles={[chart.x.label, ...curves.map(({ name }) => name)]}>
         {readings.slice(0, MOST_ROWS).map(({ x, values }) => (
           <tr key={x}>
-            <th scope="row">{valueText(picture.x, x)}</th>
+            <th scope="row">{valueText(chart.x, x)}</th>
             {curves.map(({ name }) => {
               const value = values.find((one) => one.name === name)
-              return <td key={name}>{value === undefined ? '' : valueText(picture.y, value.y)}</td>
+              return <td key={name}>{value === undefined ? '' : valueText(chart.y, value.y)}</td>
             })}
           </tr>
         ))}
@@ -29,7 +29,7 @@ export function ChartTable({ picture }: { picture: Picture }) {
       {left > 0 && <p>{numberText(left)} more rows are in the CSV file.</p>}
       {uprights.map(({ name, points }) => (
         <p key={name}>
-          {name}: {picture.x.label} {valueText(picture.x, points[0]?.[0] ?? Number.NaN)}
+          {name}: {chart.x.label} {valueText(chart.x, points[0]?.[0] ?? Number.NaN)}
         </p>
       ))}
     </section>

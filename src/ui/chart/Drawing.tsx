@@ -9,13 +9,13 @@ const MOST_MARKS = 40
 
 /** Draws a chart as SVG. All styles are attributes, so the chart looks the same in an exported file. */
 export function Drawing({
-  picture,
+  chart,
   layout,
   fontSize,
   small = false,
   palette,
 }: {
-  picture: Picture
+  chart: Picture
   layout: Layout
   fontSize: number
   small?: boolean
@@ -26,7 +26,7 @@ export function Drawing({
   const order = [...layout.curves].sort((a, b) => rank(a.curve) - rank(b.curve))
   return (
     <g fontFamily={FONT} fontSize={fontSize} strokeLinejoin="round" strokeLinecap="butt">
-      <Axes picture={picture} layout={layout} fontSize={fontSize} small={small} palette={palette} />
+      <Axes chart={chart} layout={layout} fontSize={fontSize} small={small} palette={palette} />
       {order.map((placed) => (
         <CurveShape key={placed.curve.name} placed={placed} layout={layout} small={small} palette={palette} />
       ))}
@@ -44,13 +44,13 @@ function rank({ shape, pale, tone }: Curve): number {
 }
 
 function Axes({
-  picture,
+  chart,
   layout: { area, titleY, x, y },
   fontSize,
   small,
   palette,
 }: {
-  picture: Picture
+  chart: Picture
   layout: Layout
   fontSize: number
   small: boolean
@@ -84,10 +84,10 @@ function Axes({
       {!small && (
         <>
           <text x={left} y={titleY} fill={palette.ink}>
-            {picture.y.label}
+            {chart.y.label}
           </text>
           <text x={right} y={bottom + fontSize * 2 + 13} textAnchor="end" fill={palette.ink}>
-            {picture.x.label}
+            {chart.x.label}
           </text>
         </>
       )}
@@ -100,7 +100,7 @@ const path = line<PlacedPoint>()
   .y(({ y }) => y)
 
 function CurveShape({
-  placed: { curve, points, upright, bar },
+  placed: { curve, points, isVertical, bar },
   layout: { area },
   small,
   palette,
@@ -132,7 +132,7 @@ function CurveShape({
   }
   const stroke = palette.line[curve.tone]
   const isReference = curve.tone === 'reference'
-  if (upright) {
+  if (isVertical) {
     const at = points[0]?.x
     return (
       <line
@@ -178,11 +178,11 @@ function Marks({ curve, points, palette }: { curve: Curve; points: readonly Plac
 }
 
 /** Draws a curve's name, with a halo in the background color so that lines do not cross the text. */
-function Name({ label: { curve, x, y, anchor, signX, markX }, palette }: { label: Label; palette: Palette }) {
+function Name({ label: { curve, x, y, anchor, swatchX, markerX }, palette }: { label: Label; palette: Palette }) {
   return (
     <g>
-      {signX !== undefined && <Sign curve={curve} x={signX} y={y} palette={palette} />}
-      {markX !== undefined && <Marks curve={curve} points={[{ x: markX, y, point: [0, 0] }]} palette={palette} />}
+      {swatchX !== undefined && <Sign curve={curve} x={swatchX} y={y} palette={palette} />}
+      {markerX !== undefined && <Marks curve={curve} points={[{ x: markerX, y, point: [0, 0] }]} palette={palette} />}
       <text
         x={x}
         y={y}

@@ -14,5 +14,5 @@ export function drawSilent(whole: Picture, size: Size): ReactNode {
   const { x, y, ...layout } = layOut(picture, { ...size, fontSize: FONT_px, small: true, measure })
   // A thumbnail has no space for tick labels.
   const silent = { ...layout, x: { ...x, ticks: [] }, y: { ...y, ticks: [] } }
-  return <Drawing picture={picture} layout={silent} fontSize={FONT_px} small palette={PAGE} />
+  return <Drawing chart={picture} layout={silent} fontSize={FONT_px} small palette={PAGE} />
 }

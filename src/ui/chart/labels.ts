@@ -3,13 +3,13 @@ import type { Area, Label, PlacedCurve, PlacedPoint, Room } from './placed.ts'
 
 /** The margins that the curve labels need, and a function that positions the labels once the curves are laid out. */
 export interface LabelPlan {
-  readonly room: {
+  readonly margins: {
     readonly right: number
     readonly top: number
     /** The part of `top` that lies directly above the curves and below the y axis title. */
     readonly over: number
   }
-  at(curves: readonly PlacedCurve[], area: Area): readonly Label[]
+  place(curves: readonly PlacedCurve[], area: Area): readonly Label[]
 }
 
 /** The maximum fraction of the chart's width for labels at the ends of the lines. */
@@ -38,8 +38,8 @@ export function placeLabels(curves: readonly Curve[], room: Room, left: number):
   const over = row * uprights.length
   if (small) {
     return {
-      room: { right: 12, top: over, over },
-      at: (placed, area) => onCurves(placed, area, row, measure),
+      margins: { right: 12, top: over, over },
+      place: (placed, area) => onCurves(placed, area, row, measure),
     }
   }
   const beside = Math.max(0, ...lines.map(({ name }) => measure(name)))
@@ -49,15 +49,15 @@ export function placeLabels(curves: readonly Curve[], room: Room, left: number):
   const key = keyRows(keyed, width - left, measure)
   const rows = 1 + Math.max(-1, ...key.map((entry) => entry.row))
   return {
-    room: { right: fits && lines.length > 0 ? beside + MARK + 16 : 14, top: over + rows * row, over },
-    at: (placed, area) => [
+    margins: { right: fits && lines.length > 0 ? beside + MARK + 16 : 14, top: over + rows * row, over },
+    place: (placed, area) => [
       ...key.map(
         ({ curve, x, row: at }): Label => ({
           curve,
           x: left + x + SIGN,
           y: (at + 0.5) * row,
           anchor: 'start',
-          signX: left + x,
+          swatchX: left + x,
         }),
       ),
       ...(fits ? atEnds(placed, area, row) : []),
@@ -81,7 +81,7 @@ function keyRows(curves: readonly Curve[], width: number, measure: (text: string
 /** Places each label next to the last point of its line, and moves labels apart where lines end close together. */
 function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[] {
   const ends = placed
-    .filter(({ curve, upright }) => !upright && curve.shape === 'line')
+    .filter(({ curve, isVertical }) => !isVertical && curve.shape === 'line')
     .flatMap(({ curve, points }) => {
       const last = points.at(-1)
       return last === undefined ? [] : [{ curve, x: last.x + 10, y: last.y }]
@@ -100,7 +100,7 @@ function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[
     const at = ys[i] as number
     const from = marked || Math.abs(at - y) > row ? area.right + 10 : x
     if (!marked) return { curve, x: from, y: at, anchor: 'start' }
-    return { curve, x: from + MARK, y: at, anchor: 'start', markX: from + MARK / 2 - 3 }
+    return { curve, x: from + MARK, y: at, anchor: 'start', markerX: from + MARK / 2 - 3 }
   })
 }
 
@@ -118,7 +118,7 @@ export function spread(places: readonly number[], gap: number, lowest: number): 
 /** Places the labels of a small chart on their curves: below the point at `labelAt`, or else above the last point. */
 function onCurves(placed: readonly PlacedCurve[], area: Area, row: number, measure: (text: string) => number): Label[] {
   const names = placed
-    .filter(({ upright }) => !upright)
+    .filter(({ isVertical }) => !isVertical)
     .flatMap(({ curve, points }): Label[] => {
       const at = nearest(points, curve.labelAt)
       if (at === undefined) return []
@@ -154,7 +154,7 @@ function uprightNames(
   measure: (text: string) => number,
 ): Label[] {
   return placed
-    .filter(({ upright }) => upright)
+    .filter(({ isVertical }) => isVertical)
     .map(({ curve, points }, i): Label => {
       const half = measure(curve.name) / 2
       const x = Math.max(area.left + half, Math.min(area.right - half, points[0]?.x ?? area.left))

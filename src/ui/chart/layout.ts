@@ -23,8 +23,8 @@ export function layOut(picture: Picture, room: Room): Layout {
   const labels = placeLabels(curves, room, left)
   const area: Area = {
     left,
-    right: width - labels.room.right,
-    top: labels.room.top + (small ? fontSize : fontSize * 2),
+    right: width - labels.margins.right,
+    top: labels.margins.top + (small ? fontSize : fontSize * 2),
     bottom: height - (small ? fontSize + 8 : fontSize * 2 + 18),
   }
   const bars = curves.filter(({ shape }) => shape === 'bars')
@@ -45,12 +45,12 @@ export function layOut(picture: Picture, room: Room): Layout {
     return {
       curve,
       points: curve.shape === 'bars' ? all : thinned(all),
-      upright: isUpright(curve),
+      isVertical: isUpright(curve),
       bar: { width: barWidth, offset: bars.indexOf(curve) * barWidth - band / 2 },
     }
   })
-  const titleY = area.top - labels.room.over - fontSize * 0.75
-  return { area, titleY, x, y, curves: placed, labels: labels.at(placed, area) }
+  const titleY = area.top - labels.margins.over - fontSize * 0.75
+  return { area, titleY, x, y, curves: placed, labels: labels.place(placed, area) }
 }
 
 /** A curve with more points than this is downsampled. */

@@ -26,7 +26,7 @@ export interface PlacedCurve {
   readonly curve: Curve
   /** The points, downsampled to the chart's width. */
   readonly points: readonly PlacedPoint[]
-  readonly upright: boolean
+  readonly isVertical: boolean
   /** The width of each bar and the offset of its left edge from its x value, in pixels. */
   readonly bar: { readonly width: number; readonly offset: number }
 }
@@ -56,7 +56,7 @@ export interface Label {
   readonly y: number
   readonly anchor: 'start' | 'middle' | 'end'
   /** The x coordinate of the legend swatch. Undefined for a label that is placed at its curve. */
-  readonly signX?: number
+  readonly swatchX?: number
   /** The x coordinate of the marker that identifies the curve when several labels are close together. */
-  readonly markX?: number
+  readonly markerX?: number
 }

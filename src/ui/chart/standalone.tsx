@@ -44,7 +44,7 @@ export function standaloneSvg(picture: Picture): string {
           {picture.title}
         </text>
         <g transform={`translate(${PAD} ${TITLE})`}>
-          <Drawing picture={picture} layout={layout} fontSize={FONT_SIZE} palette={LIGHT} />
+          <Drawing chart={picture} layout={layout} fontSize={FONT_SIZE} palette={LIGHT} />
         </g>
         {sources.map((text, i) => (
           <text

@@ -8,7 +8,7 @@ let lastAsked: string | undefined
 
 /** The "Can this break?" button beside an invariant. While the result is open, the same button closes it. */
 export function AskButton({ property: { name, label } }: { property: Property }) {
-  const isAsked = useCanBreak(({ asked }) => asked?.property === name)
+  const isAsked = useCanBreak(({ target }) => target?.property === name)
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (lastAsked === name && document.activeElement === document.body) button.current?.focus()
@@ -24,9 +24,9 @@ export function AskButton({ property: { name, label } }: { property: Property })
       title={isAsked ? words : 'Starting from this step, search for events that would violate this invariant'}
       onClick={() => {
         lastAsked = name
-        const { ask, close } = useCanBreak.getState()
+        const { startCheck, close } = useCanBreak.getState()
         if (isAsked) close()
-        else ask(name)
+        else startCheck(name)
       }}
     >
       {isAsked ? 'Back' : 'Can this break?'}

@@ -18,7 +18,7 @@ interface Fault {
   readonly key: keyof Allowed
   readonly label: string
   readonly title: string
-  readonly isOfMessages: boolean
+  readonly isMessageLevel: boolean
 }
 
 /**
@@ -30,44 +30,44 @@ const FAULTS: readonly Fault[] = [
     key: 'losses',
     label: 'Lost messages',
     title: 'Maximum number of messages that the model checker may drop',
-    isOfMessages: true,
+    isMessageLevel: true,
   },
   {
     key: 'duplicates',
     label: 'Duplicates',
     title: 'Maximum number of messages that the model checker may deliver twice',
-    isOfMessages: true,
+    isMessageLevel: true,
   },
   {
     key: 'crashes',
     label: 'Crashes',
     title: 'Maximum number of nodes that the model checker may crash',
-    isOfMessages: false,
+    isMessageLevel: false,
   },
   {
     key: 'rounds',
     label: 'Timeouts',
     title: 'Maximum number of times that the model checker may fire a repeating timer, such as a heartbeat timer',
-    isOfMessages: true,
+    isMessageLevel: true,
   },
 ]
 
 /** Shows the answer to "Can this break?": a counterexample, or the assumptions under which there is none. */
 export function CanBreak() {
   const numberOf = useStepNumber()
-  const { asked, report, allowed, allow, ask, stop, lookFurther } = useCanBreak()
+  const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useCanBreak()
   const opened = useSession((session) => session.opened)
-  const property = opened?.protocol.suite.properties.find(({ name }) => name === asked?.property)
-  if (opened === undefined || asked === undefined || property === undefined) return null
+  const property = opened?.protocol.suite.properties.find(({ name }) => name === target?.property)
+  if (opened === undefined || target === undefined || property === undefined) return null
   const found = report?.kind === 'failed' ? undefined : report?.found
   const isWorking = report === undefined || report.kind === 'working'
   const canGoOn = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
   const { settles } = usualIn(opened.protocol, opened.scenario, property.name)
-  const isOffered = ({ key, isOfMessages }: Fault) =>
-    !(settles && isOfMessages) &&
+  const isOffered = ({ key, isMessageLevel }: Fault) =>
+    !(settles && isMessageLevel) &&
     !(key === 'crashes' && opened.protocol.hasMachines) &&
-    (key !== 'rounds' || allowed.rounds > 0 || found?.waitsForTimers === true)
-  const isElsewhere = opened.branch === asked.branch && opened.cursor !== asked.step
+    (key !== 'rounds' || faultBudget.rounds > 0 || found?.waitsForTimers === true)
+  const isElsewhere = opened.branch === target.branch && opened.cursor !== target.step
   return (
     <div className={styles.answer} data-outcome={isWorking ? 'working' : (found?.outcome ?? 'failed')}>
       <div className={styles.head}>
@@ -80,7 +80,7 @@ export function CanBreak() {
           )}
         </p>
         {isWorking && <Button onClick={stop}>Stop</Button>}
-        {!isWorking && canGoOn && <Button onClick={lookFurther}>Continue search</Button>}
+        {!isWorking && canGoOn && <Button onClick={continueSearch}>Continue search</Button>}
         {found?.way && <StepButton way={found.way} />}
       </div>
       {isWorking && <p className={styles.small}>{progressOf(found)}</p>}
@@ -88,8 +88,8 @@ export function CanBreak() {
         <Steps way={found.way} />
       ) : (
         <p className={styles.small}>
-          The model checker explores the states that the system can reach from step {numberOf(asked.step)}. A state is a
-          snapshot of all nodes and messages.
+          The model checker explores the states that the system can reach from step {numberOf(target.step)}. A state is
+          a snapshot of all nodes and messages.
         </p>
       )}
       <div className={styles.faults}>
@@ -99,17 +99,17 @@ export function CanBreak() {
             key={key}
             label={label}
             title={title}
-            value={allowed[key]}
+            value={faultBudget[key]}
             min={0}
             max={9}
-            onChange={(value) => allow({ [key]: value })}
+            onChange={(value) => setFaultBudget({ [key]: value })}
           />
         ))}
         {isElsewhere && (
-          <Button onClick={() => ask(property.name)}>Check again from step {numberOf(opened.cursor)}</Button>
+          <Button onClick={() => startCheck(property.name)}>Check again from step {numberOf(opened.cursor)}</Button>
         )}
       </div>
-      {!isWorking && found && <Rules found={found} step={numberOf(asked.step)} property={property} />}
+      {!isWorking && found && <Rules found={found} step={numberOf(target.step)} property={property} />}
     </div>
   )
 }
@@ -137,7 +137,7 @@ function StepButton({ way }: { way: WayShown }) {
   return (
     <Button
       weight="solid"
-      onClick={() => (next ? usePlayer.getState().seek(next.step) : useCanBreak.getState().play())}
+      onClick={() => (next ? usePlayer.getState().seek(next.step) : useCanBreak.getState().showCounterexample())}
       title="Show the run that violates the invariant. It opens as a new branch, and you can step through it with the → key."
     >
       <Play size={14} fill="currentColor" aria-hidden="true" />{' '}

@@ -13,7 +13,7 @@ import styles from './LineForms.module.css'
  * changed.
  */
 export function useBend(line: string): { readonly bend: Bend; readonly form: Form } | undefined {
-  const bend = useSession(({ opened }) => opened?.protocol.format.bends?.find((one) => one.line === line))
+  const bend = useSession(({ opened }) => opened?.protocol.format.mutations?.find((one) => one.line === line))
   const scenario = useSession(({ opened }) => opened && shownScenario(opened))
   return bend === undefined || scenario === undefined ? undefined : { bend, form: formIn(scenario, line) }
 }
@@ -56,7 +56,7 @@ export function LineForms({ bend, form, text }: { bend: Bend; form: Form; text: 
                 <code className={menu.hint}>{text}</code>
               </DropdownMenu.Item>
             )}
-            {bend.canGo && form !== 'out' && (
+            {bend.canDisable && form !== 'out' && (
               <DropdownMenu.Item className={menu.item} onSelect={() => set('out')}>
                 Disable this line
               </DropdownMenu.Item>

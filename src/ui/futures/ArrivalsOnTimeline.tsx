@@ -24,7 +24,7 @@ export function ArrivalsOnTimeline({
 }) {
   const opened = useSession((session) => session.opened)
   const source = use(LaneSourceContext)
-  const order = useAsked((asked) => asked.order)
+  const order = useAsked((asked) => asked.previewedOrder)
   if (opened === undefined || order.length === 0) return null
   const spacing = Math.max(CLOSEST, axis.spacing)
   const now = axis.x(playheadStep(playheadPlace(opened)))

@@ -27,21 +27,21 @@ export function Futures() {
 function FuturesOf({ opened }: { opened: Opened }) {
   const { tree, branch, cursor, protocol } = opened
   const { scenario } = tree.branch(branch)
-  const { tried, futures, state, why, cancel } = useTrying({ scenario, step: cursor })
+  const { reordering, results, state, why, cancel } = useTrying({ scenario, step: cursor })
   const lab = use(LaneSourceContext)
   const outcomes = useMemo(
-    () => outcomesOf(futures, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
-    [futures, protocol, lab, scenario],
+    () => outcomesOf(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
+    [results, protocol, lab, scenario],
   )
-  useSaid(state === 'done' ? tried : undefined, outcomes)
+  useSaid(state === 'done' ? reordering : undefined, outcomes)
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
   useFocusWhileOpen(box)
   const watch = (future: Future) => {
     const player = usePlayer.getState()
     player.seek(cursor)
-    player.setPace('events')
-    useSession.getState().grow(originOf(opened, future.order))
+    player.setSteppingMode('events')
+    useSession.getState().addBranch(originOf(opened, future.order))
     player.play()
   }
   return (
@@ -65,23 +65,23 @@ function FuturesOf({ opened }: { opened: Opened }) {
           <X size={18} aria-hidden="true" />
         </Button>
       </header>
-      <TryingProgress state={state} done={futures.length} total={tried?.total} why={why} onCancel={cancel} />
+      <TryingProgress state={state} done={results.length} total={reordering?.total} why={why} onCancel={cancel} />
       <ul className={styles.outcomes}>
         {outcomes.map((outcome) => (
           <OutcomeCard
-            key={outcome.futures[0]?.order.join()}
+            key={outcome.results[0]?.order.join()}
             outcome={outcome}
             all={outcomes}
-            travellers={tried?.travellers ?? []}
+            travellers={reordering?.travellers ?? []}
             onWatch={watch}
           />
         ))}
       </ul>
-      {tried && state === 'done' && <OutcomeTable outcomes={outcomes} travellers={tried.travellers} />}
-      {tried && !presenting && (
+      {reordering && state === 'done' && <OutcomeTable outcomes={outcomes} travellers={reordering.travellers} />}
+      {reordering && !presenting && (
         <p className={styles.note}>
-          The simulator delivered {tried.travellers.length} messages in every possible order. All other messages kept
-          their usual delays.
+          The simulator delivered {reordering.travellers.length} messages in every possible order. All other messages
+          kept their usual delays.
         </p>
       )}
     </section>
@@ -92,8 +92,8 @@ function FuturesOf({ opened }: { opened: Opened }) {
 function useSaid(tried: Tried | undefined, outcomes: readonly Outcome[]): void {
   useEffect(() => {
     if (tried === undefined) return
-    const { say } = useView.getState()
-    say(sentenceOf({ ...tried, moved: tried.travellers.length }, outcomes))
-    return () => say(undefined)
+    const { overrideNarration } = useView.getState()
+    overrideNarration(sentenceOf({ ...tried, moved: tried.travellers.length }, outcomes))
+    return () => overrideNarration(undefined)
   }, [tried, outcomes])
 }

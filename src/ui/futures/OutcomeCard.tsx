@@ -17,14 +17,14 @@ interface Props {
 
 /** Describes one outcome, shows how many delivery orders lead to it, and lets the user watch one of these orders. */
 export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
-  const { futures, broken } = outcome
+  const { results, violated } = outcome
   const [index, setIndex] = useState(0)
-  const future = futures[index] as Future
-  const total = all.reduce((sum, other) => sum + other.futures.length, 0)
-  const preview = () => useAsked.getState().point(future.order)
+  const future = results[index] as Future
+  const total = all.reduce((sum, other) => sum + other.results.length, 0)
+  const preview = () => useAsked.getState().previewOrder(future.order)
   const chooseOrder = (value: string) => {
     setIndex(Number(value))
-    useAsked.getState().point((futures[Number(value)] as Future).order)
+    useAsked.getState().previewOrder((results[Number(value)] as Future).order)
   }
   // The page's shortcuts ignore keys that are pressed in a select.
   const onKeyDown = (event: KeyboardEvent) => {
@@ -36,23 +36,23 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
   return (
     <li
       className={styles.card}
-      data-outcome={futures.length}
-      data-broken={broken.length > 0 || undefined}
+      data-outcome={results.length}
+      data-broken={violated.length > 0 || undefined}
       onPointerEnter={preview}
       onFocus={preview}
       onKeyDown={onKeyDown}
     >
       <h3>{headingOf(outcome, all)}</h3>
-      <p>{formatOrderCount(futures.length, total)}</p>
-      {broken.map((label) => (
+      <p>{formatOrderCount(results.length, total)}</p>
+      {violated.map((label) => (
         <p key={label} className={styles.violation}>
           The invariant “{label}” is violated.
         </p>
       ))}
-      {futures.length > 1 && (
+      {results.length > 1 && (
         <Choice
           label="Delivery order"
-          options={Object.fromEntries(futures.map((_, i) => [String(i), `${i + 1} of ${futures.length}`]))}
+          options={Object.fromEntries(results.map((_, i) => [String(i), `${i + 1} of ${results.length}`]))}
           value={String(index)}
           onChange={chooseOrder}
         />

@@ -24,9 +24,9 @@ export function OutcomeTable({ outcomes, travellers }: Props) {
         titles={['Outcome', 'Orders', 'Violated invariants', 'Example order']}
         rows={outcomes.map((outcome) => [
           headingOf(outcome, outcomes),
-          outcome.futures.length,
-          outcome.broken.join(', ') || 'none',
-          formatOrder(outcome.futures[0] as Future),
+          outcome.results.length,
+          outcome.violated.join(', ') || 'none',
+          formatOrder(outcome.results[0] as Future),
         ])}
       />
     </details>

@@ -6,5 +6,5 @@ export const FUTURES = {
   label: 'What if?',
   Content: Futures,
   kind: 'state',
-  projected: true,
+  showsInPresenterMode: true,
 } as const

@@ -22,21 +22,21 @@ export function Hands({
   box,
   messages,
   zoom,
-  holdOf,
+  getDragBehavior,
   nodeAt,
-  onTake,
+  onDragStart,
 }: {
   box: RefObject<HTMLElement | null>
   messages: readonly DrawnMessage<Way>[]
   zoom: number
-  holdOf: HoldOf | undefined
+  getDragBehavior: HoldOf | undefined
   nodeAt(event: PointerEvent): Address | undefined
-  onTake(): void
+  onDragStart(): void
 }) {
-  const held = useHand((hand) => hand.thing)
+  const held = useHand((hand) => hand.item)
   const holdFor: HoldOf = (thing) => {
     const opened = shownRun()
-    return 'message' in thing ? opened && messageHold(opened, thing.message, messages, zoom) : holdOf?.(thing)
+    return 'message' in thing ? opened && messageHold(opened, thing.message, messages, zoom) : getDragBehavior?.(thing)
   }
   useDrag(
     box,
@@ -46,15 +46,15 @@ export function Hands({
     },
     (thing, pull) => {
       const hold = holdFor(thing)
-      letGo(hold?.prospect(hold.placeOf(pull)))
+      letGo(hold?.preview(hold.targetAt(pull)))
     },
   )
-  const taken = useEffectEvent(onTake)
+  const taken = useEffectEvent(onDragStart)
   useEffect(() => {
     if (held !== undefined) taken()
   }, [held])
   const hold = held && holdFor(held)
-  return hold && <Held key={JSON.stringify(held)} hold={hold} box={box} />
+  return hold && <Held key={JSON.stringify(held)} behavior={hold} box={box} />
 }
 
 function thingOf(target: Element, node: Address | undefined): Thing | undefined {
@@ -69,26 +69,26 @@ function letGo(prospect: Prospect | undefined): void {
   if (prospect !== undefined && prospect.actions.length > 0) perform(prospect.actions)
 }
 
-function Held({ hold, box }: { hold: Hold; box: RefObject<HTMLElement | null> }) {
-  const pull = useHand((hand) => hand.pull)
+function Held({ behavior, box }: { behavior: Hold; box: RefObject<HTMLElement | null> }) {
+  const pull = useHand((hand) => hand.gesture)
   const opened = useSession((session) => session.opened)
-  const say = useView((view) => view.say)
-  const [place, setPlace] = useState(hold.start)
-  const prospect = hold.prospect(pull ? hold.placeOf(pull) : place, pull?.to)
+  const say = useView((view) => view.overrideNarration)
+  const [place, setPlace] = useState(behavior.start)
+  const prospect = behavior.preview(pull ? behavior.targetAt(pull) : place, pull?.to)
   const [refusal] = opened && prospect.actions.length > 0 ? refusals(opened, prospect.actions) : []
-  const says = useKept(refusal ? [refusal.text] : prospect.says, isSameData)
+  const says = useKept(refusal ? [refusal.text] : prospect.description, isSameData)
   useEffect(() => {
     say(says)
     return () => say(undefined)
   }, [say, says])
-  const move = (side: -1 | 1) => setPlace((old: unknown) => hold.beside(old, side))
+  const move = (side: -1 | 1) => setPlace((old: unknown) => behavior.adjacentTarget(old, side))
   useHoldKeys(move, () => letGo(prospect))
   return (
     <>
       <svg className={styles.ghost} aria-hidden="true" data-held data-refused={refusal && true}>
         {prospect.ghost}
       </svg>
-      {pull === undefined && <HoldBar title={hold.title} box={box} onMove={move} onLetGo={() => letGo(prospect)} />}
+      {pull === undefined && <HoldBar title={behavior.title} box={box} onMove={move} onApply={() => letGo(prospect)} />}
     </>
   )
 }

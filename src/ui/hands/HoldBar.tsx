@@ -12,12 +12,12 @@ export function HoldBar({
   title,
   box,
   onMove,
-  onLetGo,
+  onApply,
 }: {
   title: string
   box: RefObject<HTMLElement | null>
   onMove(side: -1 | 1): void
-  onLetGo(): void
+  onApply(): void
 }) {
   const bar = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -44,7 +44,7 @@ export function HoldBar({
       <Button aria-label="Move forward" onClick={() => onMove(1)}>
         <ArrowRight size={16} aria-hidden="true" />
       </Button>
-      <Button onClick={onLetGo}>
+      <Button onClick={onApply}>
         Apply <kbd>Enter</kbd>
       </Button>
       <Button onClick={giveUp}>

@@ -6,7 +6,7 @@ import type { Pull, Thing } from '../../store/hand.ts'
 
 /** The effect of dropping the dragged item at its current target. */
 export interface Prospect {
-  readonly says: Sentence
+  readonly description: Sentence
   /** The actions to perform. Empty if the item would just return to its original position. */
   readonly actions: readonly Action[]
   /** The SVG preview that is drawn over the figure. */
@@ -21,9 +21,9 @@ export interface Hold<Place = unknown> {
   /** Describes the operation, such as "Move 32 along the ring". */
   readonly title: string
   readonly start: Place
-  placeOf(pull: Pull): Place
-  beside(place: Place, side: -1 | 1): Place
-  prospect(place: Place, pointer?: Point): Prospect
+  targetAt(pull: Pull): Place
+  adjacentTarget(place: Place, side: -1 | 1): Place
+  preview(place: Place, pointer?: Point): Prospect
 }
 
 /** Returns the drag behavior of an item, or undefined if the item cannot be moved now. */

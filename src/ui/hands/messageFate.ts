@@ -18,7 +18,7 @@ const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b
  * would reveal their arrival order.
  */
 export function fatesOf({ frame }: Opened): Fate[] {
-  const flying = frame.foretells ? frame.inFlight.toSorted(byArrival) : frame.inFlight
+  const flying = frame.revealsFuture ? frame.inFlight.toSorted(byArrival) : frame.inFlight
   return ['now', ...flying.map(({ id }) => id), 'lost']
 }
 
@@ -28,30 +28,30 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
   const name = ({ message, from, to }: MessageRecord) =>
     say`${call(protocol.label(message))} ${held.to === other?.to ? say`from ${node(from)}` : say`to ${node(to)}`}`
   const atOnce = (first: MessageRecord, second?: MessageRecord) => ({
-    says: say`If you release now, ${name(first)} ${change('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
+    description: say`If you release now, ${name(first)} ${change('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
     actions: [{ do: 'deliver', message: first.id }],
   })
   if (fate === 'now') return atOnce(held)
   if (fate === 'lost')
     return {
-      says: say`If you release now, ${name(held)} ${wrong('is lost')}.`,
+      description: say`If you release now, ${name(held)} ${wrong('is lost')}.`,
       actions: [{ do: 'drop', message: held.id }],
     }
   if (other === undefined) {
     const or = frame.inFlight.length > 1 ? 'past another message to reorder them' : 'to its receiver to deliver it'
     return {
-      says: say`You are moving ${name(held)}. Drag it off its path to drop it, or ${or}.`,
+      description: say`You are moving ${name(held)}. Drag it off its path to drop it, or ${or}.`,
       actions: [],
     }
   }
-  if (!frame.foretells) return atOnce(held, other)
+  if (!frame.revealsFuture) return atOnce(held, other)
   const [early, late] = byArrival(held, other) < 0 ? [held, other] : [other, held]
   const ms = Math.floor(((late.dueAt_us ?? 0) - (early.dueAt_us ?? 0)) / 1000) + 1
   const actions = [{ do: 'delay', message: early.id, ms }]
   // A challenge may forbid the delay but allow an immediate delivery, which gives the same order.
   if (refusals(opened, actions).length > 0) return atOnce(late, early)
   return {
-    says:
+    description:
       early === held
         ? say`If you release now, ${name(held)} is delayed by ${ms} ms and ${change('arrives after')} ${name(other)}.`
         : say`If you release now, ${name(held)} ${change('arrives before')} ${name(other)}, which is delayed by ${ms} ms.`,

@@ -40,12 +40,12 @@ export function messageHold(
   return {
     title: `Move ${opened.protocol.label(record.message)}`,
     start: id,
-    placeOf: (pull) => (drawn ? fateAt(drawn, others, pull, zoom) : id),
-    beside(fate, side) {
+    targetAt: (pull) => (drawn ? fateAt(drawn, others, pull, zoom) : id),
+    adjacentTarget(fate, side) {
       const fates = fatesOf(opened)
       return fates[fates.indexOf(fate) + side] ?? fate
     },
-    prospect(fate, pointer) {
+    preview(fate, pointer) {
       const passed = others.find((one) => one.id === fate)
       const there = passed && restOf(passed)
       const above = there && { x: there.x, y: there.y - 36 * zoom }

@@ -44,7 +44,7 @@ export function useDrag(
       if (press === undefined || !event.isPrimary) return
       const pull = { from: press.from, to: pointOf(event) }
       if (press.isDrag) {
-        if (useHand.getState().thing !== undefined) useHand.setState({ pull })
+        if (useHand.getState().item !== undefined) useHand.setState({ gesture: pull })
       } else if (distance(pull.from, pull.to) >= SLACK) {
         press.isDrag = true
         wasDrag = true
@@ -53,7 +53,7 @@ export function useDrag(
       }
     }
     const release = (event: PointerEvent) => {
-      if (press?.isDrag && useHand.getState().thing !== undefined)
+      if (press?.isDrag && useHand.getState().item !== undefined)
         letGo(press.thing, { from: press.from, to: pointOf(event) })
       press = undefined
     }

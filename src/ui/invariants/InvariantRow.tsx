@@ -27,7 +27,7 @@ export function InvariantRow({
   end,
   turns,
   cursor,
-  foretells,
+  revealsFuture,
   pane,
 }: {
   property: Property
@@ -37,7 +37,7 @@ export function InvariantRow({
   end: End | undefined
   turns: readonly Turn[]
   cursor: number
-  foretells: boolean
+  revealsFuture: boolean
   /** The pane that explains a violation. */
   pane: PaneId | undefined
 }) {
@@ -51,7 +51,7 @@ export function InvariantRow({
         type="button"
         className={styles.row}
         aria-disabled={target === undefined}
-        title={foretells ? hint : undefined}
+        title={revealsFuture ? hint : undefined}
         onClick={() => {
           if (target === undefined) return
           usePlayer.getState().seek(target.step)

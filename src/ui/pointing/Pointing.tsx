@@ -40,12 +40,12 @@ export function Pointing({ opened }: { opened: Opened }) {
       )}
       {mention && mention.kind !== 'node' && (
         <Button
-          onClick={() => askWhy({ side: 'effects', step: meantBy(mention, opened.frame, opened.protocol).origin ?? 0 })}
+          onClick={() => askWhy({ tab: 'effects', step: meantBy(mention, opened.frame, opened.protocol).origin ?? 0 })}
         >
           Show effects
         </Button>
       )}
-      {isHeld && !mention && <Button onClick={() => askWhy({ side: 'terms' })}>Open the glossary</Button>}
+      {isHeld && !mention && <Button onClick={() => askWhy({ tab: 'terms' })}>Open the glossary</Button>}
     </Card>
   )
 }

@@ -7,9 +7,9 @@ import type { Quiz } from './useQuiz.ts'
  * Shows the procedure that is about to run, without results. After the answer, shows the listing with the result of
  * each line.
  */
-export function AskedCode({ quiz: { question, guess, choices, choose, trace } }: { quiz: Quiz }) {
-  const step = question && !guess ? trace.recording.step(question.step) : undefined
-  const procedure = step && procedureOf(step, trace)
+export function AskedCode({ quiz: { question, guess, choices, choose, context } }: { quiz: Quiz }) {
+  const step = question && !guess ? context.recording.step(question.step) : undefined
+  const procedure = step && procedureOf(step, context)
   if (procedure === undefined)
     return (
       <div className={styles.ran}>

@@ -5,7 +5,7 @@ import type { Quiz } from './useQuiz.ts'
 /**
  * Shows a button for every choice, including choices that have no shape in the figure. Up to three choices get letters.
  */
-export function Choices({ quiz: { choices, pointed, point, choose } }: { quiz: Quiz }) {
+export function Choices({ quiz: { choices, highlighted, highlight, choose } }: { quiz: Quiz }) {
   const isLettered = choices.length <= LETTERS.length
   return (
     <div
@@ -19,12 +19,12 @@ export function Choices({ quiz: { choices, pointed, point, choose } }: { quiz: Q
         <button
           type="button"
           key={choice.label}
-          data-pointed={choice === pointed}
+          data-pointed={choice === highlighted}
           onClick={() => choose(choice)}
-          onPointerEnter={() => point(choice)}
-          onPointerLeave={() => point(undefined)}
-          onFocus={() => point(choice)}
-          onBlur={() => point(undefined)}
+          onPointerEnter={() => highlight(choice)}
+          onPointerLeave={() => highlight(undefined)}
+          onFocus={() => highlight(choice)}
+          onBlur={() => highlight(undefined)}
         >
           {isLettered && <kbd>{LETTERS[i]}</kbd>}{' '}
           {choice.line ? <code>{choice.label}</code> : <span>{choice.label}</span>}{' '}

@@ -20,7 +20,7 @@ export function LazyPredict({ loadQuestions, ...props }: Props) {
   }, [loadQuestions])
   if (typeof loaded === 'object') return <loaded.View {...props} askers={loaded.askers} />
   return (
-    <div className={props.railClass}>
+    <div className={props.sidebarClass}>
       {loaded && <p role="alert">Could not load the questions. Check your connection, then reload the page.</p>}
     </div>
   )

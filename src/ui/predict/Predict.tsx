@@ -16,12 +16,12 @@ export function Predict({
   opened,
   askers,
   figure,
-  railClass,
+  sidebarClass,
 }: {
   opened: Opened
   askers: readonly Asker[]
   figure: RefObject<HTMLElement | null>
-  railClass: string | undefined
+  sidebarClass: string | undefined
 }) {
   const quiz = useQuiz(opened, askers)
   const presenting = useView((view) => view.presenting)
@@ -30,7 +30,7 @@ export function Predict({
       {presenting ? (
         <ShowOfHands quiz={quiz} />
       ) : (
-        <aside className={railClass} aria-label="Predict" data-pane="Predict">
+        <aside className={sidebarClass} aria-label="Predict" data-pane="Predict">
           <QuizPane quiz={quiz} title={opened.scenario.title} />
         </aside>
       )}

@@ -14,7 +14,7 @@ import { Verdict } from './Verdict.tsx'
 
 /** Replaces the sidebar, whose panes would reveal later steps of the run. */
 export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
-  const { question, guess, choices, isNarrowed, isPosed, answers, goOn, trace } = quiz
+  const { question, guess, choices, isNarrowed, isPosed, answers, goToNextQuestion, context } = quiz
   const isOpen = question !== undefined && guess === undefined
   const body = useRef<HTMLDivElement>(null)
   // The clicked button was unmounted, so move the focus to the pane.
@@ -30,22 +30,31 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
         <Verdict quiz={quiz} />
         {question === undefined && (
           <p>
-            {goOn
+            {goToNextQuestion
               ? 'Predict what the next step will do. The simulation then shows whether you were right.'
               : 'There are no more questions in this run.'}
           </p>
         )}
-        {isOpen && choices.some(({ marks }) => marks) && <p>Click your answer in the figure, or choose it below.</p>}
+        {isOpen && choices.some(({ figureSelector }) => figureSelector) && (
+          <p>Click your answer in the figure, or choose it below.</p>
+        )}
         {isOpen && <Choices quiz={quiz} />}
         <div className={styles.actions}>
-          {goOn && (
-            <Button key={String(isOpen)} weight={isOpen ? 'quiet' : 'solid'} title="Next question (N)" onClick={goOn}>
+          {goToNextQuestion && (
+            <Button
+              key={String(isOpen)}
+              weight={isOpen ? 'quiet' : 'solid'}
+              title="Next question (N)"
+              onClick={goToNextQuestion}
+            >
               Next question <ArrowRight size={16} aria-hidden="true" />
             </Button>
           )}
-          {question && guess && <Button onClick={() => pose(trace.recording, question.step)}>Replay this step</Button>}
+          {question && guess && (
+            <Button onClick={() => pose(context.recording, question.step)}>Replay this step</Button>
+          )}
           {isOpen && question.choices.length > LETTERS.length && (
-            <Button weight="quiet" onClick={() => quiz.narrow(!isNarrowed)}>
+            <Button weight="quiet" onClick={() => quiz.setNarrowed(!isNarrowed)}>
               {isNarrowed ? 'Show all answers' : 'Show only three choices'}
             </Button>
           )}

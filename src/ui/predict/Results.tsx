@@ -9,11 +9,11 @@ import type { Quiz } from './useQuiz.ts'
 /** Spreadsheets recognize a CSV file as UTF-8 only if it starts with a byte order mark. */
 const BYTE_ORDER_MARK = '\uFEFF'
 
-export function Results({ quiz: { answers, steps, trace }, title }: { quiz: Quiz; title: string }) {
-  const save = () => download('predictions.csv', 'text/csv', BYTE_ORDER_MARK, csvOfAnswers(title, answers, trace))
+export function Results({ quiz: { answers, steps, context }, title }: { quiz: Quiz; title: string }) {
+  const save = () => download('predictions.csv', 'text/csv', BYTE_ORDER_MARK, csvOfAnswers(title, answers, context))
   const startOver = () => {
-    keepAnswers(trace.recording, [])
-    if (steps[0] !== undefined) pose(trace.recording, steps[0])
+    keepAnswers(context.recording, [])
+    if (steps[0] !== undefined) pose(context.recording, steps[0])
   }
   return (
     <div className={styles.results}>
@@ -28,7 +28,7 @@ export function Results({ quiz: { answers, steps, trace }, title }: { quiz: Quiz
         <tbody>
           {answers.map(({ question, choice }) => (
             <tr key={question.step}>
-              <td>{formatStepNumber(trace.recording, question.step)}</td>
+              <td>{formatStepNumber(context.recording, question.step)}</td>
               <td className={choice.isRight ? undefined : styles.wrong}>
                 {choice.isRight ? '✓' : '✕'} {choice.label}
               </td>

@@ -4,7 +4,7 @@ import { StopButton } from './StopButton.tsx'
 import type { Quiz } from './useQuiz.ts'
 
 /** Shows the score and a button for each question. */
-export function Series({ quiz: { steps, answers, question, trace } }: { quiz: Quiz }) {
+export function Series({ quiz: { steps, answers, question, context } }: { quiz: Quiz }) {
   const points = answers.filter(({ choice }) => choice.isRight).length
   return (
     <div className={styles.series}>
@@ -29,7 +29,7 @@ export function Series({ quiz: { steps, answers, question, trace } }: { quiz: Qu
               data-state={state}
               aria-current={step === question?.step}
               aria-label={`Question ${i + 1}: ${{ open: 'not answered', right: 'correct', wrong: 'incorrect' }[state]}`}
-              onClick={() => pose(trace.recording, step)}
+              onClick={() => pose(context.recording, step)}
             >
               {{ open: i + 1, right: '✓', wrong: '✕' }[state]}
             </button>

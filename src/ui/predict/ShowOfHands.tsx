@@ -9,8 +9,8 @@ import { Verdict } from './Verdict.tsx'
  * Shows up to three lettered choices for an audience vote. It replaces the presenter bar, so the figure keeps its size.
  */
 export function ShowOfHands({ quiz }: { quiz: Quiz }) {
-  const { question, guess, goOn, isPosed } = quiz
-  if (question === undefined && !(isPosed && goOn)) return null
+  const { question, guess, goToNextQuestion, isPosed } = quiz
+  if (question === undefined && !(isPosed && goToNextQuestion)) return null
   const isOpen = question !== undefined && guess === undefined
   return (
     <div className={styles.place} data-show-of-hands>
@@ -19,8 +19,8 @@ export function ShowOfHands({ quiz }: { quiz: Quiz }) {
           <Verdict quiz={quiz} />
           {isOpen && <Choices quiz={quiz} />}
         </div>
-        {!isOpen && goOn && (
-          <Button weight="solid" onClick={goOn}>
+        {!isOpen && goToNextQuestion && (
+          <Button weight="solid" onClick={goToNextQuestion}>
             Next question (N)
           </Button>
         )}

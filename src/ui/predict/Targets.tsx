@@ -9,7 +9,7 @@ import type { Quiz } from './useQuiz.ts'
  * choice.
  */
 export function Targets({ quiz, question, figure }: { quiz: Quiz; question: Question; figure: HTMLElement }) {
-  const { choices, guess, pointed, point, choose } = quiz
+  const { choices, guess, highlighted, highlight, choose } = quiz
   const outlines = useOutlines(figure, question.choices)
   const shown = guess ? [...new Set([guess, question.right])] : choices
   return (
@@ -25,10 +25,10 @@ export function Targets({ quiz, question, figure }: { quiz: Quiz; question: Ques
             key={choice.label}
             data-choice={choice.label}
             data-state={state}
-            data-pointed={choice === pointed}
+            data-pointed={choice === highlighted}
             onClick={() => choose(choice)}
-            onPointerEnter={() => point(choice)}
-            onPointerLeave={() => point(undefined)}
+            onPointerEnter={() => highlight(choice)}
+            onPointerLeave={() => highlight(undefined)}
           >
             <title>{choice.label}</title>
             {own.map(({ shape }, i) =>

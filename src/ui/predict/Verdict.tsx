@@ -4,12 +4,12 @@ import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
 
 /** Shows the parts of the question that the narration omits. After the answer, shows whether it was correct and why. */
-export function Verdict({ quiz: { question, guess, isPosed, trace } }: { quiz: Quiz }) {
+export function Verdict({ quiz: { question, guess, isPosed, context } }: { quiz: Quiz }) {
   return (
     <div className={styles.verdict} aria-live="polite" data-testid="verdict">
       {question && !guess && (!isPosed || question.given) && (
         <p>
-          {!isPosed && <b>{plain(question.asks)}</b>} {question.given}
+          {!isPosed && <b>{plain(question.prompt)}</b>} {question.given}
         </p>
       )}
       {question && guess && (
@@ -23,7 +23,7 @@ export function Verdict({ quiz: { question, guess, isPosed, trace } }: { quiz: Q
             <mark>
               ✓ {guess.isRight ? 'Correct' : 'Correct answer'}: {question.right.label}.
             </mark>{' '}
-            {reasonOf(question, trace)}
+            {reasonOf(question, context)}
           </p>
         </>
       )}

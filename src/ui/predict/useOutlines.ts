@@ -55,8 +55,8 @@ export function useOutlines(figure: HTMLElement, choices: readonly Choice[]): re
     const measure = () => {
       frame = 0
       const origin = figure.getBoundingClientRect()
-      const found = choices.flatMap(({ label, marks }) =>
-        [...(marks ? figure.querySelectorAll(marks) : [])].flatMap((mark) => {
+      const found = choices.flatMap(({ label, figureSelector }) =>
+        [...(figureSelector ? figure.querySelectorAll(figureSelector) : [])].flatMap((mark) => {
           const outline = outlineOf(mark, origin)
           return outline ? [{ label, ...outline }] : []
         }),

@@ -12,7 +12,7 @@ import { useView } from '../../store/view.ts'
 
 /** The current question and the state of the whole quiz. */
 export interface Quiz {
-  readonly trace: Trace
+  readonly context: Trace
   readonly question: Question | undefined
   /**
    * Whether the question replaces the narration. If the user arrived by stepping, the narration describes the last step
@@ -27,30 +27,30 @@ export interface Quiz {
   readonly steps: readonly number[]
   readonly answers: readonly Answer[]
   /** The hovered or focused choice, which both the list and the figure highlight. */
-  readonly pointed: Choice | undefined
-  readonly goOn: (() => void) | undefined
-  point(choice: Choice | undefined): void
+  readonly highlighted: Choice | undefined
+  readonly goToNextQuestion: (() => void) | undefined
+  highlight(choice: Choice | undefined): void
   choose(choice: Choice): void
-  narrow(on: boolean): void
+  setNarrowed(on: boolean): void
 }
 
-function useQuestions({ recording, protocol, listing, tree, branch, recordingOn }: Opened, own: readonly Asker[]) {
+function useQuestions({ recording, protocol, listing, tree, branch, isRecording }: Opened, own: readonly Asker[]) {
   const { config } = tree.branch(branch).scenario
   const trace = useMemo((): Trace => {
     // The listing shows the published algorithm, so do not ask about its lines if the scenario runs different code.
     const isBent = Object.keys((config as { code?: object }).code ?? {}).length > 0
     return { recording, names: protocol, listing: isBent ? [] : listing, config }
   }, [recording, protocol, listing, config])
-  const series = useMemo(() => (recordingOn ? [] : seriesOf(trace, own)), [trace, own, recordingOn])
+  const series = useMemo(() => (isRecording ? [] : seriesOf(trace, own)), [trace, own, isRecording])
   return { trace, series }
 }
 
 export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
   const { recording, cursor, frame } = opened
   const { trace, series } = useQuestions(opened, own)
-  const posed = useView((view) => view.posed)
+  const posed = useView((view) => view.posedQuestion)
   const presenting = useView((view) => view.presenting)
-  const byBeats = usePlayer((player) => player.pace === 'beats')
+  const byBeats = usePlayer((player) => player.steppingMode === 'beats')
   const answers = useAnswers(recording)
   const [isNarrowed, narrow] = useState(false)
   const [pointed, point] = useState<Choice>()
@@ -77,15 +77,15 @@ export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
   useLayoutEffect(() => {
     const byLetter = (place: number) => (choices.length > LETTERS.length ? narrow(true) : choose(choices[place]))
     useAsking.setState({
-      sentence: isOpen && isPosed ? question.asks : told,
+      sentence: isOpen && isPosed ? question.prompt : told,
       choose: isOpen ? byLetter : undefined,
-      goOn,
+      goToNextQuestion: goOn,
     })
     return () => useAsking.setState({}, true)
   })
   const steps = [...new Set([...series, ...answered])].sort((a, b) => a - b)
   return {
-    trace,
+    context: trace,
     question,
     isPosed,
     guess,
@@ -93,10 +93,10 @@ export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
     isNarrowed,
     steps,
     answers,
-    pointed,
-    goOn,
-    point,
+    highlighted: pointed,
+    goToNextQuestion: goOn,
+    highlight: point,
     choose,
-    narrow,
+    setNarrowed: narrow,
   }
 }

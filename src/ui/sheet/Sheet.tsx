@@ -16,8 +16,8 @@ export function Sheet({
   tools,
   figure,
   table,
-  rail,
-  foot,
+  sidebar,
+  footer,
 }: {
   title: string
   /** The narration. Text between asterisks is highlighted. */
@@ -27,8 +27,8 @@ export function Sheet({
   tools: ReactNode
   figure(room: Size): ReactNode
   table: ReactNode
-  rail?: ReactNode
-  foot?: ReactNode
+  sidebar?: ReactNode
+  footer?: ReactNode
 }) {
   const box = useRef<HTMLDivElement>(null)
   const room = useSize(box)
@@ -56,10 +56,10 @@ export function Sheet({
           Table view
         </label>
       </div>
-      {rail && <div className={styles.rail}>{rail}</div>}
-      {foot && (
+      {sidebar && <div className={styles.rail}>{sidebar}</div>}
+      {footer && (
         <div className={styles.foot} data-aside>
-          {foot}
+          {footer}
         </div>
       )}
     </div>
@@ -67,9 +67,17 @@ export function Sheet({
 }
 
 /** A section of the sidebar or the footer. Presenter mode hides it unless `showInPresenterMode` is set. */
-export function Section({ title, isProjected, children }: { title: string; isProjected?: true; children: ReactNode }) {
+export function Section({
+  title,
+  showInPresenterMode,
+  children,
+}: {
+  title: string
+  showInPresenterMode?: true
+  children: ReactNode
+}) {
   return (
-    <section className={styles.section} aria-label={title} data-aside={isProjected ? undefined : true}>
+    <section className={styles.section} aria-label={title} data-aside={showInPresenterMode ? undefined : true}>
       <h2>{title}</h2>
       {children}
     </section>

@@ -10,17 +10,17 @@ const CHARACTER = 7.6
 /** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
 export function Bars({
   bars,
-  place,
+  playhead,
   children,
 }: {
   bars: readonly BarMark[]
-  place: PlayheadPlace
+  playhead: PlayheadPlace
   /** Content that is drawn above the bars and below their labels. */
   children?: ReactNode
 }) {
   const clip = useId()
   const covered = useRef<SVGRectElement>(null)
-  usePlayhead(place, (x) => covered.current?.setAttribute('width', String(Math.max(0, x + 400))))
+  usePlayhead(playhead, (x) => covered.current?.setAttribute('width', String(Math.max(0, x + 400))))
   return (
     <g>
       <clipPath id={clip}>

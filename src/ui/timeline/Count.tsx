@@ -10,8 +10,8 @@ const MAX_CHARACTERS = 17
 /** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */
 export function Count({ opened }: { opened: Opened }) {
   const { cursor, frame } = opened
-  const pace = usePlayer((player) => player.pace)
-  const heading = usePlayer((player) => player.heading)
+  const pace = usePlayer((player) => player.steppingMode)
+  const heading = usePlayer((player) => player.targetKeyStep)
   const { position, total = '' } = counterAt(opened, pace, heading ?? cursor)
   return (
     <>

@@ -88,14 +88,14 @@ export function Diagram({
       )}
       <g clipPath={`url(#${clip})`}>
         {gantt && (
-          <Bars bars={gantt} place={thumbPlace(opened, axis)}>
+          <Bars bars={gantt} playhead={thumbPlace(opened, axis)}>
             <Touches touches={touches} lanes={layout.lanes} axis={axis} />
           </Bars>
         )}
         <World marks={layout.world} top={top - 8} bottom={bottom + 8} />
         <Messages messages={layout.messages} cursor={cursor} highlighted={hoveredMessage} marked={marked} />
         <Events events={layout.events} scale={layout.scale} cursor={cursor} highlighted={hoveredEvent} />
-        <Flights messages={flights} tones={tones} place={place} />
+        <Flights messages={flights} tones={tones} playhead={place} />
       </g>
     </g>
   )

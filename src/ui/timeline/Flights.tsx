@@ -9,17 +9,17 @@ import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
 export function Flights({
   messages,
   tones,
-  place,
+  playhead,
 }: {
   messages: readonly MessageMark[]
   /** The emphasis of each message. As in the figure, the narrated message is the boldest. */
   tones: ReadonlyMap<MessageId, MessageTone>
-  place: PlayheadPlace
+  playhead: PlayheadPlace
 }) {
   const clip = useId()
   const covered = useRef<SVGRectElement>(null)
   const dots = useRef(new Map<MessageId, SVGCircleElement>())
-  usePlayhead(place, (x) => {
+  usePlayhead(playhead, (x) => {
     covered.current?.setAttribute('width', String(Math.max(0, x + 400)))
     for (const message of messages) {
       const at = pointOnLine(message, x)

@@ -10,7 +10,7 @@ const MODES = [
 
 /** Chooses whether → goes to the next key step or to the next message. Absent in a run without key steps. */
 export function ModeSwitch({ opened }: { opened: Opened }) {
-  const current = usePlayer((player) => player.pace)
+  const current = usePlayer((player) => player.steppingMode)
   if (!hasKeySteps(opened)) return null
   return (
     <div className={styles.switch} role="group" aria-label="Stepping mode">
@@ -20,7 +20,7 @@ export function ModeSwitch({ opened }: { opened: Opened }) {
           type="button"
           title={hint}
           aria-pressed={pace === current}
-          onClick={() => usePlayer.getState().setPace(pace)}
+          onClick={() => usePlayer.getState().setSteppingMode(pace)}
         >
           {label}
         </button>

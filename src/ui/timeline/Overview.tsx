@@ -11,12 +11,12 @@ const NARROWEST = 10
  * the current batch.
  */
 export function overviewTotal({
-  recordingOn,
+  isRecording,
   length,
   protocol,
-}: Pick<Opened, 'recordingOn' | 'length' | 'protocol'>): number {
+}: Pick<Opened, 'isRecording' | 'length' | 'protocol'>): number {
   const atATime = stepsAtATime(protocol)
-  return recordingOn ? atATime * Math.ceil((length + 1) / atATime) : Math.max(1, length)
+  return isRecording ? atATime * Math.ceil((length + 1) / atATime) : Math.max(1, length)
 }
 
 /** A thin strip that represents the whole trace and marks the part that the axis shows. */

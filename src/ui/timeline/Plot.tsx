@@ -34,7 +34,7 @@ const DOT_GAP = 13
 
 /** The right part of the timeline: the space-time diagram, the overview and the scrubber on a shared axis. */
 export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
-  const { recording, recordingOn, length, protocol, tree, branch } = opened
+  const { recording, isRecording, length, protocol, tree, branch } = opened
   const { config } = tree.branch(branch).scenario
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
@@ -48,7 +48,7 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
 
   const [dragging, setDragging] = useState(false)
   const { axis, window, isPartial: long } = usePlotAxis(opened, width, dragging)
-  const predicting = !opened.frame.foretells
+  const predicting = !opened.frame.revealsFuture
   const told = predicting ? opened.cursor : length
   const recorded = Math.min(told, window.last)
   const lastOnAxis = Math.min(told, axis.last)
@@ -70,20 +70,20 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
             isGantt,
             layOutSpaceTime(
               recording,
-              { recorded, recordingOn },
+              { recorded, isRecording },
               shown.addresses,
               { ...axis, first: window.first, last: window.last },
               rows.lanes,
               lab,
             ),
           ),
-    [phone, recording, recorded, recordingOn, shown.addresses, axis, window, rows.lanes, lab, isGantt],
+    [phone, recording, recorded, isRecording, shown.addresses, axis, window, rows.lanes, lab, isGantt],
   )
   const gantt = useMemo(
     () => bars && layOutBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
     [bars, shown.addresses, axis, rows.lanes, lastOnAxis],
   )
-  const followed = useView((view) => view.followed)
+  const followed = useView((view) => view.followedWord)
   const touches = useMemo(
     () => (followed === undefined ? [] : (lab.touches?.(recording, length, config, followed) ?? [])),
     [lab, recording, length, config, followed],
@@ -106,7 +106,7 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
         opened={opened}
         axis={axis}
         rows={{ ...rows, lineTop: phone ? undefined : rows.lanes.top - (low ? 8 : 10) }}
-        look={phone ? PHONE_LOOK : DESK_LOOK}
+        sizes={phone ? PHONE_LOOK : DESK_LOOK}
         milestones={milestones.filter(({ step }) => step <= told)}
         forks={shownForks}
         violations={violations}
@@ -150,7 +150,12 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
         </Cover>
       )}
       {!phone && (
-        <Probe opened={opened} x={axis.x(playheadStep(playheadPlace(opened)))} tipId={tipId} point={hover.point} />
+        <Probe
+          opened={opened}
+          x={axis.x(playheadStep(playheadPlace(opened)))}
+          tipId={tipId}
+          onTargetChange={hover.point}
+        />
       )}
       {!phone && <StepTable recording={recording} first={window.first} last={recorded} names={protocol} />}
       {hover.target && tipAt && <Tip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />}

@@ -25,7 +25,7 @@ const NONE: readonly never[] = []
 /** The footer of presenter mode: the question to the class or a hint at the next step, and the progress of the run. */
 export function PresenterBar() {
   const opened = useSession((session) => session.opened)
-  const pace = usePlayer((player) => player.pace)
+  const pace = usePlayer((player) => player.steppingMode)
   const isSummaryAvailable = useSummary(({ isAvailable }) => isAvailable)
   const isSummaryOpen = useView((view) => view.pane === 'Summary')
   if (opened === undefined) return <section className={styles.bar} aria-label="Timeline" />
@@ -33,7 +33,7 @@ export function PresenterBar() {
   const player = usePlayer.getState()
   const beats = pace === 'beats' ? beatsOf(opened) : NONE
   const isAtEnd = nextStop(opened) <= cursor
-  const isOver = !player.isAhead() && (isAtEnd || player.beatsAreOver())
+  const isOver = !player.isWaitingForRecording() && (isAtEnd || player.isPastKeySteps())
   const lectureStop = isOver ? besideStop(1) : undefined
   const continuesLecture = isOver && (lectureStop !== undefined || isLastStop())
   const isSummaryNext = isSummaryAvailable && !isSummaryOpen
@@ -43,7 +43,7 @@ export function PresenterBar() {
   const next =
     lectureStop?.question ??
     (beats.length > 0 ? formatNextKeyStep(beats, opened) : formatNextEvent(opened)) ??
-    (continuesLecture || player.isAhead() ? undefined : ending)
+    (continuesLecture || player.isWaitingForRecording() ? undefined : ending)
   return (
     <section
       className={styles.bar}
@@ -61,7 +61,7 @@ export function PresenterBar() {
           <>
             <span>Next:</span> {next}
           </>
-        ) : player.isAhead() ? (
+        ) : player.isWaitingForRecording() ? (
           'Simulating…'
         ) : (
           'End of run'
@@ -95,14 +95,14 @@ export function PresenterBar() {
 function formatNextEvent({ cursor, recording, protocol, frame }: Opened): string | undefined {
   const next = recording.stopAfter(cursor)
   const step = next > cursor ? recording.step(next) : undefined
-  return step && (frame.foretells ? shortWords(step, protocol) : '?')
+  return step && (frame.revealsFuture ? shortWords(step, protocol) : '?')
 }
 
 /** The label names the next key step without giving away its headline. */
 function formatNextKeyStep(beats: readonly PlacedBeat[], { cursor, frame }: Opened): string | undefined {
   const index = beats.findIndex(({ step }) => step > cursor)
   const next = beats[index]?.beat
-  return next && (frame.foretells ? (next.label ?? `Key step ${index + 1}`) : '?')
+  return next && (frame.revealsFuture ? (next.label ?? `Key step ${index + 1}`) : '?')
 }
 
 /** The track of a run's key steps. A click on a dot moves the cursor to that key step. */
@@ -110,8 +110,8 @@ export function Beats({ beats, cursor }: { beats: readonly PlacedBeat[]; cursor:
   return (
     <BeatTrack
       claims={beats.map(({ beat }) => beat.claim)}
-      now={beats.findLastIndex(({ step }) => step <= cursor)}
-      onGo={(beat) => usePlayer.getState().seek(beats[beat]?.step ?? cursor)}
+      currentIndex={beats.findLastIndex(({ step }) => step <= cursor)}
+      onSelect={(beat) => usePlayer.getState().seek(beats[beat]?.step ?? cursor)}
     />
   )
 }
@@ -130,8 +130,8 @@ export function Progress({ opened, look = LOOK }: { opened: Opened; look?: Track
       <Scrubber
         opened={opened}
         axis={axis}
-        rows={{ trackY, gripTop: trackY - 19, lineTop: undefined }}
-        look={look}
+        rows={{ trackY, dragAreaTop: trackY - 19, lineTop: undefined }}
+        sizes={look}
         milestones={milestones}
         forks={NONE}
         violations={NONE}

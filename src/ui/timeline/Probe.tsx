@@ -12,12 +12,12 @@ export function Probe({
   opened,
   x,
   tipId,
-  point,
+  onTargetChange,
 }: {
   opened: Opened
   x: number
   tipId: string
-  point: (target: Target | undefined) => void
+  onTargetChange: (target: Target | undefined) => void
 }) {
   const { cursor, frame } = opened
   const [focused, setFocused] = useState(false)
@@ -30,8 +30,8 @@ export function Probe({
   const key = target && JSON.stringify(target)
   // Update the tooltip when the user steps with the page's shortcuts.
   useEffect(() => {
-    if (focused) point(key === undefined ? undefined : (JSON.parse(key) as Target))
-  }, [focused, key, point])
+    if (focused) onTargetChange(key === undefined ? undefined : (JSON.parse(key) as Target))
+  }, [focused, key, onTargetChange])
   const onKeyDown = (event: KeyboardEvent) => {
     const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
     if (by === 0) return
@@ -52,7 +52,7 @@ export function Probe({
       }}
       onBlur={() => {
         setFocused(false)
-        point(undefined)
+        onTargetChange(undefined)
       }}
       onClick={() => setChosen((chosen + 1) % Math.max(1, targets.length))}
       onKeyDown={onKeyDown}

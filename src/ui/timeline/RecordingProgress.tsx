@@ -13,10 +13,10 @@ const WORTH_SHOWING_ms = 200
  */
 export function RecordingProgress({ opened }: { opened: Opened }) {
   const cancelRecording = useSession((session) => session.cancelRecording)
-  const recordOn = useSession((session) => session.recordOn)
-  const { recording, recordingOn, length, cursor } = opened
-  const shown = useLasting(recordingOn ? recording : undefined)
-  if (!recordingOn && !recording.complete && cursor === length) {
+  const recordOn = useSession((session) => session.resumeRecording)
+  const { recording, isRecording, length, cursor } = opened
+  const shown = useLasting(isRecording ? recording : undefined)
+  if (!isRecording && !recording.complete && cursor === length) {
     return (
       <div className={styles.progress}>
         <span>The run is not finished</span>

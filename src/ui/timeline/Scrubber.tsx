@@ -19,7 +19,7 @@ import { useScrubbing } from './useScrubbing.ts'
 export interface ScrubberRows {
   readonly trackY: number
   /** The top of the area that receives pointer events. */
-  readonly gripTop: number
+  readonly dragAreaTop: number
   /** The top of the playhead's line. If undefined, no line is drawn. */
   readonly lineTop: number | undefined
 }
@@ -32,7 +32,7 @@ export function Scrubber({
   opened,
   axis,
   rows,
-  look,
+  sizes,
   milestones,
   forks,
   violations,
@@ -44,7 +44,7 @@ export function Scrubber({
   opened: Opened
   axis: StepAxis
   rows: ScrubberRows
-  look: TrackLook
+  sizes: TrackLook
   milestones: readonly PlacedMilestone[]
   forks: readonly Fork[]
   violations: readonly Violation[]
@@ -67,9 +67,9 @@ export function Scrubber({
       <StepInput opened={opened} />
       <svg className={styles.drawing} width="100%" height="100%" aria-hidden="true">
         <Track
-          place={place}
+          playhead={place}
           y={trackY}
-          look={look}
+          sizes={sizes}
           milestones={milestones}
           violations={violations}
           end={opened.recording.complete ? opened.length : undefined}
@@ -78,12 +78,12 @@ export function Scrubber({
         {children}
         <g ref={thumb} className={styles.playhead}>
           {lineTop !== undefined && <path className={styles.line} d={`M0 ${lineTop}V${trackY}`} />}
-          <circle className={styles.focus} cy={trackY} r={look.thumb + 4} />
-          <circle className={styles.thumb} cy={trackY} r={look.thumb} strokeWidth={look.thumb * 0.3} />
+          <circle className={styles.focus} cy={trackY} r={sizes.thumb + 4} />
+          <circle className={styles.thumb} cy={trackY} r={sizes.thumb} strokeWidth={sizes.thumb * 0.3} />
         </g>
       </svg>
       {surface}
-      <div className={styles.grip} style={{ top: rows.gripTop }} data-scrubber {...drag} />
+      <div className={styles.grip} style={{ top: rows.dragAreaTop }} data-scrubber {...drag} />
       {milestones.map(({ step, text, labelX, labelWidth }) =>
         labelX === undefined ? null : (
           <button

@@ -19,7 +19,7 @@ import { UndoButton } from './UndoButton.tsx'
  */
 export function Timeline({ lab }: { lab: LaneSource }) {
   const opened = useSession((session) => session.opened)
-  const pace = usePlayer((player) => player.pace)
+  const pace = usePlayer((player) => player.steppingMode)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
   return (
     <section
@@ -40,7 +40,7 @@ export function Timeline({ lab }: { lab: LaneSource }) {
           <ModeSwitch opened={opened} />
           <Transport
             atStart={opened.cursor === firstStop(opened, pace)}
-            atLastStop={nextStop(opened) <= opened.cursor && !opened.recordingOn}
+            atLastStop={nextStop(opened) <= opened.cursor && !opened.isRecording}
           />
         </div>
       </div>

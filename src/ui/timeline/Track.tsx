@@ -15,32 +15,32 @@ export interface TrackLook {
 
 /** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
 export function Track({
-  place,
+  playhead,
   y,
-  look,
+  sizes,
   milestones,
   violations,
   end,
   showTicks,
 }: {
-  place: PlayheadPlace
+  playhead: PlayheadPlace
   y: number
-  look: TrackLook
+  sizes: TrackLook
   milestones: readonly PlacedMilestone[]
   violations: readonly Violation[]
   /** The last step of a complete run. Its mark is square. */
   end: number | undefined
   showTicks: boolean
 }) {
-  const { axis, cursor } = place
+  const { axis, cursor } = playhead
   const fill = useRef<SVGRectElement>(null)
-  usePlayhead(place, (x) => fill.current?.setAttribute('width', Math.max(0, Math.min(axis.width, x)).toFixed(1)))
-  const top = y - look.height / 2
+  usePlayhead(playhead, (x) => fill.current?.setAttribute('width', Math.max(0, Math.min(axis.width, x)).toFixed(1)))
+  const top = y - sizes.height / 2
   return (
     <g>
-      <rect className={styles.rail} y={top} width={axis.width} height={look.height} rx={look.height / 2} />
-      <rect ref={fill} className={styles.filled} y={top} height={look.height} rx={look.height / 2} />
-      <Violations axis={axis} y={top + look.height + 1.5} violations={violations} />
+      <rect className={styles.rail} y={top} width={axis.width} height={sizes.height} rx={sizes.height / 2} />
+      <rect ref={fill} className={styles.filled} y={top} height={sizes.height} rx={sizes.height / 2} />
+      <Violations axis={axis} y={top + sizes.height + 1.5} violations={violations} />
       {showTicks && <Ticks axis={axis} y={y + 6} />}
       {milestones.map(({ step, x }) => (
         <rect
@@ -48,11 +48,11 @@ export function Track({
           className={styles.dot}
           data-tense={step <= cursor ? 'past' : 'future'}
           data-step={step}
-          x={x - look.dot}
-          y={y - look.dot}
-          width={2 * look.dot}
-          height={2 * look.dot}
-          rx={step === end ? 2 : look.dot}
+          x={x - sizes.dot}
+          y={y - sizes.dot}
+          width={2 * sizes.dot}
+          height={2 * sizes.dot}
+          rx={step === end ? 2 : sizes.dot}
         />
       ))}
     </g>

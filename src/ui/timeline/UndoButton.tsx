@@ -6,7 +6,7 @@ import { deedWords, undo } from './undo.ts'
 
 /** Undoes the user's last action. Renders nothing if there is nothing to undo. */
 export function UndoButton() {
-  const deed = useSession((session) => lastDeed(session.deeds))
+  const deed = useSession((session) => lastDeed(session.undoHistory))
   if (deed === undefined) return null
   return (
     <button

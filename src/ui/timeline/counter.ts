@@ -19,7 +19,7 @@ export function counterAt(opened: Opened, pace: Pace, step: number): Counter {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
   const keySteps = pace === 'beats' ? [...new Set(beatsOf(opened).map((beat) => beat.step))] : []
-  const isWaiting = pace === 'beats' && opened.recordingOn && hasKeySteps(opened)
+  const isWaiting = pace === 'beats' && opened.isRecording && hasKeySteps(opened)
   if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
   if (keySteps.length === 0) {
     return {

@@ -5,10 +5,10 @@ import { useSession } from '../../store/session.ts'
 import { actionWords } from './words.ts'
 
 /** Describes the user action of an undo entry: `crash 58`, `change to W`. */
-export function deedWords({ what, before }: Deed): string {
-  if (typeof what === 'string') return `change to ${what}`
+export function deedWords({ change, before }: Deed): string {
+  if (typeof change === 'string') return `change to ${change}`
   const recording = before.tree.recording(before.branch)
-  return what.map((action) => actionWords(action, before.protocol, recording)).join(', ')
+  return change.map((action) => actionWords(action, before.protocol, recording)).join(', ')
 }
 
 /** Undoes the user's last action and shows a notice that names it. */
@@ -26,5 +26,5 @@ function change(word: string, move: () => Deed | undefined): void {
   const deed = move()
   if (deed === undefined) return
   const title = `${word}: ${deedWords(deed)}`
-  useNotices.getState().show({ kind: 'info', ofPlace: true, title, lines: [] })
+  useNotices.getState().show({ kind: 'info', clearsOnNavigation: true, title, lines: [] })
 }

@@ -19,11 +19,11 @@ export function useLanes(
   hideIdle: boolean,
   hasOverview: boolean,
 ): ShownLanes {
-  const { recording, recordingOn, cursor, frame } = opened
+  const { recording, isRecording, cursor, frame } = opened
   // In Predict mode, ignore later steps: a new lane would reveal where a message goes.
-  const length = frame.foretells ? opened.length : frame.next?.kind === 'message' ? frame.next.index : cursor
+  const length = frame.revealsFuture ? opened.length : frame.next?.kind === 'message' ? frame.next.index : cursor
   // While recording, new nodes may still appear after the window, so use only the nodes up to its end.
-  const known = recordingOn ? Math.min(length, window.last) : length
+  const known = isRecording ? Math.min(length, window.last) : length
   const lanes = useMemo(() => lab.lanes(recording, known), [lab, recording, known])
   // In a Gantt chart, a node that only reports or stores data has an empty lane. A crashed node's lane has a marker, so
   // it is relevant.
@@ -35,7 +35,9 @@ export function useLanes(
   const [held, setHeld] = useState<ShownLanes>()
   const recorded = { first: window.first, last: Math.min(length, window.last) }
   const most = (height < FULL_HEIGHT ? MOST_LANES_LOW : MOST_LANES) - (hasOverview ? 1 : 0)
-  const room = lab.shared ? { lanes: lanes.length, hideIdle: false } : { lanes: most, hideIdle, telling }
+  const room = lab.shared
+    ? { lanes: lanes.length, hideIdle: false }
+    : { lanes: most, hideIdle, nodesWithContent: telling }
   const shown = foldLanes(held, lanes, recording, recorded, cursor, room)
   if (shown !== held) setHeld(shown)
   return shown

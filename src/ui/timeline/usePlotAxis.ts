@@ -20,8 +20,8 @@ interface PlotAxis {
 
 /** The axis of the timeline: the whole run in Key steps mode, a window of evenly spaced steps in All messages mode. */
 export function usePlotAxis(opened: Opened, width: number, dragging: boolean): PlotAxis {
-  const { recording, recordingOn, cursor } = opened
-  const byKeySteps = usePlayer((player) => player.pace === 'beats') && !recordingOn
+  const { recording, isRecording, cursor } = opened
+  const byKeySteps = usePlayer((player) => player.steppingMode === 'beats') && !isRecording
   const nearCursor = useStepWindow(opened, dragging)
   const evenAxis = useAxis(opened, nearCursor, width)
   const stops = byKeySteps ? keyStops(opened) : []

@@ -4,7 +4,7 @@ import type { Opened } from '../../store/opened.ts'
 
 /** Returns the number of steps at which playback stops in a trace, including the end. */
 export function stopsOf(recording: Opened['recording'], length = recording.length): number {
-  return Math.ceil(recording.placeOf(length))
+  return Math.ceil(recording.timelinePositionOf(length))
 }
 
 /**
@@ -15,7 +15,7 @@ export function useStepWindow(opened: Opened, frozen: boolean): StepWindow {
   const { recording, length, cursor } = opened
   const [held, setHeld] = useState<StepWindow>()
   const stops = stopsOf(recording, length)
-  const place = Math.floor(recording.placeOf(cursor))
+  const place = Math.floor(recording.timelinePositionOf(cursor))
   const keeps = frozen && held !== undefined && place >= held.first && place <= held.last
   const places = keeps && held.last <= stops ? held : followWindow(held, place, stops)
   if (places !== held) setHeld(places)

@@ -16,12 +16,12 @@ export const UNMEASURED = { width: 1064, height: 176 }
  * the run.
  */
 export function useAxis(opened: Opened, { first, last }: StepWindow, width: number): StepAxis {
-  const { recording, recordingOn, length } = opened
+  const { recording, isRecording, length } = opened
   const openEnd = useMemo(
-    () => !recordingOn && last === length && recording.inFlightAt(length).length > 0,
-    [recording, recordingOn, length, last],
+    () => !isRecording && last === length && recording.inFlightAt(length).length > 0,
+    [recording, isRecording, length, last],
   )
-  const end = recording.placeOf(last)
+  const end = recording.timelinePositionOf(last)
   return useMemo(
     () => stepAxis({ first, last }, width, openEnd, recording, end),
     [first, last, width, openEnd, recording, end],

@@ -47,7 +47,7 @@ const LONGEST = 40
 /** Describes the kind of event in a step and the node at which it happens. */
 export function eventWords(step: Step<unknown>, names: Names): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
-  const own = names.eventWords?.(step)
+  const own = names.describeEvent?.(step)
   if (own !== undefined) return own
   switch (step.kind) {
     case 'message':

@@ -18,24 +18,24 @@ const AT_A_TIME = 8
 export function Answer({ opened, question }: { opened: Opened; question: Question }) {
   const { recording, protocol, listing, cursor, length } = opened
   const { scenario } = opened.tree.branch(opened.branch)
-  const { side, value } = question
-  const { words } = useExplaining()
-  const word = side === 'causes' && words ? question.word : undefined
-  const horizon = opened.frame.foretells ? undefined : cursor
-  const causes = useMemo(() => new Causes(recording, protocol.behaviour(scenario)), [recording, protocol, scenario])
+  const { tab, value } = question
+  const { wordTracing } = useExplaining()
+  const word = tab === 'causes' && wordTracing ? question.word : undefined
+  const horizon = opened.frame.revealsFuture ? undefined : cursor
+  const causes = useMemo(() => new Causes(recording, protocol.behavior(scenario)), [recording, protocol, scenario])
   const at = Math.min(question.step, horizon ?? length)
   const step = useMemo(
     () => (value ? causes.lastWrite(value.node, value.path, at) : recording.step(at)),
     [value, causes, recording, at],
   )
   const way = useMemo(
-    () => (word === undefined ? undefined : words?.wayOf(opened, word, horizon ?? length)),
-    [word, words, opened, horizon, length],
+    () => (word === undefined ? undefined : wordTracing?.traceWord(opened, word, horizon ?? length)),
+    [word, wordTracing, opened, horizon, length],
   )
   const tell = useCallback(() => {
     const run = { causes, recording, names: protocol, fieldLabels: protocol.fieldLabels, listing, horizon }
-    return way ?? (step ? (side === 'causes' ? causesOf : effectsOf)(run, step) : [])
-  }, [way, step, side, causes, recording, protocol, listing, horizon])
+    return way ?? (step ? (tab === 'causes' ? causesOf : effectsOf)(run, step) : [])
+  }, [way, step, tab, causes, recording, protocol, listing, horizon])
   const [most, setMost] = useState(AT_A_TIME)
   const { links, state } = useStory(tell, most)
   const end = () => {
@@ -44,7 +44,7 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
       return value
         ? 'This value has not changed since the start of the run.'
         : 'Nothing has happened yet. Step forward first.'
-    if (side === 'causes')
+    if (tab === 'causes')
       return 'This is where the chain of causes begins. Click “Why?” beside a step to see what caused that step.'
     return horizon === undefined
       ? 'This step has no further effects in this run.'
@@ -61,12 +61,12 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
       {way && <h3>Steps that processed “{word}”, latest first</h3>}
       <ol className={styles.links}>
         {links.map((link, i) => (
-          <LinkRow key={i} link={link} isShown={link.step === cursor} isAsked={i === 0 && side === 'causes' && !way} />
+          <LinkRow key={i} link={link} isShown={link.step === cursor} isAsked={i === 0 && tab === 'causes' && !way} />
         ))}
       </ol>
       {state === 'more' && (
         <Button onClick={() => setMost(most + AT_A_TIME)}>
-          {side === 'causes' ? 'Show earlier causes' : 'Show later effects'}
+          {tab === 'causes' ? 'Show earlier causes' : 'Show later effects'}
         </Button>
       )}
       <p className={styles.note} aria-live="polite">

@@ -11,7 +11,7 @@ import styles from './Why.module.css'
  * causes.
  */
 export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boolean; isAsked: boolean }) {
-  const { step, kind, how, sentence, found, otherwise } = link
+  const { step, kind, relation, sentence, lineResults, counterfactual } = link
   const number = useStepNumber()(step)
   return (
     <li data-link={kind}>
@@ -26,7 +26,7 @@ export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boole
         {number}
       </button>
       <div className={styles.how}>
-        <span>{how || 'The step that you asked about'}</span>
+        <span>{relation || 'The step that you asked about'}</span>
         {!isAsked && (
           <Button weight="quiet" aria-label={`Why? Step ${number}`} onClick={() => askWhy({ step })}>
             Why?
@@ -35,12 +35,12 @@ export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boole
       </div>
       <div className={styles.told}>
         <QuietNarration sentence={sentence} toneOf={() => 'plain'} />
-        {found?.map(({ line, result }, i) => (
+        {lineResults?.map(({ line, result }, i) => (
           <p key={i} className={styles.found}>
             <span>{line}</span> <b>{result}</b>
           </p>
         ))}
-        {otherwise && <p className={styles.otherwise}>{plain(otherwise)}</p>}
+        {counterfactual && <p className={styles.otherwise}>{plain(counterfactual)}</p>}
       </div>
     </li>
   )

@@ -39,10 +39,10 @@ export function LinksOnTimeline({ axis, lanes, trackY }: { axis: StepAxis; lanes
   return (
     <g className={styles.links}>
       {links.map(
-        ({ step, of, kind }, i) =>
-          of !== undefined &&
-          (isInSight(step) || isInSight(of)) && (
-            <path key={i} className={styles[kind]} d={`M${pair(placeOf(step))}L${pair(placeOf(of))}`} />
+        ({ step, parentStep, kind }, i) =>
+          parentStep !== undefined &&
+          (isInSight(step) || isInSight(parentStep)) && (
+            <path key={i} className={styles[kind]} d={`M${pair(placeOf(step))}L${pair(placeOf(parentStep))}`} />
           ),
       )}
       {marks.map(({ step, kind, x, y }, i) => (

@@ -20,11 +20,11 @@ const AT_A_TIME = 16
  */
 export function Values({ opened }: { opened: Opened }) {
   const { frame, protocol } = opened
-  const { words } = useExplaining()
+  const { wordTracing } = useExplaining()
   const selected = useView((view) => view.selected)
   const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined
   const follow = (word: string) => {
-    useView.getState().follow(word)
+    useView.getState().followWord(word)
     askWhy({ word })
   }
   return (
@@ -42,7 +42,7 @@ export function Values({ opened }: { opened: Opened }) {
         ))}
       </Choices>
       <Choices title="Words in the input">
-        {(words?.offered(opened) ?? []).map((word) => (
+        {(wordTracing?.listWords(opened) ?? []).map((word) => (
           <Button key={word} onClick={() => follow(word)}>
             {word}
           </Button>

@@ -32,7 +32,7 @@ export function Why() {
     for (const around of ['[data-pane]', 'aside']) box.current?.closest(around)?.scrollTo(0, 0)
   }, [question])
   if (opened === undefined || question === undefined) return null
-  const { side } = question
+  const { tab } = question
   return (
     <section ref={box} className={styles.why} tabIndex={-1} aria-label="Why?" data-presenting={presenting || undefined}>
       <header>
@@ -42,7 +42,7 @@ export function Why() {
             key={name}
             type="button"
             className={styles.side}
-            aria-pressed={name === side}
+            aria-pressed={name === tab}
             onClick={() => turnTo(name)}
           >
             {title}
@@ -57,10 +57,10 @@ export function Why() {
           <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
         </Button>
       )}
-      {side === 'values' && <Values opened={opened} />}
-      {side === 'terms' && <TermList opened={opened} />}
-      {(side === 'causes' || side === 'effects') && (
-        <Answer key={`${side} ${questions.length}`} opened={opened} question={question} />
+      {tab === 'values' && <Values opened={opened} />}
+      {tab === 'terms' && <TermList opened={opened} />}
+      {(tab === 'causes' || tab === 'effects') && (
+        <Answer key={`${tab} ${questions.length}`} opened={opened} question={question} />
       )}
     </section>
   )

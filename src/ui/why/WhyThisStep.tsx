@@ -30,7 +30,7 @@ function CauseInWholeRun() {
 
 function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: Opened }) {
   const { scenario } = tree.branch(branch)
-  const causes = useMemo(() => new Causes(recording, protocol.behaviour(scenario)), [recording, protocol, scenario])
+  const causes = useMemo(() => new Causes(recording, protocol.behavior(scenario)), [recording, protocol, scenario])
   const step = frame.last
   const sentence = useMemo(
     () => directCause(step, { causes, recording, names: protocol, actions: scenario.actions }),

@@ -22,7 +22,7 @@ export function askAboutField(address: string | undefined, name: string): void {
   if (node !== undefined && path === undefined) useView.getState().select(node)
   askWhy(
     node === undefined || path === undefined
-      ? { side: 'values' }
-      : { value: { node: useView.getState().lens?.part.outer(node) ?? node, path } },
+      ? { tab: 'values' }
+      : { value: { node: useView.getState().lens?.part.toGlobal(node) ?? node, path } },
   )
 }

@@ -12,9 +12,9 @@ export interface Explaining {
    * For labs that can trace input data. Lists the words that the user can ask about, and returns the steps that
    * processed a word up to a given step, latest first.
    */
-  readonly words?: {
-    offered(opened: Opened): readonly string[]
-    wayOf(opened: Opened, word: string, until: number): readonly Link[]
+  readonly wordTracing?: {
+    listWords(opened: Opened): readonly string[]
+    traceWord(opened: Opened, word: string, until: number): readonly Link[]
   }
 }
 

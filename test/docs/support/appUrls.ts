@@ -50,7 +50,7 @@ async function checkRun(lab: ListedLab, link: Link): Promise<readonly string[]> 
     if (!layers.some(({ id }) => id === link.layer)) return ['no such layer']
   }
   if (link.scenario.kind === 'own') return checkStep(link, attached(link.scenario.scenario), undefined)
-  const name = link.scenario.kind === 'first' ? lab.first : link.scenario.name
+  const name = link.scenario.kind === 'first' ? lab.firstScenario : link.scenario.name
   const exists = lab.scenarios.some((scenario) => scenario.name === name)
   return exists ? checkStep(link, publicScenario(name), name) : ['no such scenario or page']
 }
@@ -59,7 +59,7 @@ async function checkStep(link: Link, written: Scenario, name: string | undefined
   if (link.cursor === 0 && link.branches.length === 0) return []
   const place = await placeOf(link, written, name)
   if ('kind' in place) return place.lines
-  if (place.hasStrays) return ['a manual action no longer fits the run']
+  if (place.hasUnmatchedActions) return ['a manual action no longer fits the run']
   const recorder = place.tree.recorder(place.branch)
   const { recording } = recorder
   const { cursor, event = 'x' } = place

@@ -29,9 +29,9 @@ export async function checkLabPage(lab: string, page: string, rest: string): Pro
   const topics = TOPICS.filter((topic) => topic.lab === lab)
   const names = experimentNames.filter((name) => topics.some(({ id }) => name.startsWith(`${id}/`)))
   const experiments = await Promise.all(names.map(loadExperiment))
-  const { wrong } = askedBy(
+  const { error } = askedBy(
     rest,
     experiments.filter((experiment) => experiment !== undefined),
   )
-  return wrong === undefined ? [] : [`${wrong.title}. ${wrong.lines.join(' ')}`]
+  return error === undefined ? [] : [`${error.title}. ${error.lines.join(' ')}`]
 }

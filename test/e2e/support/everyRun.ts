@@ -4,7 +4,7 @@ import { labs } from '../../../src/labs/registry.ts'
 export const everyRun = await Promise.all(
   labs.map(async (lab) => {
     const { scenarios, pages } = await lab.loadContents()
-    return { lab: lab.id, first: lab.first, places: scenarios.map(({ name }) => `${lab.id}/${name}`), pages }
+    return { lab: lab.id, first: lab.firstScenario, places: scenarios.map(({ name }) => `${lab.id}/${name}`), pages }
   }),
 )
 
@@ -18,7 +18,7 @@ export function samplesByLab<Sample>(
 ): [lab: string, sample: Sample][] {
   const unknown = Object.keys(chosen).filter((id) => !labs.some((lab) => lab.id === id))
   if (unknown.length > 0) throw new Error(`The registry has no lab ${unknown.join(', ')}`)
-  return labs.map(({ id, first }) => [id, chosen[id] ?? defaultFor(first)])
+  return labs.map(({ id, firstScenario }) => [id, chosen[id] ?? defaultFor(firstScenario)])
 }
 
 /**

@@ -57,9 +57,9 @@ describe('keyboard shortcuts', () => {
     await useSession.getState().open({ ...scenario, actions: long }, { builtIn: undefined })
     const recorded = opened().length
     useSession.getState().goTo(recorded)
-    expect(opened().recordingOn).toBe(true)
+    expect(opened().isRecording).toBe(true)
     press('End')
-    await vi.waitFor(() => expect(opened().recordingOn).toBe(false), 300_000)
+    await vi.waitFor(() => expect(opened().isRecording).toBe(false), 300_000)
     expect(opened().length).toBeGreaterThan(recorded)
     expect(opened().cursor).toBe(opened().length)
   })

@@ -157,7 +157,7 @@ describe('the command palette', () => {
 describe('the help dialog', () => {
   test('lists the shortcuts, and toggles single-key shortcuts', async () => {
     usePreferences.setState({ letterKeys: true })
-    render(<HelpDialog signs={[{ drawing: null, name: 'Ticket', means: 'an offer' }]} />)
+    render(<HelpDialog signs={[{ drawing: null, name: 'Ticket', meaning: 'an offer' }]} />)
     expect(screen.queryByRole('dialog')).toBeNull()
     act(() => useDialogs.getState().show('help'))
     const row = screen.getByText(titleOf('forward')).closest('div')

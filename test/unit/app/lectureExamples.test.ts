@@ -21,7 +21,7 @@ function traceOf(name: string, ...actions) {
   const scenario = { ...original, actions: [...original.actions, ...actions] }
   const names = protocolOf(scenario.lab)
   const recording = recorded(names, scenario)
-  const causes = new Causes(recording, names.behaviour(scenario))
+  const causes = new Causes(recording, names.behavior(scenario))
   return { recording, names, causes, listing: names.listing(scenario), config: scenario.config }
 }
 
@@ -73,7 +73,7 @@ test('before notify(50) arrives, the user is asked which pointer changes', async
   expect(question.right.label).toContain('58')
   expect(wrong.isRight).toBe(false)
   expect([
-    plain(question.asks),
+    plain(question.prompt),
     question.right.label,
     reasonOf(question, trace),
     wrong.label,
@@ -106,7 +106,11 @@ test('the causes and effects of notify(50) are explained', () => {
     { step: 11, kind: 'state' },
   ])
   expect(effects).toHaveLength(5)
-  expect([sending.how, write.how, plain(effects.find(({ otherwise }) => otherwise).otherwise)]).toMatchInlineSnapshot(`
+  expect([
+    sending.relation,
+    write.relation,
+    plain(effects.find(({ counterfactual }) => counterfactual).counterfactual),
+  ]).toMatchInlineSnapshot(`
     [
       "Sent notify(50)",
       "Changed predecessor (now 50)",
@@ -127,7 +131,7 @@ test('a stale get is explained by the write that has not arrived', () => {
 test('the shortest counterexamples have 3 steps without notify, and 12 steps for two gets', () => {
   const check = (scenario, name: string, step: number) => {
     const protocol = protocolOf(scenario.lab)
-    const found = new Search(protocol, { scenario, step, property: name, bounds: {} }).goOn(Infinity)
+    const found = new Search(protocol, { scenario, step, property: name, bounds: {} }).runFor(Infinity)
     const property = protocol.suite.properties.find((one) => one.name === name)
     return { length: found.way?.steps.length, answer: answerTo(found, property) }
   }

@@ -6,9 +6,9 @@ import { labs } from '../../../src/labs/registry.ts'
 
 const listed = await listLabs(labs)
 const pages = listed.flatMap((lab) => lab.pages.map((page) => ({ lab: lab.id, ...page })))
-const withBeats = pages.filter(({ loadBeats }) => loadBeats !== undefined)
+const withBeats = pages.filter(({ loadKeySteps }) => loadKeySteps !== undefined)
 
-async function checkClaims({ loadBeats }) {
+async function checkClaims({ loadKeySteps: loadBeats }) {
   const { beats, facts } = await loadBeats()
   const judged = await Promise.all(beats.map(async (beat) => claimHolds(beat, await facts(beat.rest))))
   expect(beats.filter((_, i) => !judged[i])).toEqual([])
@@ -22,7 +22,7 @@ test.each(withBeats.filter(isQuick))(TITLE, checkClaims)
 test.each(withBeats.filter((page) => !isQuick(page)))(TITLE, { tags: ['slow'] }, checkClaims)
 
 test('a lecture stop on a lab page has 3 to 7 key steps', async () => {
-  const loaded = await Promise.all(withBeats.map(async ({ id, loadBeats }) => ({ id, ...(await loadBeats()) })))
+  const loaded = await Promise.all(withBeats.map(async ({ id, loadKeySteps }) => ({ id, ...(await loadKeySteps()) })))
   const counts = lectures
     .flatMap(({ stops }) => stops.flatMap(({ place }) => place ?? []))
     .filter(({ lab, name }) => pages.some((page) => page.lab === lab && page.id === name && !page.runs))

@@ -9,7 +9,7 @@ const shown = (cursor: number, lecture?: Shown['lecture']): Shown => ({
   title: 'join(50)',
   link: undefined,
   ahead: undefined,
-  isCodeBig: false,
+  isQrFullScreen: false,
   pace: 'beats',
   cursor,
   beats: [beat(0, '[50] wants to join.'), beat(7, '50 has its successor: *58*.'), beat(9, 'The ring is whole.')],

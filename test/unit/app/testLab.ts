@@ -15,14 +15,14 @@ export const contents: LabContents = {
     { name: 'chord-lookup-37', title: 'Look up key 37' },
   ],
   pages: [],
-  blank: 'chord-new',
+  blankScenario: 'chord-new',
 }
 
 /** A lab with two built-in scenarios and empty views. */
 export const testLab: Lab = {
   id: 'chord',
   title: 'Chord',
-  first: 'chord-join-50',
+  firstScenario: 'chord-join-50',
   loadContents: () => Promise.resolve(contents),
   load: () => Promise.resolve(views),
 }
@@ -31,7 +31,7 @@ const views: LabViews = {
   Stage: nothing,
   Parameters: nothing,
   panes: [],
-  signs: [],
+  legend: [],
   lanes: () => [],
   laneState: () => 'member',
 }

@@ -15,7 +15,7 @@ const namesIn = (id: string) => [
 
 /** Returns the lab and the scenario or page that a path opens. */
 function resolve(path: string): [lab: string, name: string] {
-  const [, lab, name = labOf(lab).first] = path.split('/')
+  const [, lab, name = labOf(lab).firstScenario] = path.split('/')
   expect(namesIn(lab)).toContain(name)
   return [lab, name]
 }

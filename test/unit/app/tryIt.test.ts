@@ -65,7 +65,7 @@ test('in the example of Try all delivery orders, the orders give different outco
   const search = new Futures(protocol, scenario, cursor)
   const futures = Array.from({ length: search.total }, () => search.next())
   expect(scenario.lab).toBe(example.lab)
-  expect(outcomesOf(futures, protocol.suite.properties).map(({ broken }) => broken.length)).toEqual([0, 1])
+  expect(outcomesOf(futures, protocol.suite.properties).map(({ violated }) => violated.length)).toEqual([0, 1])
 })
 
 test('a lab without a network does not offer to drop or reorder messages', async () => {
@@ -74,7 +74,7 @@ test('a lab without a network does not offer to drop or reorder messages', async
 })
 
 test.each(labs)('$id: each entry starts in the first run, or in its example', { tags: ['slow'] }, async (lab) => {
-  const { context, entries } = await entriesAtEnd(lab.first)
+  const { context, entries } = await entriesAtEnd(lab.firstScenario)
   expect(Object.keys(entries).filter((id) => entries[id] && !entries[id].start)).toEqual([])
   for (const [id, name] of Object.entries(context.views.tryIt?.examples ?? {})) {
     const example = await entriesAtEnd(name)

@@ -204,11 +204,11 @@ describe('the first load', () => {
 test('opening another run clears the selected node and the followed word', async () => {
   await load('/chord/chord-lookup-37/3')
   act(() => useView.getState().select(8))
-  act(() => useView.getState().follow('rose'))
+  act(() => useView.getState().followWord('rose'))
   await follow('/chord/chord-join-50/16')
   await waitFor(() => expect(opened().source.builtIn).toBe('chord-join-50'))
   expect(useView.getState().selected).toBeUndefined()
-  expect(useView.getState().followed).toBeUndefined()
+  expect(useView.getState().followedWord).toBeUndefined()
 })
 
 describe('the URL', () => {

@@ -10,7 +10,7 @@ function saidIn10Minutes(isTTY: boolean): string[] {
   const progress = new Progress({ isTTY, write: (words) => said.push(words) })
   for (let second = 1; second <= 600; second++) {
     vi.advanceTimersByTime(1000)
-    progress.at(() => `${second} s`)
+    progress.report(() => `${second} s`)
   }
   progress.end()
   return said

@@ -50,7 +50,7 @@ test('the library checks a large ring only on request', async () => {
 
 test('building a large ring reports progress before the first step', () => {
   const lines: string[] = []
-  const progress = { at: (format) => void lines.push(format()) } as Progress
+  const progress = { report: (format) => void lines.push(format()) } as Progress
   const { kernel } = new Run(withSetupProgress(protocolOf('chord'), progress), read(ringOf(9000)))
   expect(kernel.addresses).toHaveLength(9000)
   expect(lines).toEqual([expect.stringContaining('4,096'), expect.stringContaining('8,192')])

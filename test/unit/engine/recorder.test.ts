@@ -200,8 +200,8 @@ describe('messages', () => {
   test('a message must not share objects with its sender’s state', () => {
     const aliasing: RelayProtocol = {
       ...relay,
-      behaviour: (scenario) => ({
-        ...relay.behaviour(scenario),
+      behavior: (scenario) => ({
+        ...relay.behavior(scenario),
         role: () => ({
           onMessage() {},
           onTimer() {},

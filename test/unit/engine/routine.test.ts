@@ -7,8 +7,8 @@ import { recorded } from '../../support/scenarios.ts'
 /** The relay protocol, changed so that receiving the word "tick" is a routine step. */
 const withRoutine: RelayProtocol = {
   ...relay,
-  behaviour(scenario) {
-    const { role, spawn } = relay.behaviour(scenario)
+  behavior(scenario) {
+    const { role, spawn } = relay.behavior(scenario)
     return {
       spawn,
       role: (address) => ({
@@ -47,14 +47,14 @@ describe('routine steps', () => {
   })
 
   test('are positioned between the stops, which are one unit apart', () => {
-    expect([0, 1, 2, 3, 4, 5, 6].map((step) => recording.placeOf(step))).toEqual([0, 1, 1.5, 2, 3, 4, 5])
+    expect([0, 1, 2, 3, 4, 5, 6].map((step) => recording.timelinePositionOf(step))).toEqual([0, 1, 1.5, 2, 3, 4, 5])
     // Fractional steps are interpolated, and steps beyond the end are extrapolated.
-    expect([recording.placeOf(4.5), recording.placeOf(7)]).toEqual([3.5, 6])
+    expect([recording.timelinePositionOf(4.5), recording.timelinePositionOf(7)]).toEqual([3.5, 6])
     expect([0, 1, 2, 3, 4, 5].map((number) => recording.stopAt(number))).toEqual([0, 1, 3, 4, 5, 6])
   })
 
   test('keep their positions in a prefix of the recording', () => {
-    expect(recording.prefix(5).placeOf(5)).toBe(4)
+    expect(recording.prefix(5).timelinePositionOf(5)).toBe(4)
     expect(recording.prefix(2).stopAfter(1)).toBe(1)
   })
 
@@ -74,8 +74,8 @@ describe('routine steps', () => {
 test('a protocol can set the transit time of each message', () => {
   const slowWord: Protocol<never, never, never, never> = {
     ...(relay as unknown as Protocol<never, never, never, never>),
-    behaviour: (scenario) => ({
-      ...(relay as unknown as Protocol<never, never, never, never>).behaviour(scenario),
+    behavior: (scenario) => ({
+      ...(relay as unknown as Protocol<never, never, never, never>).behavior(scenario),
       transit: (message, network) => ((message as { word?: string }).word === 'slow' ? 70_000 : network.delay() * 2),
     }),
   }

@@ -11,7 +11,7 @@ function errorsOf(document) {
   return result.ok ? [] : result.faults
 }
 const suggestionsOf = (document) => errorsOf(document).map(({ suggestions }) => suggestions)
-const firstScenario = (lab) => JSON.parse(publicText(labs.find(({ id }) => id === lab).first))
+const firstScenario = (lab) => JSON.parse(publicText(labs.find(({ id }) => id === lab).firstScenario))
 const quorum = (config, actions = []) => ({
   ...chordDocument(actions),
   lab: 'quorum',

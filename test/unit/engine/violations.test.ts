@@ -92,7 +92,7 @@ describe('violations', () => {
   function withFault(lab, corrupt) {
     const protocol = protocolOf(lab)
     const behaviour = (scenario) => {
-      const correct = protocol.behaviour(scenario)
+      const correct = protocol.behavior(scenario)
       const role = (address) => ({
         ...correct.role(address),
         onMessage(state, message, from, ctx) {

@@ -16,7 +16,7 @@ test("a sample's percentiles and cumulative shares match those of the sorted val
       const sample = await Sample.of(Float64Array.from(sorted.toReversed()), unwatched)
       expect(sample.percentile(part)).toBe(percentile(sorted, part))
       const at = percentile(sorted, part)
-      expect(sample.share(at)).toBe(sorted.filter((one) => one <= at).length / sorted.length)
+      expect(sample.fractionAtMost(at)).toBe(sorted.filter((one) => one <= at).length / sorted.length)
     }),
   )
 })
@@ -29,7 +29,7 @@ test('a large sample is processed in slices, yields between them, and gives corr
   expect([0.001, 0.25, 0.5, 0.999, 1].map((share) => sample.percentile(share))).toEqual([
     199, 49_999, 99_999, 199_799, 199_999,
   ])
-  expect([-1, 0, 99_999.5, 1e6].map((x) => sample.share(x))).toEqual([0, 1 / size, 0.5, 1])
+  expect([-1, 0, 99_999.5, 1e6].map((x) => sample.fractionAtMost(x))).toEqual([0, 1 / size, 0.5, 1])
   expect(shares.length).toBe(4)
   expect(shares[3]).toBe(1)
 })

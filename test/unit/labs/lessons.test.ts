@@ -16,14 +16,14 @@ function resolves(path: string): boolean {
   const [root, labId, name] = path.split('/')
   const lab = listed.find(({ id }) => id === labId)
   if (root !== '' || lab === undefined) return false
-  const names = [lab.blank, ...lab.scenarios.map((one) => one.name), ...lab.pages.map(({ id }) => id)]
+  const names = [lab.blankScenario, ...lab.scenarios.map((one) => one.name), ...lab.pages.map(({ id }) => id)]
   return name === undefined || names.includes(name)
 }
 
 const pathsOf = ({ suggestion, next }: Pick<Lesson, 'suggestion' | 'next'>) =>
   'path' in suggestion ? [suggestion.path, next.path] : [next.path]
 
-describe.each(loaded)('$id', ({ scenarios, blank, views }) => {
+describe.each(loaded)('$id', ({ scenarios, blankScenario, views }) => {
   const { byScenario = {}, fallback } = views.lessons ?? {}
   const lessons = Object.values(byScenario)
 
@@ -33,9 +33,9 @@ describe.each(loaded)('$id', ({ scenarios, blank, views }) => {
 
   test('each built-in scenario except a challenge has a lesson, and each lesson has a scenario', () => {
     const names = scenarios.map(({ name }) => name)
-    const needsLesson = (name: string) => name !== blank && publicScenario(name).goal === undefined
+    const needsLesson = (name: string) => name !== blankScenario && publicScenario(name).goal === undefined
     expect(names.filter((name) => needsLesson(name) && !(name in byScenario))).toEqual([])
-    expect(Object.keys(byScenario).filter((name) => name !== blank && !names.includes(name))).toEqual([])
+    expect(Object.keys(byScenario).filter((name) => name !== blankScenario && !names.includes(name))).toEqual([])
   })
 
   test('each suggestion and next topic leads to a scenario or page that exists', () => {

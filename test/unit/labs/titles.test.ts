@@ -23,7 +23,7 @@ describe('a scenario has the same title everywhere', () => {
   })
 
   test('each lab’s first scenario is in its list', () => {
-    for (const { first } of labs) expect(listed.map(({ name }) => name)).toContain(first)
+    for (const { firstScenario } of labs) expect(listed.map(({ name }) => name)).toContain(firstScenario)
   })
 
   test('no two scenarios of a lab have the same title', () => {

@@ -14,7 +14,7 @@ function isLong(name: string): boolean {
 
 const contents = await Promise.all(labs.map((lab) => lab.loadContents()))
 const longRuns = contents
-  .flatMap(({ scenarios, blank }) => scenarios.map(({ name }) => name).filter((name) => name !== blank))
+  .flatMap(({ scenarios, blankScenario }) => scenarios.map(({ name }) => name).filter((name) => name !== blankScenario))
   .filter((name) => publicScenario(name).goal === undefined && isLong(name))
 
 test.each(longRuns)('the long run %s has 6 to 10 key steps, each with a short label', (name) => {

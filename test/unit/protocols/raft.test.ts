@@ -64,11 +64,11 @@ test.each([0, 7, 17])(
   'a counterexample found at step %i, while timers are running, reproduces the violation as a branch',
   (step) => {
     const scenario = builtIn('request', ['vote.once'])
-    const { way } = new Search(raft, { scenario, step, property: 'ElectionSafety', bounds: {} }).goOn(
+    const { way } = new Search(raft, { scenario, step, property: 'ElectionSafety', bounds: {} }).runFor(
       Number.POSITIVE_INFINITY,
     )
     const branch = BranchTree.of(raft, scenario)
-      .grow({ parent: 0, ...way.origin })
+      .addBranch({ parent: 0, ...way.origin })
       .branch(1)
     expect(simulate(raft, branch.scenario).properties.ElectionSafety).toBe('violated')
   },
@@ -126,7 +126,7 @@ test('LeaderAppendOnly detects a leader that truncates its log', () => {
   const { kernel } = new Run(raft, builtIn('figure-7'))
   const leader = kernel.state('L')
   witnessing(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
-  expect(raft.suite.judge(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
+  expect(raft.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
 })
 
 test('a single server serves requests alone, and with endless split votes the run ends and the client gives up', () => {

@@ -68,9 +68,9 @@ test.each([
   const scenario = raftScenario(LED, [PUT], { without: ['vote.once'], ...more })
   const asked = { property: 'ElectionSafety', bounds: {} }
   const file = read(check(questionAt(raft, scenario, step, asked)).counterexample)
-  const { way } = new Search(raft, { scenario, step, ...asked }).goOn(Number.POSITIVE_INFINITY)
+  const { way } = new Search(raft, { scenario, step, ...asked }).runFor(Number.POSITIVE_INFINITY)
   const branch = BranchTree.of(raft, scenario)
-    .grow({ parent: 0, ...way.origin })
+    .addBranch({ parent: 0, ...way.origin })
     .branch(1)
   for (const one of [file, branch.scenario]) expect(simulate(raft, one).properties.ElectionSafety).toBe('violated')
 })

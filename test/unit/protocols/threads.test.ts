@@ -27,7 +27,7 @@ const running = (order) => ({ actions: [...order].map((node) => ({ do: 'run', no
 const explored = (scenario, property) => check(questionAt(threads, scenario, 0, { property }))
 function allOf(config) {
   const search = ordersOf(scenarioOf(config))
-  search.goOn()
+  search.search()
   return search.all(24)
 }
 /** The number of interleavings for each outcome code. The codes are released names, not wording. */
@@ -161,7 +161,7 @@ test('a run terminates, whichever line is disabled', () => {
     for (const variant of Object.keys(variants)) {
       const scenario = scenarioOf({ program, variant, threads: PROGRAMS[program].threads.min })
       const lines = threads.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
-      for (const { line } of threads.format.bends.filter((bend) => lines.includes(bend.line)))
+      for (const { line } of threads.format.mutations.filter((bend) => lines.includes(bend.line)))
         expect(new Run(threads, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(true)
     }
 })
@@ -257,7 +257,7 @@ test('every outcome code can be parsed and formatted', () => {
 })
 
 test('the experiment refuses a number of threads that the program does not allow', () => {
-  const faults = orders.faults({ program: 'counter-plain', threads: 7, rounds: 1 })
+  const faults = orders.validate({ program: 'counter-plain', threads: 7, rounds: 1 })
   expect(faults.map(({ path }) => path)).toEqual(['threads'])
   expect(faults[0].text).toMatchInlineSnapshot(`"expected 2 to 4 threads, got 7"`)
 })

@@ -78,7 +78,7 @@ describe('a shared timeline for several runs of one script', () => {
         for (const position of positions(aligned.length).slice(1)) {
           found.forEach((_, run) => {
             const moved = aligned.cursorAt(run, position) !== aligned.cursorAt(run, position - 1)
-            expect(aligned.waitsAt(run, position)).toBe(!moved)
+            expect(aligned.isWaitingAt(run, position)).toBe(!moved)
           })
         }
       }),

@@ -22,7 +22,7 @@ test('outcomes differ by the milestones that only some orders reach, regardless 
     ],
     properties,
   )
-  expect(outcomes.map((outcome) => [outcome.futures.length, nameOf(outcome, outcomes), outcome.broken])).toEqual([
+  expect(outcomes.map((outcome) => [outcome.results.length, nameOf(outcome, outcomes), outcome.violated])).toEqual([
     [2, 'get returns new', []],
     [1, 'get returns old', ['Gets are fresh']],
   ])

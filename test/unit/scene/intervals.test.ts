@@ -8,7 +8,7 @@ const one = (id: number, lane: string, from: number, to: number, room = 20): Int
   lane,
   from,
   to,
-  room,
+  labelWidth: room,
 })
 
 /** Intervals whose endpoints are all at different steps, as is true of operations. */
@@ -46,11 +46,11 @@ describe('the layout of intervals', () => {
         })
         for (const y of new Set([...marks.values()].map((mark) => mark.y))) {
           const row = all.filter(({ id }) => marks.get(id)?.y === y)
-          const extents = row.map(({ id, room }) => {
-            const { words, x2 } = marks.get(id) as IntervalMark
-            expect(words).toBeGreaterThanOrEqual(0)
-            expect(Math.max(x2, words + room)).toBeLessThanOrEqual(width + 1e-9)
-            return { from: words, to: Math.max(x2, words + room) }
+          const extents = row.map(({ id, labelWidth }) => {
+            const { labelX, x2 } = marks.get(id) as IntervalMark
+            expect(labelX).toBeGreaterThanOrEqual(0)
+            expect(Math.max(x2, labelX + labelWidth)).toBeLessThanOrEqual(width + 1e-9)
+            return { from: labelX, to: Math.max(x2, labelX + labelWidth) }
           })
           extents.sort((a, b) => a.from - b.from)
           extents.slice(1).forEach(({ from }, i) => {

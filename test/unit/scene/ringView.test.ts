@@ -44,7 +44,7 @@ describe('a zoomed ring', () => {
         expect(at.x).toBeCloseTo(home.x * seen.k + seen.x, 4)
         expect(at.y).toBeCloseTo(home.y * seen.k + seen.y, 4)
         expect(zoomed.zoom).toBe(layout.zoom)
-        expect(zoomed.home).toBe(layout.radius)
+        expect(zoomed.unzoomedRadius).toBe(layout.radius)
       }),
     )
   })

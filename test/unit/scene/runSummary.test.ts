@@ -18,7 +18,7 @@ function runOf(name: string, extraActions: readonly { do: string }[] = [], chang
     recording,
     scenario,
     actions: scenario.actions,
-    causes: new Causes(recording, names.behaviour(scenario)),
+    causes: new Causes(recording, names.behavior(scenario)),
   }
 }
 

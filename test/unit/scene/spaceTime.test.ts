@@ -29,7 +29,7 @@ function record(name: string, ...actions: Document[]): Recording<unknown> {
 
 function layOut(recording: Recording<unknown>, first = 0, last = recording.length, lanes = LANES) {
   const axis = stepAxis({ first, last }, 1064)
-  const extent = { recorded: recording.length, recordingOn: false }
+  const extent = { recorded: recording.length, isRecording: false }
   return layOutSpaceTime(recording, extent, lanes, axis, BAND, MEMBERS)
 }
 
@@ -58,7 +58,7 @@ describe('the lanes', () => {
     const axis = stepAxis({ first: 0, last: recording.length }, 1064)
     const { lanes, events } = layOutSpaceTime(
       recording,
-      { recorded: recording.length, recordingOn: false },
+      { recorded: recording.length, isRecording: false },
       [8, ...LANES],
       axis,
       BAND,
@@ -186,7 +186,7 @@ describe('the markers', () => {
   test('closely spaced steps are drawn smaller', () => {
     expect(layout.scale).toBe(1)
     const axis = stepAxis({ first: 0, last: 100 }, 600)
-    const extent = { recorded: join.length, recordingOn: false }
+    const extent = { recorded: join.length, isRecording: false }
     expect(layOutSpaceTime(join, extent, LANES, axis, BAND, MEMBERS).scale).toBeLessThan(1)
   })
 })
@@ -204,7 +204,7 @@ describe('a message that does not arrive', () => {
   test('is not shown as lost until the recording reaches that step', () => {
     const lost = record('chord-lost-notify')
     const axis = stepAxis({ first: 0, last: 10 }, 1064)
-    const layout = layOutSpaceTime(lost, { recorded: 10, recordingOn: true }, LANES, axis, BAND, MEMBERS)
+    const layout = layOutSpaceTime(lost, { recorded: 10, isRecording: true }, LANES, axis, BAND, MEMBERS)
     expect(layout.messages.find(({ id }) => id === 9)).toMatchObject({ lost: false, endStep: Infinity })
   })
 })
@@ -259,7 +259,7 @@ describe('the rows of the timeline', () => {
   test('are stacked without overlap in every configuration', () => {
     for (const height of [128, 176, 240]) {
       for (const overview of [false, true]) {
-        const { lanes, overviewY, trackY, gripTop } = plotRows({
+        const { lanes, overviewY, trackY, dragAreaTop } = plotRows({
           height,
           overview,
           hint: height > 150,
@@ -267,7 +267,7 @@ describe('the rows of the timeline', () => {
           touch: false,
         })
         expect(lanes.top).toBeLessThan(lanes.bottom)
-        expect(lanes.bottom).toBeLessThan(gripTop)
+        expect(lanes.bottom).toBeLessThan(dragAreaTop)
         // Both rows have labels that are 13 px high.
         if (overview) expect(lanes.bottom + 12).toBeLessThan(overviewY)
         expect(overviewY).toBeLessThan(trackY)

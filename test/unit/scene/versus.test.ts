@@ -32,14 +32,14 @@ test.each([
   ['threads-counter', 'threads-counter-lock'],
 ])('%s has no differences from itself, and comparing it with %s skips no stop of either run', (first, second) => {
   const [a, again, b] = [run(first), run(first), run(second)]
-  expect(pair([a, again]).apart).toEqual([])
+  expect(pair([a, again]).divergences).toEqual([])
   expect(atEnd(a, again)).toMatchObject({ nodes: [], checks: [] })
-  const { alignment, apart } = pair([a, b])
-  expect(apart).not.toEqual([])
+  const { alignment, divergences } = pair([a, b])
+  expect(divergences).not.toEqual([])
   both([a, b], ({ recording }, side) => {
     let cursor = 0
     for (let position = 1; position <= alignment.length; position++) {
-      if (!alignment.waitsAt(side, position)) cursor = recording.stopAfter(cursor)
+      if (!alignment.isWaitingAt(side, position)) cursor = recording.stopAfter(cursor)
       expect(alignment.cursorAt(side, position)).toBe(cursor)
     }
     expect(recording.stopAfter(cursor)).toBe(cursor)
@@ -49,7 +49,7 @@ test.each([
 test('an unnoticed crash makes the runs differ in one step and one value', () => {
   const a = run('chord-join-50')
   const b = run('chord-join-50', (actions) => [...actions, { do: 'crash', node: 8, at_step: 2 }])
-  expect(pair([a, b]).apart).toEqual([{ from: 3, to: 3 }])
+  expect(pair([a, b]).divergences).toEqual([{ from: 3, to: 3 }])
   expect(atEnd(a, b).values).toMatchObject([{ node: 8, what: 'status' }])
 })
 

@@ -11,7 +11,7 @@ function asking(name: string, horizon?: number) {
   const scenario = publicScenario(name)
   const names = protocolOf(scenario.lab)
   const recording = recorded(names, scenario)
-  const causes = new Causes(recording, names.behaviour(scenario))
+  const causes = new Causes(recording, names.behavior(scenario))
   const run = { causes, recording, names, listing: names.listing(scenario), horizon }
   const why = (step: number) =>
     [...causesOf(run, recording.step(step) as Step<unknown>)].filter((link) => link !== undefined)
@@ -42,8 +42,8 @@ test('a stale get names the late write, unless the user may still have to predic
       .filter(({ kind }) => kind === 'missed')
   const links = missed()
   expect(links).toMatchObject([{ step: 12 }])
-  expect(plain(links[0].otherwise)).toContain('v2')
-  expect(plain(links[0].otherwise)).toMatchInlineSnapshot(
+  expect(plain(links[0].counterfactual)).toContain('v2')
+  expect(plain(links[0].counterfactual)).toMatchInlineSnapshot(
     `"If this message had arrived first: Replica N5 reads the value v2 for key k14. It responds to the reader with v2."`,
   )
   expect(missed(34)).toEqual([])
@@ -80,10 +80,10 @@ test.each([
   const before = states()
   const links = steps.flatMap(({ index }) => why(index).slice(1))
   expect(links).not.toEqual([])
-  expect(links.filter(({ step, of = 0 }) => step >= of)).toEqual([])
+  expect(links.filter(({ step, parentStep = 0 }) => step >= parentStep)).toEqual([])
   expect(
     links
-      .map(({ how, otherwise = [] }) => how + plain(otherwise))
+      .map(({ relation, counterfactual = [] }) => relation + plain(counterfactual))
       .filter((words) => /undefined|NaN|null|\[object /.test(words)),
   ).toEqual([])
   expect(states()).toBe(before)

@@ -13,17 +13,17 @@ describe('branches', () => {
     const later = { do: 'drop', message: 9, at_step: 10 }
     const between = { do: 'crash', node: 20, at_step: 5 }
     const tree = trunk()
-      .grow({ parent: 0, action: first })
-      .grow({ parent: 1, action: later })
-      .grow({ parent: 2, action: between })
+      .addBranch({ parent: 0, action: first })
+      .addBranch({ parent: 1, action: later })
+      .addBranch({ parent: 2, action: between })
     expect(byHand(tree, 2)).toEqual([first, later])
     expect(byHand(tree, 3)).toEqual([first, between])
   })
 
   test('a second user action at the same step replaces the first', () => {
     const tree = trunk()
-      .grow({ parent: 0, action: { do: 'crash', node: 8, at_step: 5 } })
-      .grow({ parent: 1, action: { do: 'crash', node: 20, at_step: 5 } })
+      .addBranch({ parent: 0, action: { do: 'crash', node: 8, at_step: 5 } })
+      .addBranch({ parent: 1, action: { do: 'crash', node: 20, at_step: 5 } })
     const recorder = tree.recorder(2)
     recorder.advance(Number.POSITIVE_INFINITY)
     expect(recorder.recording.step(6)).toMatchObject({ kind: 'crash', node: 20 })
@@ -33,7 +33,7 @@ describe('branches', () => {
   test('a branch shares the steps before its fork with its parent', () => {
     const tree = trunk()
     tree.recorder(0).advance(Number.POSITIVE_INFINITY)
-    const grown = tree.grow({ parent: 0, action: { do: 'crash', node: 8, at_step: 10 } })
+    const grown = tree.addBranch({ parent: 0, action: { do: 'crash', node: 8, at_step: 10 } })
     const [parent, child] = [grown.recorder(0).recording, grown.recorder(1).recording]
     expect(child.length).toBe(10)
     expect(child.step(10)).toBe(parent.step(10))

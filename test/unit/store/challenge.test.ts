@@ -51,7 +51,7 @@ test('each branch is an attempt, which is evaluated at the end of its run', () =
 })
 
 test('a solution is shown as a branch that can be undone', () => {
-  session().grow({ parent: 0, action: scenario.solution?.[0] as Action })
+  session().addBranch({ parent: 0, action: scenario.solution?.[0] as Action })
   expect(opened()).toMatchObject({ branch: 1, cursor: 6 })
   expect(attemptsOf(opened())).toMatchObject([{ met: true, isShown: true }])
   session().undo()
@@ -59,7 +59,7 @@ test('a solution is shown as a branch that can be undone', () => {
 })
 
 test('a branch with a forbidden move does not reach the goal', () => {
-  session().grow({ parent: 0, action: { do: 'crash', node: 50, at_step: 1 } })
+  session().addBranch({ parent: 0, action: { do: 'crash', node: 50, at_step: 1 } })
   expect(attemptOf(opened(), 1)).toMatchObject({ met: false, isOver: true, parts: [{ met: true }] })
 })
 

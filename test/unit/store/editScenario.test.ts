@@ -26,7 +26,7 @@ const parameterText = (name) => opened().protocol.parameters(opened().scenario)[
 const setW = (w) => editScenario('W', (old) => withQuorums(old, { w }))
 
 /** Waits for the recording to finish, because a busy machine records a run in several time slices. */
-const recorded = () => vi.waitFor(() => expect(opened()?.recordingOn).toBe(false), { timeout: 300_000 })
+const recorded = () => vi.waitFor(() => expect(opened()?.isRecording).toBe(false), { timeout: 300_000 })
 
 async function openBuiltIn(name) {
   const loaded = await loadBuiltIn(name)

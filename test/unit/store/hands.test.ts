@@ -55,13 +55,13 @@ test.each(['quorum-cap-stock', 'quorum-stale-read'])(
       for (const { id } of inFlight.filter((one) => one !== held)) {
         const isFirst = (run: typeof original) =>
           Number(run.message(held.id)?.endStep) < Number(run.message(id)?.endStep)
-        const { says, actions } = outcomeOf(opened, held, id)
+        const { description, actions } = outcomeOf(opened, held, id)
         expect(isFirst(recorded(opened.protocol, branchOf(opened, actions)))).toBe(!isFirst(original))
-        told[isFirst(original) ? 'later' : 'earlier'].add(changeIn(says))
+        told[isFirst(original) ? 'later' : 'earlier'].add(changeIn(description))
         const predicting = { ...opened, frame: opened.recording.frame(1, false) }
         const predicted = outcomeOf(predicting, held, id)
         expect(predicted.actions).toEqual([{ do: 'deliver', message: held.id }])
-        told.atOnce.add(changeIn(predicted.says))
+        told.atOnce.add(changeIn(predicted.description))
       }
     // Each outcome has exactly one phrase, and the phrases differ.
     expect(Object.values(told).map(({ size }) => size)).toEqual([1, 1, 1])

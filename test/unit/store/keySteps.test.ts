@@ -30,7 +30,7 @@ afterAll(() => vi.unstubAllGlobals())
 const opened = () => useSession.getState().opened
 const player = () => usePlayer.getState()
 const keySteps = () => beatsOf(opened()).map(({ step }) => step)
-const recorded = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 60_000 })
+const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 
 async function open(scenario, builtIn?: string) {
   await useSession.getState().open(scenario, { builtIn })
@@ -63,7 +63,7 @@ describe('opening a run', () => {
 
   test.each(['chord-join-50', 'mesos-challenge-starve'])('%s starts at step 0 in All messages', async (name) => {
     await openBuiltIn(name)
-    expect([player().pace, opened().cursor]).toEqual(['events', 0])
+    expect([player().steppingMode, opened().cursor]).toEqual(['events', 0])
   })
 })
 
@@ -103,7 +103,7 @@ describe('the user’s own input', () => {
     player().seek(opened().length)
     editScenario('seed', (old) => ({ ...old, seed: 7 }))
     await recorded()
-    expect([player().pace, opened().cursor, opened().scenario.seed]).toEqual(['beats', first, 7])
+    expect([player().steppingMode, opened().cursor, opened().scenario.seed]).toEqual(['beats', first, 7])
   })
 
   test('a crash by the user is a key step with its own narration', async () => {
@@ -117,7 +117,7 @@ describe('the user’s own input', () => {
 
   test('→ stops at the result of a lookup that the user starts', async () => {
     await openBuiltIn('chord-join-50')
-    player().setPace('beats')
+    player().setSteppingMode('beats')
     player().seek(7)
     expect(perform({ do: 'lookup', key: 37, from: 4 })).toBe(true)
     await recorded()
@@ -198,7 +198,7 @@ describe('an edited built-in scenario', () => {
 
 test('in All messages the counter rises by one up to the end, although background events are skipped', async () => {
   await openBuiltIn('mesos-blue-file')
-  player().setPace('events')
+  player().setSteppingMode('events')
   player().seek(0)
   const { recording, length } = opened()
   const numbers = visit(() => Number(formatStepNumber(recording, opened().cursor)))
@@ -221,7 +221,7 @@ test('the counter labels key steps, the steps between them and the end', async (
 })
 
 test('the axis of Key steps mode spaces them evenly and snaps to them', () => {
-  const axis = keyStepAxis([10, 12, 52], 200, { placeOf: (step) => step, stopAt: (number) => number })
+  const axis = keyStepAxis([10, 12, 52], 200, { timelinePositionOf: (step) => step, stopAt: (number) => number })
   expect([10, 11, 12, 32, 52, 53].map(axis.x)).toEqual([0, 50, 100, 150, 200, 200])
   expect([-30, 60, 170].map(axis.stepAt)).toEqual([10, 12, 52])
 })

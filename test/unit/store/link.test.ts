@@ -27,7 +27,7 @@ function load(name: string): Scenario {
 }
 
 function treeOf(scenario: Scenario, origins: readonly BranchOrigin[]): BranchTree {
-  return origins.reduce((tree, origin) => tree.grow(origin), BranchTree.of(protocolOf('chord'), scenario))
+  return origins.reduce((tree, origin) => tree.addBranch(origin), BranchTree.of(protocolOf('chord'), scenario))
 }
 
 function linkOf(scenario: Scenario, origins: readonly BranchOrigin[] = [], branch = 0, cursor = 3): string {
@@ -258,7 +258,7 @@ describe('the branches of a link', () => {
   }
 
   test('are validated against their scenario', async () => {
-    expect(await placeWith([crash(58, 5)])).toMatchObject({ hasStrays: false })
+    expect(await placeWith([crash(58, 5)])).toMatchObject({ hasUnmatchedActions: false })
     expect(await placeWith([crash(99, 5)])).toMatchObject({
       kind: 'invalid',
       lines: [expect.stringMatching(/^actions\[3\]\.node: .*\b0\b.*\b63.*99/), expect.any(String)],
@@ -271,7 +271,7 @@ describe('the branches of a link', () => {
     const place = await placeWith([crash(58, 5000)])
     if ('kind' in place) throw new Error(place.title)
     expect(place.tree.origins[0]?.action.at_step).toBe(16)
-    expect(place.hasStrays).toBe(true)
+    expect(place.hasUnmatchedActions).toBe(true)
   })
 
   test('build on a scenario whose user actions are moved to their events, or are reported as unmatched', async () => {
@@ -287,8 +287,8 @@ describe('the branches of a link', () => {
     if ('kind' in moved) throw new Error(moved.title)
     expect(moved.scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 1, at_event: event })
     expect(moved.tree.branch(0).scenario).toBe(moved.scenario)
-    expect(moved.hasStrays).toBe(false)
-    expect(await withDeed(5, 'notify 9>9')).toMatchObject({ hasStrays: true })
+    expect(moved.hasUnmatchedActions).toBe(false)
+    expect(await withDeed(5, 'notify 9>9')).toMatchObject({ hasUnmatchedActions: true })
   })
 
   test('from the first release keep their event and message in a user’s job, although each map task now takes one more step', async () => {

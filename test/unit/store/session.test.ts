@@ -66,9 +66,9 @@ test('a stopped recording resumes where it stopped', async () => {
   await session().open(chordScenario(long), own)
   session().cancelRecording()
   const { length, recording } = opened()
-  expect([recording.complete, opened().recordingOn]).toEqual([false, false])
-  session().recordOn()
-  await vi.waitFor(() => expect(opened().recordingOn).toBe(false), 300_000)
+  expect([recording.complete, opened().isRecording]).toEqual([false, false])
+  session().resumeRecording()
+  await vi.waitFor(() => expect(opened().isRecording).toBe(false), 300_000)
   expect(opened().recording).toBe(recording)
   expect([recording.complete, opened().length > length]).toEqual([true, true])
 })
@@ -147,7 +147,7 @@ describe('changing a parameter in a branch', () => {
     session().goTo((last?.endStep ?? 1) - 1)
     session().act({ do: 'drop', message: last?.id })
     const withoutSecond = (old) => ({ ...old, actions: old.actions.filter((_, i) => i !== 1) })
-    expect(edit(opened(), withoutSecond)).toMatchObject({ leftOut: 'byHand' })
+    expect(edit(opened(), withoutSecond)).toMatchObject({ removedActions: 'byHand' })
     session().edit(withoutSecond)
     expect(opened().scenario.actions).toEqual([twoLookups.actions[0]])
     expect(notices()).toMatchObject([{ kind: 'info' }])
@@ -165,7 +165,7 @@ describe('changing a parameter in a branch', () => {
       'answer N3>bob',
     ])
     const withoutPuts = (old) => ({ ...old, actions: old.actions.filter((action) => action.do !== 'put') })
-    expect(edit(opened(), withoutPuts)).toMatchObject({ leftOut: 'someOfScript' })
+    expect(edit(opened(), withoutPuts)).toMatchObject({ removedActions: 'someOfScript' })
     session().edit(withoutPuts)
     expect(delays().length).toBeLessThan(3)
     expect(notices()).toMatchObject([{ kind: 'info' }])
@@ -180,7 +180,7 @@ describe('while a long run is still being recorded', () => {
   const recorded = () =>
     new Promise<void>((resolve) => {
       const stop = useSession.subscribe(({ opened }) => {
-        if (opened?.recordingOn) return
+        if (opened?.isRecording) return
         stop()
         resolve()
       })
@@ -188,7 +188,7 @@ describe('while a long run is still being recorded', () => {
 
   test('going to the end follows the recording to the end of the run', async () => {
     await session().open(long(), own)
-    expect(opened().recordingOn).toBe(true)
+    expect(opened().isRecording).toBe(true)
     session().goTo(Number.POSITIVE_INFINITY)
     const early = opened().cursor
     await recorded()
@@ -232,7 +232,7 @@ test('a delivery order becomes a branch with one step per message, and has the p
   const futures = new Futures(opened().protocol, quorumRun, 12)
   for (let future = futures.next(); future !== undefined; future = futures.next()) {
     const { order, milestones } = future
-    session().grow(originOf(opened(), order))
+    session().addBranch(originOf(opened(), order))
     const { recording, cursor, branch, tree } = opened()
     expect([cursor, branch]).toEqual([12, tree.branches.length - 1])
     expect(order.map((_, i) => recording.step(13 + i)?.messageId)).toEqual(order)
@@ -257,7 +257,7 @@ describe('the notice about skipped actions', () => {
     await session().open(publicScenario('chord-join-50'), { builtIn: 'chord-join-50' }, { cursor: 3 })
     const [{ id }] = opened().recording.inFlightAt(3)
     expect(session().act({ do: 'drop', message: id })).toEqual([])
-    await vi.waitFor(() => expect(opened().recordingOn).toBe(false))
+    await vi.waitFor(() => expect(opened().isRecording).toBe(false))
     expect(opened().tree.recorder(opened().branch).skippedActions()).not.toEqual([])
     expect(notices()).toEqual([])
   })

@@ -36,7 +36,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
             <circle cx={x + 13} cy={y + 16} r={6} stroke="var(--ink-2)" />
           </g>
           {block && (
-            <Sheet at={{ x: x + 28, y: y + 6 }} side={20} {...(block.standing === 'stored' ? STORED : EXPECTED)} />
+            <Sheet at={{ x: x + 28, y: y + 6 }} side={20} {...(block.status === 'stored' ? STORED : EXPECTED)} />
           )}
         </g>
       ))}

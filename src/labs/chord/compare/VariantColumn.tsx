@@ -45,7 +45,7 @@ export function VariantColumn({
   const frame = useMemo(() => column?.recording.frame(cursor), [column, cursor])
   if (column === undefined || variant === undefined || frame === undefined) return null
 
-  const waits = alignment.waitsAt(index, position)
+  const waits = alignment.isWaitingAt(index, position)
   const { bits, successors } = column.scenario.config as ChordConfig
   // The scenario's summary describes only the run of its original variant.
   const isOwn = column.scenario === scenario
@@ -113,7 +113,7 @@ export function VariantColumn({
           )}
         </p>
         <Verdicts
-          standings={standingsOf(comparison, column, frame)}
+          statuses={standingsOf(comparison, column, frame)}
           places={column.recording}
           onStep={(step) => onGo(alignment.positionOf(index, step))}
         />

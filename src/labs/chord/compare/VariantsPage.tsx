@@ -14,8 +14,8 @@ import { VerdictTable } from './VerdictTable.tsx'
 import { VARIANTS } from './variants.ts'
 
 /** Runs one script under the three versions of Chord and shows them on one timeline. */
-export function VariantsPage({ rest, keep }: PageProps) {
-  const place = usePlace({ rest, keep })
+export function VariantsPage({ urlState, saveUrlState }: PageProps) {
+  const place = usePlace({ urlState, saveUrlState })
   const { chosen, go } = place
   const recorded = useComparison(chosen?.scenario)
   const comparison = recorded.state === 'ready' ? recorded.comparison : undefined

@@ -8,17 +8,17 @@ const WORDS = { holds: 'holds', violated: 'violated', pending: 'temporarily fals
 
 /** Lists the status of each property in one variant. A violated property links to the step of the violation. */
 export function Verdicts({
-  standings,
+  statuses,
   places,
   onStep,
 }: {
-  standings: readonly Standing[]
+  statuses: readonly Standing[]
   places: StepPlaces
   onStep: (step: number) => void
 }) {
   return (
     <ul className={styles.list} aria-label="Invariants">
-      {standings.map(({ property, state, since }) => (
+      {statuses.map(({ property, state, since }) => (
         <li
           key={property.name}
           className={`${styles.item} ${styles[state]}`}

@@ -39,15 +39,15 @@ export async function readAddress(rest: string): Promise<Read> {
   if (rest === '') return openChoice(CHOICES[0]?.name ?? '', 0)
   const parsed = parseLink(`/${LAB}/${rest}`)
   if (!parsed.ok) return refuse(parsed.problem.title, parsed.problem.lines)
-  const { scenario, cursor, isOld } = parsed.link
+  const { scenario, cursor, usesV1Numbering } = parsed.link
   if (scenario.kind === 'own') {
     const chosen = { scenario: scenario.scenario, source: { builtIn: undefined } }
     return { ok: true, chosen, position: cursor }
   }
   const name = scenario.kind === 'builtIn' ? scenario.name : (CHOICES[0]?.name ?? '')
   const opened = await openChoice(name, cursor)
-  if (!opened.ok || !isOld || cursor === 0) return opened
-  const event = (await releasedNames(name))?.besideVariants(cursor)
+  if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
+  const event = (await releasedNames(name))?.variantComparisonEvent(cursor)
   return { ...opened, event: event && eventMark(event) }
 }
 

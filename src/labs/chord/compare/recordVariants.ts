@@ -60,12 +60,12 @@ export function recordVariants(
   function record(variant: Variant, recorder: AnyRecorder): Promise<Recording<unknown>> {
     return new Promise((resolve, reject) => {
       stop = recordInSlices(recorder, maxSteps, {
-        progress(on) {
+        onProgress(on) {
           if (stopped) return
           listener.progress(variant, recorder.recording.length)
           if (!on) resolve(recorder.recording)
         },
-        failed: reject,
+        onError: reject,
       })
     })
   }

@@ -19,7 +19,7 @@ export interface PlaceOnPage {
 }
 
 /** Keeps the page's state and the URL in sync, so that a reload shows the same position. */
-export function usePlace({ rest, keep }: Pick<PageProps, 'rest' | 'keep'>): PlaceOnPage {
+export function usePlace({ urlState, saveUrlState }: Pick<PageProps, 'urlState' | 'saveUrlState'>): PlaceOnPage {
   const [chosen, setChosen] = useState<Chosen>()
   const [{ position, event }, setPosition] = useState<{ position: number; event?: string | undefined }>({
     position: 0,
@@ -32,7 +32,7 @@ export function usePlace({ rest, keep }: Pick<PageProps, 'rest' | 'keep'>): Plac
     const mine = ++turn.current
     let found = await wanted
     if (mine === turn.current && !found.ok) {
-      useNotices.getState().show({ kind: 'error', ofPlace: true, title: found.title, lines: found.lines })
+      useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, title: found.title, lines: found.lines })
       // If no scenario is shown yet, the first preset is better than an empty page.
       if (chosen === undefined) found = await readAddress('')
     }
@@ -42,12 +42,12 @@ export function usePlace({ rest, keep }: Pick<PageProps, 'rest' | 'keep'>): Plac
   }
 
   const follow = useEffectEvent(() => {
-    if (rest === written.current) return
-    written.current = rest
-    void choose(readAddress(rest))
+    if (urlState === written.current) return
+    written.current = urlState
+    void choose(readAddress(urlState))
   })
   // biome-ignore lint/correctness/useExhaustiveDependencies: what the address says is what is followed
-  useEffect(() => follow(), [rest])
+  useEffect(() => follow(), [urlState])
   useEffect(
     () => () => {
       turn.current++
@@ -59,7 +59,7 @@ export function usePlace({ rest, keep }: Pick<PageProps, 'rest' | 'keep'>): Plac
   const path = chosen && event === undefined ? addressOf(chosen, position) : undefined
   const write = useEffectEvent((what: string) => {
     written.current = what
-    keep(what)
+    saveUrlState(what)
   })
   useEffect(() => {
     if (path === undefined || path === written.current) return

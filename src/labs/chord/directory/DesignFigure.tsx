@@ -32,10 +32,10 @@ export function DesignFigure({ measured, label }: { measured: Measured | undefin
               crashed={measured.crashed !== undefined}
             />
           )}
-          {marks.way.map((curve, i) => (
+          {marks.hops.map((curve, i) => (
             <Step key={i} curve={curve} />
           ))}
-          {marks.wayAlong && <path className={styles.way} d={marks.wayAlong} markerEnd="url(#head-message)" />}
+          {marks.pathArc && <path className={styles.way} d={marks.pathArc} markerEnd="url(#head-message)" />}
           <circle className={styles.from} cx={marks.from.x} cy={marks.from.y} r={6} />
           {marks.to && <Diamond at={marks.to} />}
           {marks.crashed && <Cross at={marks.crashed} />}

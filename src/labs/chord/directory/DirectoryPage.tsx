@@ -11,9 +11,9 @@ const read = (rest: string): Place => readPlace(rest).place
  * The introduction to Chord: how keys are assigned to nodes (CS162 slides 8 to 10), and how a key's node is found
  * (slides 11 and 12).
  */
-export function DirectoryPage({ rest, keep }: PageProps) {
-  const [place, setPlace] = useAddressState(rest, keep, read, formatPlace)
-  useAddressFaults(rest, readPlace)
+export function DirectoryPage({ urlState, saveUrlState }: PageProps) {
+  const [place, setPlace] = useAddressState(urlState, saveUrlState, read, formatPlace)
+  useAddressFaults(urlState, readPlace)
   const onPart = (part: Place['part']) => setPlace((old) => ({ ...old, part }))
   return place.part === 'keys' ? (
     <KeysPart place={place.keys} onPlace={(keys) => setPlace((old) => ({ ...old, keys }))} onPart={onPart} />

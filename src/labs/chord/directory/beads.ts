@@ -126,9 +126,9 @@ export function ringMarksOf({ after, before, change }: Directories, layout: Ring
       id,
       at: pointOf(layout, id),
       radius,
-      standing: isChanged ? (change.do === 'add' ? 'joining' : 'left') : 'member',
+      status: isChanged ? (change.do === 'add' ? 'joining' : 'left') : 'member',
       labelAt: undefined,
-      holdsName: holdsName(layout, radius, drawn.length),
+      hasLabelInside: holdsName(layout, radius, drawn.length),
       active: false,
       selected: id === owner,
     }
@@ -147,7 +147,7 @@ export function ringMarksOf({ after, before, change }: Directories, layout: Ring
   const scene = ringScene(
     {
       ids: drawn,
-      standings: nodes.map(({ standing }) => standing),
+      statuses: nodes.map(({ status }) => status),
       successors: drawn.map(() => null),
       predecessors: drawn.map(() => null),
       stores: drawn.map(() => ({})),

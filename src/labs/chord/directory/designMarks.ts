@@ -25,12 +25,12 @@ export interface DesignMarks {
   readonly bars: string
   readonly barWidth: number
   /** The length of a bar at 100%, in pixels. */
-  readonly whole: number
+  readonly fullBarLength: number
   /** The positions of the individually drawn nodes. */
   readonly nodes: readonly Point[]
   /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
-  readonly way: readonly Curve[]
-  readonly wayAlong: string | undefined
+  readonly hops: readonly Curve[]
+  readonly pathArc: string | undefined
   readonly from: Point
   /** The position where the query finds its key, or undefined if it fails. */
   readonly to: Point | undefined
@@ -55,11 +55,11 @@ export function designMarks(measured: Measured, size: Size): DesignMarks {
   const isLong = example.length > MOST_HOPS
   return {
     layout,
-    whole,
+    fullBarLength: whole,
     ...barsOf(measured, layout, whole),
     nodes: nodes.length > MOST_NODES ? [] : nodes.map(({ id }) => place(id)),
-    way: isLong ? [] : curvesOf(example, layout),
-    wayAlong: isLong ? along(layout, first as Id, last as Id) : undefined,
+    hops: isLong ? [] : curvesOf(example, layout),
+    pathArc: isLong ? along(layout, first as Id, last as Id) : undefined,
     from: place(first),
     to: example.length > 1 ? place(last) : undefined,
     crashed: crashed === undefined || crashed === DIRECTORY ? undefined : place(crashed),

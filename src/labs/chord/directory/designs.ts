@@ -36,7 +36,7 @@ export interface Built {
   /** The number of queries that each machine has received, by address. */
   readonly handled: Map<Address, number>
   /** The machines that received the latest query, in order. */
-  trail: Address[]
+  path: Address[]
 }
 
 export function build({ design, nodes, trouble }: System): Built {
@@ -68,9 +68,9 @@ export function build({ design, nodes, trouble }: System): Built {
     actions: [],
     expect: [],
   }
-  const population = chord.population(scenario, workload)
+  const population = chord.initialNodes(scenario, workload)
   return assemble(
-    chord.behaviour(scenario),
+    chord.behavior(scenario),
     trouble === 'wrecked' ? wreckFingers(population, ids) : population,
     ids,
     (states) => states.map((state) => entriesOf(state as ChordState, design)),
@@ -101,11 +101,11 @@ function assemble<S, M extends { readonly kind: string }, T, C>(
 ): Built {
   const handled = new Map<Address, number>()
   const states: S[] = []
-  const built: { trail: Address[] } = { trail: [] }
+  const built: { path: Address[] } = { path: [] }
   const kernel = new Kernel(
     watched(behaviour, (address) => {
       handled.set(address, (handled.get(address) ?? 0) + 1)
-      built.trail.push(address)
+      built.path.push(address)
     }),
     DEFAULT_NETWORK,
     SEED,
@@ -140,19 +140,19 @@ function watched<S, M extends { readonly kind: string }, T, C>(
 
 export interface Asked {
   /** The machines that received the query, without the node where it started. */
-  readonly trail: readonly Address[]
+  readonly path: readonly Address[]
   readonly answered: boolean
   /** Whether the answer names the live node that owns the key. */
-  readonly right: boolean
+  readonly isCorrect: boolean
 }
 
 /** Starts one query and runs the simulation until no events remain. */
 export function ask(built: Built, from: Id, key: Id, live: readonly Id[]): Asked {
   const { kernel } = built
-  built.trail = []
+  built.path = []
   kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
   while (!kernel.settled) kernel.step()
   const operation = kernel.operations[kernel.operations.length - 1]
   const owner = (operation?.result as { owner: Id | null } | undefined)?.owner ?? null
-  return { trail: built.trail, answered: owner !== null, right: owner === ownerOf(key, live) }
+  return { path: built.path, answered: owner !== null, isCorrect: owner === ownerOf(key, live) }
 }

@@ -52,12 +52,12 @@ async function tried(system: System, control: Control): Promise<Measured> {
   const rest = rests(control)
   const built = build(system)
   const example = exampleOf(built.ids)
-  let way = ask(built, example.from, example.key, built.ids).trail
+  let way = ask(built, example.from, example.key, built.ids).path
   const crashed = system.trouble === 'crashed' ? way[0] : undefined
   const live = built.ids.filter((id) => id !== crashed)
   if (crashed !== undefined) {
     built.kernel.execute({ do: 'crash', node: crashed })
-    way = ask(built, example.from, example.key, live).trail
+    way = ask(built, example.from, example.key, live).path
   }
   built.handled.clear()
   const dice = new RandomStream(1, 'choices')
@@ -70,10 +70,10 @@ async function tried(system: System, control: Control): Promise<Measured> {
     const asked = ask(built, live[dice.below(live.length)] as Id, dice.below(2 ** BITS), live)
     if (asked.answered) {
       answered++
-      steps += asked.trail.length
-      longest = Math.max(longest, asked.trail.length)
+      steps += asked.path.length
+      longest = Math.max(longest, asked.path.length)
     }
-    if (asked.right) right++
+    if (asked.isCorrect) right++
     await rest((i + 1) / queries)
   }
   const share = (address: Address) => (built.handled.get(address) ?? 0) / queries

@@ -11,10 +11,10 @@ const SHORTEST_FINGER = 26
 /** On a dense ring, clips the finger arrows to the viewport and keeps only the labels that fit. */
 export function fingersOnScreen(
   marks: readonly FingerMark[],
-  { layout, ground, area }: RingScene,
+  { layout, snapshot, area }: RingScene,
   seen: Seen,
 ): readonly FingerMark[] {
-  if (!isDense(ground.ids.length)) return marks
+  if (!isDense(snapshot.ids.length)) return marks
   const { zoom } = layout
   const taken: { at: Point; width: number }[] = []
   const isFree = (at: Point, width: number) =>

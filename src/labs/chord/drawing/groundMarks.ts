@@ -25,9 +25,9 @@ export interface KeyMark {
   /** Whether a node's circle hides the key. */
   readonly covered: boolean
   /** Whether the current lookup searches for this key. */
-  readonly sought: boolean
+  readonly isLookupTarget: boolean
   /** True if this is only the identifier that a join or finger lookup searches for, with no key stored there. */
-  readonly bare: boolean
+  readonly isIdentifierOnly: boolean
 }
 
 /**
@@ -35,26 +35,26 @@ export interface KeyMark {
  * the moving range.
  */
 export function arcMarks(
-  { ground, layout, visible, painted }: RingScene,
+  { snapshot, layout, visible, usesCanvas }: RingScene,
   focus: Focus,
   selected: Id | undefined,
 ): ArcMark[] {
-  const { ids, predecessors } = ground
+  const { ids, predecessors } = snapshot
   const arcs: ArcMark[] = []
   const add = (index: number | undefined, tone: ArcMark['tone']) => {
-    const predecessor = index === undefined ? undefined : ownedFrom(ground, index)
+    const predecessor = index === undefined ? undefined : ownedFrom(snapshot, index)
     if (index === undefined || predecessor === undefined) return
     const owner = ids[index] as Id
     arcs.push({ owner, path: arcPath(layout, predecessor, owner), tone })
   }
-  if (painted) add(selected === undefined ? undefined : indexOf(ground, selected), 'selected')
+  if (usesCanvas) add(selected === undefined ? undefined : indexOf(snapshot, selected), 'selected')
   else {
     // Alternate the grays over all nodes that own a range, including hidden nodes, so that the colors do not depend on
     // the viewport.
     let dark = false
     const shown = new Set(visible)
     predecessors.forEach((_, index) => {
-      if (ownedFrom(ground, index) === undefined) return
+      if (ownedFrom(snapshot, index) === undefined) return
       dark = !dark
       if (shown.has(index)) add(index, ids[index] === selected ? 'selected' : dark ? 'b' : 'a')
     })
@@ -78,25 +78,25 @@ export interface Sought {
 }
 
 /** Returns the target of the query in the next or last message, or undefined if that message has no query. */
-export function soughtKey({ coming, done }: Focus): Sought | undefined {
-  const about = [coming, done].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
+export function soughtKey({ nextArrival, lastStep }: Focus): Sought | undefined {
+  const about = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
   if (about === undefined || !('query' in about)) return undefined
   const { key, do: verb } = about.query
   return { key, isKey: verb !== 'finger' && verb !== 'join' }
 }
 
 /** Lays out the keys on the ring. If a canvas draws the ring, returns only the lookup target. */
-export function keyMarks({ ground, layout, painted }: RingScene, sought: Sought | undefined): KeyMark[] {
+export function keyMarks({ snapshot, layout, usesCanvas }: RingScene, sought: Sought | undefined): KeyMark[] {
   // On a large ring, collect the stored keys only when they are needed to check whether the target is one of them.
-  const stored = painted && sought?.isKey !== false ? [] : keysOf(ground)
+  const stored = usesCanvas && sought?.isKey !== false ? [] : keysOf(snapshot)
   const keys = new Set<Id>(sought === undefined ? [] : [sought.key])
-  if (!painted) for (const key of stored) keys.add(key)
+  if (!usesCanvas) for (const key of stored) keys.add(key)
   return [...keys].map((key) => {
     const isSought = key === sought?.key
     const bare = isSought && !sought.isKey && !stored.includes(key)
     const at = pointOf(layout, key)
-    const covered = !painted && isCovered(ground, layout, at)
-    return { key, at, covered, sought: isSought, bare }
+    const covered = !usesCanvas && isCovered(snapshot, layout, at)
+    return { key, at, covered, isLookupTarget: isSought, isIdentifierOnly: bare }
   })
 }
 

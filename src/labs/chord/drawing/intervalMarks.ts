@@ -21,7 +21,7 @@ export interface IntervalLabel {
   readonly text: string
   readonly at: Point
   readonly width: number
-  readonly isLit: boolean
+  readonly isHighlighted: boolean
 }
 
 /**
@@ -56,7 +56,7 @@ export function intervalLabels(
       x: edge.x + (side(Math.sin(angle)) * width) / 2,
       y: edge.y - (side(Math.cos(angle)) * height) / 2.5,
     }
-    return { text, at, width, isLit }
+    return { text, at, width, isHighlighted: isLit }
   }
   const isFree = ({ at, width }: IntervalLabel) =>
     at.x - width / 2 >= bounds.left &&

@@ -10,7 +10,7 @@ export interface Machine {
   /** A, B, … Z, then AA, AB, … */
   readonly letter: string
   /** Selects one of five colors, each with its own pattern. */
-  readonly identity: 1 | 2 | 3 | 4 | 5
+  readonly colorIndex: 1 | 2 | 3 | 4 | 5
   readonly ids: readonly Id[]
   /** The number of keys that the machine's live nodes own. */
   readonly keys: number
@@ -31,7 +31,7 @@ export function machines(world: World<ChordState>, of: ReadonlyMap<Id, number>):
       return {
         number,
         letter: letterOf(number),
-        identity: identityOf(number),
+        colorIndex: identityOf(number),
         ids: its.toSorted((a, b) => a - b),
         keys,
         share: all === 0 ? 0 : keys / all,
@@ -57,7 +57,7 @@ export interface LetterMark {
   readonly machine: number
   readonly at: Point
   /** The line from the node to its letter. */
-  readonly lead: readonly [Point, Point]
+  readonly leaderLine: readonly [Point, Point]
 }
 
 /** The minimum distance between letters, and the offsets of the leader line's ends, in pixels before zoom. */
@@ -85,7 +85,12 @@ export function letterMarks(ids: readonly Id[], machines: ReadonlyMap<Id, number
   return lettered.map((id, i) => {
     const angle = angles[i] as number
     const lead = [pointOf(layout, id, LEAD.from * zoom), polar(layout, angle, LEAD.to * zoom)] as const
-    return { id, machine: machines.get(id) as number, at: polar(layout, angle, LETTERS.outside * zoom), lead }
+    return {
+      id,
+      machine: machines.get(id) as number,
+      at: polar(layout, angle, LETTERS.outside * zoom),
+      leaderLine: lead,
+    }
   })
 }
 
@@ -94,8 +99,8 @@ export function letterOf(machine: number): string {
   return (rest === 0 ? '' : letterOf(rest - 1)) + String.fromCharCode(65 + (machine % 26))
 }
 
-export function identityOf(machine: number): Machine['identity'] {
-  return ((machine % 5) + 1) as Machine['identity']
+export function identityOf(machine: number): Machine['colorIndex'] {
+  return ((machine % 5) + 1) as Machine['colorIndex']
 }
 
 /** Formats a machine's load, such as "60 keys, 30%". */

@@ -35,7 +35,7 @@ export interface RingMarks {
   readonly newcomer?: NewcomerMark | undefined
   readonly arcs: readonly ArcMark[]
   readonly keys: readonly KeyMark[]
-  readonly handover?: Handover | undefined
+  readonly keyTransfer?: Handover | undefined
   readonly pointers: readonly PointerMark[]
   /** An arrow has no label if there is no space for one. */
   readonly fingers: readonly FingerMark[]
@@ -81,7 +81,7 @@ export function ringMarks(
     newcomer: newcomer === undefined ? undefined : newcomerMark(scene, newcomer),
     arcs: layers.ownership ? arcMarks(scene, focus, selected) : [],
     keys: layers.keys ? keyMarks(scene, soughtKey(focus)) : [],
-    handover: layers.keys ? handoverOf(frame as Frame<ChordState>) : undefined,
+    keyTransfer: layers.keys ? handoverOf(frame as Frame<ChordState>) : undefined,
     route: routeMarks(route, layout, radiusOf, seen),
     pointers: pointerMarks(world, focus, scene, nodes, layers, radiusOf, seen),
     fingers: clearOfMessages(shown, messages, nodes, layout.zoom),
@@ -120,5 +120,5 @@ const REACH = 14
  */
 export function nodeAt({ nodes, scene }: RingMarks, at: Point): Id | undefined {
   const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
-  return hit?.id ?? nodeNear(scene.layout, scene.ground.ids, at, REACH)
+  return hit?.id ?? nodeNear(scene.layout, scene.snapshot.ids, at, REACH)
 }

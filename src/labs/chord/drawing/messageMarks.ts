@@ -40,7 +40,8 @@ export function routeMarks(
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
     const short = Math.min(
       1,
-      (spanOf(layout, from as Id, to as Id) * layout.radius) / ((layout.home ?? layout.radius) * (Math.PI / 8)),
+      (spanOf(layout, from as Id, to as Id) * layout.radius) /
+        ((layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)),
     )
     const depth = ROUTE_DEPTH * short
     const curve = seen(messageCurve(layout, from as Id, to as Id, radius(from), radius(to), depth))
@@ -58,8 +59,8 @@ const WIDEST = { betweenCircles: 1.1, betweenDots: 1.5 } as const
  * Returns the longest label that fits: with arguments, without them, or truncated. The message's menu shows the full
  * label.
  */
-function fitting(message: ChordMessage, { home, radius, zoom }: RingLayout, widest: number): string {
-  const room = (widest * (home ?? radius)) / zoom - CAPSULE.padding
+function fitting(message: ChordMessage, { unzoomedRadius, radius, zoom }: RingLayout, widest: number): string {
+  const room = (widest * (unzoomedRadius ?? radius)) / zoom - CAPSULE.padding
   const most = Math.max(4, Math.floor(room / CAPSULE.character))
   const full = label(message)
   const words = full.length <= most ? full : shortLabel(message)
@@ -77,7 +78,7 @@ export function messageMarks(
   const radii = new Map(nodes.map((node) => [node.id, node.radius]))
   const shown = shownMessages(frame).sort((a, b) => byImportance(a.look, b.look))
   const labelRadius = (FINGER_LABEL.height / 2) * layout.zoom
-  const widest = nodes.some((node) => node.holdsName) ? WIDEST.betweenCircles : WIDEST.betweenDots
+  const widest = nodes.some((node) => node.hasLabelInside) ? WIDEST.betweenCircles : WIDEST.betweenDots
   const words = shown.map(({ record }) => fitting(record.message as ChordMessage, layout, widest))
   const widths = words.map((text) => (text.length * CAPSULE.character + CAPSULE.padding) * layout.zoom)
   const places = placeCapsules(

@@ -11,14 +11,14 @@ export interface NodeMark {
   readonly id: Id
   readonly at: Point
   readonly radius: number
-  readonly standing: Standing
+  readonly status: Standing
   /**
    * The position of the label beside a node that is too small to contain it. Undefined if the label is inside or
    * hidden.
    */
   readonly labelAt: Point | undefined
   /** Whether the identifier fits inside the node's circle. */
-  readonly holdsName: boolean
+  readonly hasLabelInside: boolean
   /** Whether the node takes part in the current event. */
   readonly active: boolean
   readonly selected: boolean
@@ -35,33 +35,33 @@ export interface NameMark {
  * and the selected node with its finger targets.
  */
 export function nodeMarks(
-  { ground, layout, visible, painted }: RingScene,
+  { snapshot, layout, visible, usesCanvas }: RingScene,
   selected: Id | undefined,
   inFocus: ReadonlySet<Id>,
   passed: ReadonlySet<Id>,
   fingers: readonly Id[],
   hovered: Id | undefined,
 ): NodeMark[] {
-  const count = ground.ids.length
+  const count = snapshot.ids.length
   const dense = isDense(count)
   const rank = (id: Id) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
   const special = [...new Set([selected, hovered, ...inFocus, ...passed, ...fingers])].filter(
     (id): id is Id => id !== undefined,
   )
-  const drawn = new Set(painted ? special : [...visible.map((i) => ground.ids[i] as Id), ...special])
+  const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as Id), ...special])
   const labels: NameMark[] = []
   const marks = [...drawn]
     .sort((a, b) => rank(a) - rank(b))
     .flatMap((id): NodeMark[] => {
-      const index = indexOf(ground, id)
+      const index = indexOf(snapshot, id)
       if (index === undefined) return []
       const grown = inFocus.has(id) || id === selected
-      const plain = nodeRadius(layout, ground.ids, index)
+      const plain = nodeRadius(layout, snapshot.ids, index)
       const radius = grown ? grownRadius(plain, dense, layout.zoom) : plain
       // Labels grow with the zoom, but do not shrink below their readable size on a small page.
       const zoom = Math.max(1, layout.zoom)
       const holds = holdsName({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
-      const named = grown || id === hovered || (painted && passed.has(id))
+      const named = grown || id === hovered || (usesCanvas && passed.has(id))
       const labelAt =
         !holds && named ? freePlace(layout, id, grownRadius(plain, dense, layout.zoom), labels) : undefined
       return [
@@ -69,9 +69,9 @@ export function nodeMarks(
           id,
           at: pointOf(layout, id),
           radius,
-          standing: ground.standings[index] as Standing,
+          status: snapshot.statuses[index] as Standing,
           labelAt,
-          holdsName: holds,
+          hasLabelInside: holds,
           active: inFocus.has(id),
           selected: id === selected,
         },
@@ -106,8 +106,8 @@ function freePlace(layout: RingLayout, id: Id, radius: number, taken: NameMark[]
 export type NewcomerMark = Pick<NodeMark, 'id' | 'at' | 'radius'> & { readonly nameAt: Point }
 
 /** The node gets the size that it will have after joining. */
-export function newcomerMark({ ground, layout }: RingScene, id: Id): NewcomerMark {
-  const ids = [...ground.ids, id].sort((a, b) => a - b)
+export function newcomerMark({ snapshot, layout }: RingScene, id: Id): NewcomerMark {
+  const ids = [...snapshot.ids, id].sort((a, b) => a - b)
   const radius = nodeRadius(layout, ids, ids.indexOf(id))
   const at = pointOf(layout, id)
   const holds = holdsName(layout, radius, ids.length)
@@ -127,12 +127,12 @@ export function namesBeside({
 }
 
 /** Places the labels of the remaining nodes where there is space. */
-export function nameMarks({ ground, layout, named }: RingScene, nodes: readonly NodeMark[]): NameMark[] {
+export function nameMarks({ snapshot, layout, labeled }: RingScene, nodes: readonly NodeMark[]): NameMark[] {
   const labels = namesBeside({ nodes, names: [] })
-  const dense = isDense(ground.ids.length)
-  return named.flatMap((index) => {
-    const id = ground.ids[index] as Id
-    const radius = grownRadius(nodeRadius(layout, ground.ids, index), dense, layout.zoom)
+  const dense = isDense(snapshot.ids.length)
+  return labeled.flatMap((index) => {
+    const id = snapshot.ids[index] as Id
+    const radius = grownRadius(nodeRadius(layout, snapshot.ids, index), dense, layout.zoom)
     const mark = { id, at: labelPoint(layout, id, radius) }
     return labels.some((label) => collide(label, mark, layout.zoom)) ? [] : [mark]
   })

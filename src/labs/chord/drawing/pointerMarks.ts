@@ -38,14 +38,14 @@ const SHORTEST_POINTER = 12
 export function pointerMarks(
   world: World<ChordState>,
   focus: Focus,
-  { layout, painted, ground }: RingScene,
+  { layout, usesCanvas, snapshot }: RingScene,
   nodes: readonly NodeMark[],
   layers: Layers,
   radiusOf: ReadonlyMap<Id, number>,
   seen: Seen,
 ): PointerMark[] {
   const pointers: PointerMark[] = []
-  const dense = isDense(ground.ids.length)
+  const dense = isDense(snapshot.ids.length)
   const radius = (id: Id) => radiusOf.get(id) ?? 18
   const add = (kind: PointerMark['kind'], tone: PointerMark['tone'], from: Id, to: unknown) => {
     if (typeof to !== 'number' || (to === from && kind === 'predecessor')) return
@@ -71,11 +71,11 @@ export function pointerMarks(
       ...(tone === 'new' && { swing }),
     })
   }
-  for (const { id, active, selected, standing } of nodes) {
+  for (const { id, active, selected, status } of nodes) {
     const shown = active || selected
-    if (standing === 'down' || standing === 'left') continue
+    if (status === 'down' || status === 'left') continue
     const state = world.state(id) as ChordState
-    if (!(shown || (!painted && (layers.pointers || state.successor === id)))) continue
+    if (!(shown || (!usesCanvas && (layers.pointers || state.successor === id)))) continue
     for (const kind of ['successor', 'predecessor'] as const) {
       const change = changeOf(focus, id, kind)
       if (change !== undefined) {

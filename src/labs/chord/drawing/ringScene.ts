@@ -24,7 +24,7 @@ const MARGIN = 40
 
 /** The ring as seen through the camera. It does not depend on the current event. */
 export interface RingScene {
-  readonly ground: RingGround
+  readonly snapshot: RingGround
   /** The ring's layout after the camera's zoom and pan. */
   readonly layout: RingLayout
   /**
@@ -38,9 +38,9 @@ export interface RingScene {
   /** The indexes of the visible nodes. */
   readonly visible: readonly number[]
   /** The indexes of the nodes that have space for a label beside them. */
-  readonly named: readonly number[]
+  readonly labeled: readonly number[]
   /** Whether the static parts of the ring are drawn on a canvas. */
-  readonly painted: boolean
+  readonly usesCanvas: boolean
 }
 
 /** Returns the visible part of a curve, or undefined if none of it is visible. */
@@ -60,7 +60,16 @@ export function ringScene(
   const pieces = box === undefined ? [{ from: 0, to: layout.size }] : piecesIn(zoomed, box)
   const visible = box === undefined ? ids.map((_, i) => i) : indicesOn(pieces, ids, layout.size)
   const named = namedOf(zoomed, ids, visible)
-  return { ground, layout: zoomed, area: box && areaOf(layout), box, pieces, visible, named, painted }
+  return {
+    snapshot: ground,
+    layout: zoomed,
+    area: box && areaOf(layout),
+    box,
+    pieces,
+    visible,
+    labeled: named,
+    usesCanvas: painted,
+  }
 }
 
 function namedOf(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {

@@ -54,6 +54,6 @@ export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
 }
 
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
-export function hasFreeOutside({ scene: { ground, layout }, paths = [] }: RingMarks): boolean {
-  return !isDense(ground.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+export function hasFreeOutside({ scene: { snapshot, layout }, paths = [] }: RingMarks): boolean {
+  return !isDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
 }

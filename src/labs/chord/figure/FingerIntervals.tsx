@@ -76,14 +76,14 @@ export function FingerIntervals({
         <path key={`${to} ${label}`} d={curvePath(curve)} {...target(groups.find((group) => group.to === to))} />
       ))}
       {isOutside &&
-        intervalLabels(layout, rows, highlight, bounds).map(({ text, at, isLit }) => (
+        intervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (
           <text
             key={text}
-            className={`${styles.label} ${isLit ? styles.litLabel : ''}`}
+            className={`${styles.label} ${isHighlighted ? styles.litLabel : ''}`}
             x={at.x}
             y={at.y}
             dy="0.36em"
-            fontSize={Math.max(13, (isLit ? 15 : 13) * zoom)}
+            fontSize={Math.max(13, (isHighlighted ? 15 : 13) * zoom)}
           >
             {text}
           </text>

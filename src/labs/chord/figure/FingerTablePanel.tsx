@@ -35,7 +35,8 @@ export function FingerTablePanel({
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
   const isOwnPage = use(OnSide) === undefined && use(InLayer) === undefined
-  const completion = isOwnPage && !presenting && frame.foretells ? tableCompletionStep(frame, view.table) : undefined
+  const completion =
+    isOwnPage && !presenting && frame.revealsFuture ? tableCompletionStep(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }
   const isExplained =
     !presenting &&

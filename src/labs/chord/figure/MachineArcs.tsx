@@ -50,7 +50,7 @@ export function MachineArcs({
           )
         })}
       </g>
-      {letters.map(({ id, lead: [from, to] }) => (
+      {letters.map(({ id, leaderLine: [from, to] }) => (
         <path key={id} className={styles.lead} d={`M${pair(from)}L${pair(to)}`} />
       ))}
       {letters.map(({ id, machine, at }) => (

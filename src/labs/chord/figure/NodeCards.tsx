@@ -21,20 +21,20 @@ const ROOM = 10
 
 /** Shows a card for each node in the current event, with its successor and predecessor and their changes. */
 export function NodeCards({
-  places,
+  slots,
   world,
   focus,
-  standings,
+  statuses,
   selected,
   size,
   full,
   showsKeys,
   onSelect,
 }: {
-  places: CardPlaces
+  slots: CardPlaces
   world: World<ChordState>
   focus: Focus
-  standings: ReadonlyMap<Id, Standing>
+  statuses: ReadonlyMap<Id, Standing>
   selected: Id | undefined
   size: number
   /** Whether the stage is wide enough for full cards, with arrows and the key range. */
@@ -45,10 +45,10 @@ export function NodeCards({
 }) {
   return (
     <div className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_SIZE_OF_PLAIN_CARDS ? styles.long : ''}`}>
-      {places.map((id, place) => {
+      {slots.map((id, place) => {
         const state = id === undefined ? undefined : world.state(id)
         if (id === undefined || state === undefined) return <Free key={`place ${place}`} />
-        const standing = standings.get(id) ?? 'down'
+        const standing = statuses.get(id) ?? 'down'
         const chosen = id === selected
         const keyCount = showsKeys && full && standing === 'member' ? Object.keys(state.keys).length : 0
         return (
@@ -66,7 +66,7 @@ export function NodeCards({
               {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
                 <small className={styles.keys}>
                   {keyCount === 1 ? 'key' : 'keys'}
-                  <StoredKeys id={id} keys={state.keys} inWords={listOfKeys} focus={focus} />
+                  <StoredKeys id={id} keys={state.keys} formatTooltip={listOfKeys} focus={focus} />
                 </small>
               ) : (
                 <small className={standing === 'member' ? styles.owned : undefined}>

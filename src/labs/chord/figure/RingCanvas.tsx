@@ -27,5 +27,5 @@ export const RingCanvas = memo(function RingCanvas({
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
     paintRing(context, scene, { keys, ownership, pointers }, coloursNow(RING_COLOURS))
   }, [scene, width, height, keys, ownership, pointers, look])
-  return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.ground.ids.length} />
+  return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.snapshot.ids.length} />
 })

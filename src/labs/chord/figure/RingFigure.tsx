@@ -56,7 +56,7 @@ export const RingFigure = memo(function RingFigure({
       <Route route={marks.route} zoom={layout.zoom} />
       <Pointers pointers={marks.pointers} zoom={layout.zoom} />
       {above}
-      {marks.handover && <SlidingKeys handover={marks.handover} layout={layout} />}
+      {marks.keyTransfer && <SlidingKeys handover={marks.keyTransfer} layout={layout} />}
       <FingerLabels fingers={marks.fingers} zoom={layout.zoom} />
       <Names names={marks.names} zoom={layout.zoom} />
       {marks.newcomer && <Newcomer mark={marks.newcomer} zoom={layout.zoom} />}
@@ -66,7 +66,7 @@ export const RingFigure = memo(function RingFigure({
 })
 
 const isAny = () => true
-const isNamed = ({ holdsName, labelAt }: NodeMark) => holdsName || labelAt !== undefined
+const isNamed = ({ hasLabelInside, labelAt }: NodeMark) => hasLabelInside || labelAt !== undefined
 
 const isOutside = ({ kind, tone }: PointerMark) => kind === 'successor' && tone !== 'background'
 const spanText = ({ from, to }: PointerMark) => `${from}-${to}`
@@ -76,7 +76,7 @@ const spanText = ({ from, to }: PointerMark) => `${from}-${to}`
  * equal props while nothing changes.
  */
 const Dial = memo(function Dial({
-  scene: { layout, pieces, painted },
+  scene: { layout, pieces, usesCanvas },
   isInner,
   named,
   pointers,
@@ -98,7 +98,9 @@ const Dial = memo(function Dial({
     : labels
   return (
     <g>
-      {!painted && <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={BAND * zoom} />}
+      {!usesCanvas && (
+        <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={BAND * zoom} />
+      )}
       <path className={styles.ticks} d={path} />
       {shown.map(({ id, at }) => (
         <text key={id} className={styles.tickLabel} x={at.x} y={at.y}>
@@ -130,14 +132,14 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly KeyMark[]; la
   const half = (keys.length > 80 ? 3 : 6.4) * layout.zoom
   return (
     <g className={styles.keys}>
-      {keys.map(({ key, at, sought, bare }) => {
-        const reach = sought ? half * 1.5 : half
-        if (bare) return <Identifier key={key} id={key} at={at} reach={reach / 2} />
+      {keys.map(({ key, at, isLookupTarget, isIdentifierOnly }) => {
+        const reach = isLookupTarget ? half * 1.5 : half
+        if (isIdentifierOnly) return <Identifier key={key} id={key} at={at} reach={reach / 2} />
         return (
           <path
             key={key}
             data-key={key}
-            className={sought ? styles.sought : ''}
+            className={isLookupTarget ? styles.sought : ''}
             d={`M${at.x} ${at.y - reach}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`}
           >
             <title>Key {key}</title>
@@ -298,20 +300,20 @@ function Nodes({ nodes, chosen, zoom }: { nodes: readonly NodeMark[]; chosen: Id
 
 const Node = memo(
   function Node({ node, isChosen, zoom }: { node: NodeMark; isChosen: boolean; zoom: number }) {
-    const { id, at, radius, labelAt, standing, active, selected } = node
-    const labelled = node.holdsName || labelAt !== undefined
+    const { id, at, radius, labelAt, status, active, selected } = node
+    const labelled = node.hasLabelInside || labelAt !== undefined
     const size = labelAt ? 15 * zoom : nameSize(radius, zoom)
     return (
       <g
-        className={`${styles.node} ${styles[standing]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+        className={`${styles.node} ${styles[status]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
         transform={`translate(${at.x} ${at.y})`}
         data-node={id}
-        data-standing={standing}
+        data-standing={status}
       >
         <circle className={styles.target} r={Math.max(radius + 4, 13)} />
         <circle className={styles.disc} r={radius} strokeWidth={(active || selected ? 2.5 : 1.75) * zoom} />
         {isChosen && <circle className={styles.halo} r={radius + 5 * zoom} strokeWidth={2.5 * zoom} />}
-        {standing === 'down' && (
+        {status === 'down' && (
           <path
             className={styles.cross}
             strokeWidth={2.5 * zoom}
@@ -338,10 +340,10 @@ const Node = memo(
     a.node.at.x === b.node.at.x &&
     a.node.at.y === b.node.at.y &&
     a.node.radius === b.node.radius &&
-    a.node.holdsName === b.node.holdsName &&
+    a.node.hasLabelInside === b.node.hasLabelInside &&
     a.node.labelAt?.x === b.node.labelAt?.x &&
     a.node.labelAt?.y === b.node.labelAt?.y &&
-    a.node.standing === b.node.standing &&
+    a.node.status === b.node.status &&
     a.node.active === b.node.active &&
     a.node.selected === b.node.selected,
 )

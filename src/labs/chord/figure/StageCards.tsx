@@ -34,10 +34,10 @@ export function StageCards({
   )
   return (
     <NodeCards
-      places={places}
+      slots={places}
       world={frame as World<ChordState>}
       focus={focus}
-      standings={standingsOf(
+      statuses={standingsOf(
         frame,
         places.filter((id) => id !== undefined),
       )}

@@ -38,8 +38,8 @@ export function paintRing(
   layers: Pick<Layers, 'keys' | 'ownership' | 'pointers'>,
   colours: Colours,
 ): void {
-  const { layout, ground } = scene
-  const apart = meanGap(layout, ground.ids.length)
+  const { layout, snapshot } = scene
+  const apart = meanGap(layout, snapshot.ids.length)
   track(context, layout, colours)
   if (layers.ownership && apart >= FINEST_ARCS) arcs(context, scene, colours)
   if (layers.pointers) pointers(context, scene, colours)
@@ -61,12 +61,12 @@ function canvasAngle({ size }: RingLayout, id: number): number {
   return (id / size) * 2 * Math.PI - Math.PI / 2
 }
 
-function arcs(context: CanvasRenderingContext2D, { ground, layout, visible }: RingScene, colours: Colours) {
+function arcs(context: CanvasRenderingContext2D, { snapshot, layout, visible }: RingScene, colours: Colours) {
   const shown = new Set(visible)
   const paths = [new Path2D(), new Path2D()] as const
   let owners = 0
-  ground.ids.forEach((id, index) => {
-    const from = ownedFrom(ground, index)
+  snapshot.ids.forEach((id, index) => {
+    const from = ownedFrom(snapshot, index)
     if (from === undefined) return
     const path = paths[(++owners % 2) as 0 | 1]
     if (!shown.has(index)) return
@@ -83,8 +83,8 @@ function arcs(context: CanvasRenderingContext2D, { ground, layout, visible }: Ri
   }
 }
 
-function keys(context: CanvasRenderingContext2D, { ground, layout, box }: RingScene, colours: Colours) {
-  const all = keysOf(ground)
+function keys(context: CanvasRenderingContext2D, { snapshot, layout, box }: RingScene, colours: Colours) {
+  const all = keysOf(snapshot)
   const reach = (all.length > 80 ? 3 : 6.4) * layout.zoom
   const path = new Path2D()
   for (const key of all) {
@@ -103,13 +103,13 @@ function keys(context: CanvasRenderingContext2D, { ground, layout, box }: RingSc
   context.stroke(path)
 }
 
-function pointers(context: CanvasRenderingContext2D, { ground, layout, visible }: RingScene, colours: Colours) {
-  const { ids, successors } = ground
+function pointers(context: CanvasRenderingContext2D, { snapshot, layout, visible }: RingScene, colours: Colours) {
+  const { ids, successors } = snapshot
   context.strokeStyle = colours['--line-2']
   context.lineWidth = 1.5 * layout.zoom
   for (const index of visible) {
     const [from, to] = [ids[index] as number, successors[index]]
-    if (to == null || ownedFrom(ground, index) === undefined) continue
+    if (to == null || ownedFrom(snapshot, index) === undefined) continue
     const steps = (to - from + layout.size) % layout.size || layout.size
     if ((steps / layout.size) * 2 * Math.PI * layout.radius < SHORTEST_POINTER) continue
     const r = nodeRadius(layout, ids, index)
@@ -120,9 +120,9 @@ function pointers(context: CanvasRenderingContext2D, { ground, layout, visible }
 /** The node statuses in paint order, so that joining and crashed nodes appear on top. */
 const STANDINGS: readonly Standing[] = ['member', 'left', 'joining', 'down']
 
-function byStanding({ ground, visible }: RingScene): Map<Standing, number[]> {
+function byStanding({ snapshot, visible }: RingScene): Map<Standing, number[]> {
   const groups = new Map<Standing, number[]>(STANDINGS.map((standing) => [standing, []]))
-  for (const index of visible) groups.get(ground.standings[index] as Standing)?.push(index)
+  for (const index of visible) groups.get(snapshot.statuses[index] as Standing)?.push(index)
   return groups
 }
 
@@ -140,12 +140,12 @@ const SPANS: Readonly<Record<Standing, readonly [from: number, to: number]>> = {
 const MANY = 100
 
 function strokes(context: CanvasRenderingContext2D, scene: RingScene, colours: Colours) {
-  const { layout, ground } = scene
+  const { layout, snapshot } = scene
   for (const [standing, indices] of byStanding(scene)) {
     const path = new Path2D()
     const [from, to] = SPANS[standing]
     for (const index of indices) {
-      const { x, y } = polarOf(layout, ground.ids[index] as number)
+      const { x, y } = polarOf(layout, snapshot.ids[index] as number)
       const [near, far] = [layout.radius + from * layout.zoom, layout.radius + to * layout.zoom]
       path.moveTo(layout.centre.x + near * x, layout.centre.y + near * y)
       path.lineTo(layout.centre.x + far * x, layout.centre.y + far * y)
@@ -161,13 +161,13 @@ function strokes(context: CanvasRenderingContext2D, scene: RingScene, colours: C
 }
 
 function dots(context: CanvasRenderingContext2D, scene: RingScene, colours: Colours) {
-  const { layout, ground } = scene
+  const { layout, snapshot } = scene
   for (const [standing, indices] of byStanding(scene)) {
     const discs = new Path2D()
     const crosses = new Path2D()
     for (const index of indices) {
-      const { x, y } = pointOf(layout, ground.ids[index] as number)
-      const r = nodeRadius(layout, ground.ids, index)
+      const { x, y } = pointOf(layout, snapshot.ids[index] as number)
+      const r = nodeRadius(layout, snapshot.ids, index)
       discs.moveTo(x + r, y)
       discs.arc(x, y, r, 0, 2 * Math.PI)
       if (standing !== 'down') continue

@@ -15,7 +15,7 @@ import { type Sized, useStageCamera } from '../../../ui/useStageCamera.ts'
 import { MOST_SVG, type RingScene, ringScene } from '../drawing/ringScene.ts'
 import { groundOf, isSameGround, keysOf, type RingGround } from '../picture/ground.ts'
 
-const EMPTY: RingGround = { ids: [], standings: [], successors: [], predecessors: [], stores: [] }
+const EMPTY: RingGround = { ids: [], statuses: [], successors: [], predecessors: [], stores: [] }
 
 interface Stage {
   readonly frame: Frame<unknown> | undefined
@@ -50,12 +50,12 @@ export function useRingScene(
     subject,
     size,
     layout,
-    closest: movable && layout ? closest(layout, ground.ids.length) : 1,
-    carry,
-    keep: keepRing,
+    maxZoom: movable && layout ? closest(layout, ground.ids.length) : 1,
+    mapToLayout: carry,
+    constrain: keepRing,
     anchor: () =>
       layout && selected !== undefined ? { point: pointOf(layout, selected), place: layout.centre } : undefined,
-    isTaken: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
+    handlesDoubleClick: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
   })
   const scene = useMemo(
     () => layout && size && ringScene(ground, layout, camera, size, painted),

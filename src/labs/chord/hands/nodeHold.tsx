@@ -18,29 +18,29 @@ const LEAST_STEP = 4
 const MOST_MARKED = 200
 
 /** Describes dragging a member along the ring, with a preview of the keys that would move. */
-export function nodeHold({ scene: { ground, layout }, keys }: RingMarks, id: Id): Hold<Id> | undefined {
-  if (ground.standings[indexOf(ground, id) ?? -1] !== 'member') return undefined
+export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: Id): Hold<Id> | undefined {
+  if (snapshot.statuses[indexOf(snapshot, id) ?? -1] !== 'member') return undefined
   const { size, zoom, radius, centre } = layout
   const step = Math.max(1, Math.floor((LEAST_STEP * size) / (2 * Math.PI * radius)))
   return {
     title: `Move node ${id} along the ring`,
     start: id,
-    placeOf: ({ to }) =>
+    targetAt: ({ to }) =>
       Math.abs(distance(to, centre) - radius) > OFF_RING * zoom ? id : Math.round(idAt(layout, to)) % size,
-    beside: (place, side) => (place + side * step + size) % size,
-    prospect(place) {
+    adjacentTarget: (place, side) => (place + side * step + size) % size,
+    preview(place) {
       const tag = <GhostTag at={pointOf(layout, place)} text={String(place)} height={38} zoom={zoom} />
-      if (indexOf(ground, place) !== undefined) {
+      if (indexOf(snapshot, place) !== undefined) {
         const says =
           place === id
             ? say`Move node ${node(id)} along the ring to see which keys would get a new owner.`
             : say`Identifier ${place} is already taken by node ${node(place)}. Two nodes cannot share an identifier.`
-        return { says, actions: [], ghost: tag }
+        return { description: says, actions: [], ghost: tag }
       }
-      const moves = keyMoves(ground, id, place)
+      const moves = keyMoves(snapshot, id, place)
       return {
-        says: moveSentence(id, place, moves),
-        actions: moveActions(ground, id, place),
+        description: moveSentence(id, place, moves),
+        actions: moveActions(snapshot, id, place),
         ghost: (
           <>
             {moves.slice(0, MOST_MARKED).map(({ key }) => (

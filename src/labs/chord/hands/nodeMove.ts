@@ -19,8 +19,8 @@ const LIST = new Intl.ListFormat('en-GB')
  * Chord cannot change an identifier, so the node joins under the new identifier and leaves under the old one. It joins
  * first, while all pointers are correct. This order also lets the only node of a ring move.
  */
-export function moveActions({ ids, standings }: RingGround, id: Id, place: Id): Action[] {
-  const members = ids.filter((_, i) => standings[i] === 'member')
+export function moveActions({ ids, statuses }: RingGround, id: Id, place: Id): Action[] {
+  const members = ids.filter((_, i) => statuses[i] === 'member')
   const before = members.findLast((one) => one < place) ?? members.at(-1) ?? id
   return [
     { do: 'join', node: place, via: before },
@@ -35,8 +35,8 @@ export function moveActions({ ids, standings }: RingGround, id: Id, place: Id): 
  * included.
  */
 export function keyMoves(ground: RingGround, id: Id, place: Id): KeyMove[] {
-  const { ids, standings } = ground
-  const before = ids.filter((_, i) => standings[i] === 'member' || standings[i] === 'joining')
+  const { ids, statuses } = ground
+  const before = ids.filter((_, i) => statuses[i] === 'member' || statuses[i] === 'joining')
   const after = ascending(before.map((one) => (one === id ? place : one)))
   return ascending(keysOf(ground))
     .map((key) => ({ key, from: ownerOf(key, before) as Id, to: ownerOf(key, after) as Id }))

@@ -12,6 +12,6 @@ export function ChordCode() {
 
 /** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */
 function firstProcedure({ frame, listing }: Opened): string {
-  const line = frame.foretells && frame.next ? runningLine(frame.next) : undefined
+  const line = frame.revealsFuture && frame.next ? runningLine(frame.next) : undefined
   return findLine(listing, line ?? '')?.procedure.name ?? 'lookup'
 }

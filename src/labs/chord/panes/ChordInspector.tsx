@@ -51,7 +51,7 @@ function NodePane() {
     return (
       <EmptyInspector
         hint="Click a node to see its state."
-        narrow={<ActionBar config={config} frame={opened.frame} selected={undefined} />}
+        smallScreenActions={<ActionBar config={config} frame={opened.frame} selected={undefined} />}
         fields={(config.successors > 1 ? 6 : 4) + Number(hasKeyRange)}
       />
     )
@@ -64,7 +64,7 @@ function NodePane() {
       tone={toneOfStanding(standing)}
       title={`Node ${id}`}
       actions={nodeButtons(id, world)}
-      narrow={<ActionBar config={config} frame={opened.frame} selected={id} />}
+      smallScreenActions={<ActionBar config={config} frame={opened.frame} selected={id} />}
       below={
         onPhone && (
           <>
@@ -84,7 +84,7 @@ function NodePane() {
         </Field>
       )}
       <Field title="Stored keys" name="keys">
-        <StoredKeys id={id} keys={state.keys} inWords={listOfKeys} focus={focus} />
+        <StoredKeys id={id} keys={state.keys} formatTooltip={listOfKeys} focus={focus} />
       </Field>
     </Inspector>
   )

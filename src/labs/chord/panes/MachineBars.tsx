@@ -37,7 +37,7 @@ export function MachineBars({ world, scenario }: { world: World<ChordState>; sce
               <rect
                 width={(100 * machine.keys) / most}
                 height="12"
-                fill={machine.identity === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${machine.identity})`}
+                fill={machine.colorIndex === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${machine.colorIndex})`}
               />
               <path className={styles.mean} d={`M${(100 * mean) / most} 0V12`} vectorEffect="non-scaling-stroke" />
             </svg>

@@ -48,12 +48,12 @@ export function cardPlaces(
   focus: Focus = focusOf(frame),
 ): CardPlaces {
   const recording = frame.recording as Recording<unknown>
-  const number = Math.floor(recording.placeOf(frame.cursor))
+  const number = Math.floor(recording.timelinePositionOf(frame.cursor))
   const first = number - (number % LOOKED_BACK)
   let owners: CardPlaces = placesFor(0).map(() => undefined)
   const lastPlace = new Map<Id | undefined, number>()
   for (let stop = first; stop < number; stop++) {
-    const earlier = recording.frame(recording.stopAt(stop), frame.foretells)
+    const earlier = recording.frame(recording.stopAt(stop), frame.revealsFuture)
     owners = placed(owners, nodesOf(earlier, chosen), placesFor, lastPlace)
     for (const [place, id] of owners.entries()) lastPlace.set(id, place)
   }

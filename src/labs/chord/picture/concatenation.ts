@@ -20,7 +20,7 @@ export interface Concatenation {
  * @param after the node's successor list after the step.
  */
 export function concatenationAt(focus: Focus, id: Id, after: readonly Id[]): Concatenation | undefined {
-  const step = focus.done
+  const step = focus.lastStep
   const list = step && listIn(step)
   if (step === undefined || list === undefined || step.node !== id) return undefined
   const from = step.from as Id

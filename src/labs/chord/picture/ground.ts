@@ -15,7 +15,7 @@ export type Standing = 'member' | 'joining' | 'down' | 'left'
  */
 export interface RingGround {
   readonly ids: readonly Id[]
-  readonly standings: readonly Standing[]
+  readonly statuses: readonly Standing[]
   readonly successors: readonly (Id | null)[]
   readonly predecessors: readonly (Id | null)[]
   /** The keys that each node stores. */
@@ -35,7 +35,7 @@ export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
   const states = ids.map((id) => world.state(id) as ChordState)
   return {
     ids,
-    standings: ids.map((id) => standingOf(frame, id)),
+    statuses: ids.map((id) => standingOf(frame, id)),
     successors: states.map(({ successor }) => successor),
     predecessors: states.map(({ predecessor }) => predecessor),
     stores: states.map(({ keys }) => keys),
@@ -44,7 +44,7 @@ export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
 
 /** Returns the node that joins in the next step. It is drawn on the ring although it does not exist yet. */
 export function newcomerOf(frame: Frame<unknown>): Id | undefined {
-  const id = frame.foretells ? frame.next?.node : undefined
+  const id = frame.revealsFuture ? frame.next?.node : undefined
   return id != null && frame.status(id) === undefined ? (id as Id) : undefined
 }
 
@@ -57,7 +57,7 @@ export function ascending(ids: readonly Id[]): readonly Id[] {
 export function isSameGround(a: RingGround, b: RingGround): boolean {
   return (
     isSameList(a.ids, b.ids) &&
-    isSameList(a.standings, b.standings) &&
+    isSameList(a.statuses, b.statuses) &&
     isSameList(a.successors, b.successors) &&
     isSameList(a.predecessors, b.predecessors) &&
     isSameList(a.stores, b.stores)
@@ -90,16 +90,16 @@ export function indexOf({ ids }: RingGround, id: Id): number | undefined {
  * Returns the exclusive start of a node's key range, which is its predecessor. Undefined if the node is not live or has
  * no predecessor.
  */
-export function ownedFrom({ predecessors, standings }: RingGround, index: number): Id | undefined {
-  const isUp = standings[index] === 'member' || standings[index] === 'joining'
+export function ownedFrom({ predecessors, statuses }: RingGround, index: number): Id | undefined {
+  const isUp = statuses[index] === 'member' || statuses[index] === 'joining'
   return isUp ? (predecessors[index] ?? undefined) : undefined
 }
 
 /** Returns the distinct keys that live nodes store. */
-export function keysOf({ standings, stores }: RingGround): Id[] {
+export function keysOf({ statuses, stores }: RingGround): Id[] {
   const keys = new Set<Id>()
   stores.forEach((store, i) => {
-    if (standings[i] !== 'member' && standings[i] !== 'joining') return
+    if (statuses[i] !== 'member' && statuses[i] !== 'joining') return
     for (const key in store) keys.add(Number(key))
   })
   return [...keys]

@@ -29,7 +29,7 @@ export interface ShownLookup {
   /** Set if the lookup ended at a node that does not own the key. */
   readonly wrong?: WrongAnswer | undefined
   /** Distinguishes this lookup from an earlier one with the same routing, such as "again, after node 20 crashed". */
-  readonly again?: string
+  readonly repeatNote?: string
 }
 
 /** Lookups of the same key from the same node. The frame's event belongs to one of them. */
@@ -65,7 +65,7 @@ export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Compar
     .map((one, i, [first]) => {
       const shown = shownLookup(frame, one, routingOf(one))
       const isAgain = i === 1 && first !== undefined && routingOf(first) === shown.routing
-      return isAgain ? { ...shown, again: againWords(frame, first, one) } : shown
+      return isAgain ? { ...shown, repeatNote: againWords(frame, first, one) } : shown
     })
   return { key, from, lookups }
 }
@@ -170,9 +170,9 @@ function waitingAt(frame: Frame<unknown>, address: Id): readonly Query[] {
  * Formats a lookup's progress, such as "Fingers: 3 hops", "Successors only: 2 hops so far" or "Fingers: 1 hop, wrong
  * result (node 38 owns key 30)".
  */
-export function lookupText({ routing, hops, state, wrong, again }: ShownLookup): string {
+export function lookupText({ routing, hops, state, wrong, repeatNote }: ShownLookup): string {
   const by = routing === 'finger' ? 'Fingers' : 'Successors only'
-  const how = again === undefined ? by : `${by} ${again}`
+  const how = repeatNote === undefined ? by : `${by} ${repeatNote}`
   if (state === 'failed') return `${how}: failed after ${hopsText(hops)}`
   if (wrong !== undefined) return `${how}: ${hopsText(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
   return `${how}: ${hopsText(hops)}${state === 'found' ? '' : ' so far'}`

@@ -10,8 +10,8 @@ interface Turn {
 
 /** The membership changes in the part of a recording that has been scanned so far. */
 interface Memberships {
-  lookedThrough: number
-  readonly turns: Map<Id, Turn[]>
+  scannedSteps: number
+  readonly changes: Map<Id, Turn[]>
 }
 
 const found = new WeakMap<Recorded<unknown>, Memberships>()
@@ -26,27 +26,27 @@ export function isMember({ recording, cursor }: Frame<unknown>, id: Id): boolean
 }
 
 function membershipsOf(recording: Recorded<unknown>, cursor: number): Memberships {
-  const memberships = found.get(recording) ?? { lookedThrough: 0, turns: new Map<Id, Turn[]>() }
+  const memberships = found.get(recording) ?? { scannedSteps: 0, changes: new Map<Id, Turn[]>() }
   found.set(recording, memberships)
-  const { turns } = memberships
-  while (memberships.lookedThrough < cursor) {
-    const step = recording.step(++memberships.lookedThrough)
+  const { changes } = memberships
+  while (memberships.scannedSteps < cursor) {
+    const step = recording.step(++memberships.scannedSteps)
     if (step?.after === undefined || step.node === null) continue
     const id = step.node as Id
-    const before = turns.get(id)?.at(-1)?.member ?? wasMember(recording, id)
+    const before = changes.get(id)?.at(-1)?.member ?? wasMember(recording, id)
     const { successor, predecessor } = step.after as ChordState
     const knowsBoth = successor === id || (successor !== null && predecessor !== null)
     const member = knowsBoth || (before && successor !== null)
     if (member === before) continue
-    const own = turns.get(id) ?? []
+    const own = changes.get(id) ?? []
     own.push({ step: step.index, member })
-    turns.set(id, own)
+    changes.set(id, own)
   }
   return memberships
 }
 
-function turnBefore({ turns }: Memberships, id: Id, cursor: number): boolean | undefined {
-  return turns.get(id)?.findLast(({ step }) => step <= cursor)?.member
+function turnBefore({ changes }: Memberships, id: Id, cursor: number): boolean | undefined {
+  return changes.get(id)?.findLast(({ step }) => step <= cursor)?.member
 }
 
 /** The nodes of the initial ring are members. */

@@ -39,7 +39,7 @@ export function capsulesOf(
   const drawn = order.map(({ record, look: usual }, i): Unplaced => {
     const message = record.message as MapReduceMessage
     const own = followed && pieceWith(message, followed.word)
-    const look = followed?.isTold && own === undefined ? { ...usual, tone: 'waiting' as const } : usual
+    const look = followed?.isNarrated && own === undefined ? { ...usual, tone: 'waiting' as const } : usual
     const keepsWords = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
     const small = !keepsWords && (crowded || around.layout.scale === 'tiles' || isHeartbeat(message))
     const words = cut(own ?? wordsOf(message), MOST_CHARACTERS)
@@ -120,7 +120,7 @@ function written({ splits, maps, reduces }: JobPicture, layout: JobLayout): Box[
 
 /** Returns the areas of the text on both sides of the shuffle gap, which is narrower than a capsule. */
 function besideShuffle({ maps, reduces }: JobPicture, layout: JobLayout): Box[] {
-  const height = layout.letters.mono
+  const height = layout.fontSizes.mono
   const pairs = maps.flatMap((map) =>
     partitionRows(map, layout).flatMap((row) => {
       const partition = map.partitions?.[row.reducer]
@@ -136,7 +136,7 @@ function besideShuffle({ maps, reduces }: JobPicture, layout: JobLayout): Box[] 
 /** The word that the user follows. While the narration is about this word, other messages are dimmed. */
 export interface FollowedWord {
   readonly word: string
-  readonly isTold: boolean
+  readonly isNarrated: boolean
 }
 
 /** The positions that a capsule may take, as fractions of its path, best first. */

@@ -17,7 +17,7 @@ import { type Title, titlesOf } from './titles.ts'
 
 /** A node in the row above the columns. */
 export interface ChipMark extends ChipPlace {
-  readonly standing: 'up' | 'down'
+  readonly status: 'up' | 'down'
   /** The slowdown factor. 1 means normal speed. */
   readonly slow: number
   readonly active: boolean
@@ -33,7 +33,7 @@ export interface ReplicaMark extends Box {
 
 /** Everything that the job figure draws for one frame. */
 export interface JobDrawing {
-  readonly picture: JobPicture
+  readonly viewModel: JobPicture
   readonly layout: JobLayout
   readonly chips: readonly ChipMark[]
   /** The column headings. */
@@ -65,7 +65,7 @@ export function drawJob(
     const state = world.state(place.address)
     return {
       ...place,
-      standing: world.status(place.address) === 'up' ? 'up' : 'down',
+      status: world.status(place.address) === 'up' ? 'up' : 'down',
       slow: state?.role === 'worker' ? state.slow : 1,
       active: inFocus.has(place.address),
       selected: place.address === selected,
@@ -83,7 +83,7 @@ export function drawJob(
     tile: (kind, index) => tiles?.[kind === 'map' ? 'maps' : 'reduces'].boxOf(index),
   }
   return {
-    picture,
+    viewModel: picture,
     layout,
     chips,
     titles,
@@ -99,13 +99,13 @@ export function drawJob(
  * Places the replicas of each block in a row to the right of its split, with enough space for capsules between them.
  */
 function replicaMarks({ pipelines }: JobPicture, layout: JobLayout): ReplicaMark[] {
-  const { columns, zoom, letters } = layout
+  const { columns, zoom, fontSizes } = layout
   const end = Math.min(columns.reduce.x - 24 * zoom, layout.size.width - layout.margin)
   return pipelines.flatMap(({ split, replicas }) => {
     const row = boxIn(layout, 'map', split)
     if (row === undefined) return []
     const longest = Math.max(...replicas.map(({ worker }) => worker.length))
-    const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * letters.text)
+    const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * fontSizes.text)
     const pitch = Math.min(150 * zoom, (end - row.x - width) / Math.max(1, replicas.length - 1))
     const height = Math.min(row.height, 34 * zoom)
     return replicas.map(({ worker, stored }, i) => ({
@@ -140,7 +140,7 @@ export function placeName(place: Place): string {
  * Returns the keys of the elements to highlight: the endpoints of the delivered message, or the task whose timer fired.
  */
 function activePlaces(focus: Focus, picture: JobPicture): Set<string> {
-  const step = focus.done
+  const step = focus.lastStep
   const active = new Set<string>()
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {
     const message = step.input as Parameters<typeof wayOf>[0]['message']

@@ -43,7 +43,7 @@ export interface JobLayout {
   /** Whether the boxes of the map tasks are large enough to show the emitted pairs. */
   readonly withPairs: boolean
   /** Whether each task is drawn as a row of text, because the stage is narrow and boxes do not fit. */
-  readonly inLines: boolean
+  readonly usesTextRows: boolean
   /** The section that a narrow stage shows. Undefined if all columns are visible. */
   readonly part: Part | undefined
   readonly margin: number
@@ -52,7 +52,7 @@ export interface JobLayout {
   /** Whether the row of nodes is drawn, with the messages that start or end there. */
   readonly hasNodes: boolean
   /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
-  readonly strip: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
+  readonly nodeRow: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
   /** The vertical center of the corridor for messages between the nodes and the column headings. */
   readonly corridorY: number
   readonly headings: { readonly y: number; readonly height: number }
@@ -68,7 +68,7 @@ export interface JobLayout {
   /** The box for a reducer's backup task, below the reducers. */
   readonly backup: Box
   /** The font sizes in pixels. */
-  readonly letters: { readonly text: number; readonly mono: number }
+  readonly fontSizes: { readonly text: number; readonly mono: number }
 }
 
 /** The properties of a job that determine its layout. */
@@ -184,12 +184,13 @@ export function layOut(
       reduces: reduceRow >= (2 + TITLE_LINES) * line,
     },
     withPairs,
-    inLines: narrow && scale === 'tiles' && (bottom - top) / Math.max(shape.maps, shape.reducers, 1) >= LINE * zoom,
+    usesTextRows:
+      narrow && scale === 'tiles' && (bottom - top) / Math.max(shape.maps, shape.reducers, 1) >= LINE * zoom,
     part: narrow ? part : undefined,
     margin,
     right,
     hasNodes,
-    strip,
+    nodeRow: strip,
     corridorY,
     headings,
     titleY: headings.y + headings.height / 2 + smallest * 0.38,
@@ -204,7 +205,7 @@ export function layOut(
       width: columns.reduce.width + 36 * zoom,
       height: 30 * zoom,
     },
-    letters,
+    fontSizes: letters,
   }
 }
 

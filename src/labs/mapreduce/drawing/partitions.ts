@@ -15,10 +15,10 @@ export interface PartitionRow extends Box {
 const MAX_LEAD = 1.6
 
 /** The distance from the left edge of the box to the pairs, which leaves space for the reducer's swatch. */
-export const indentOf = ({ letters }: JobLayout) => letters.mono * 2
+export const indentOf = ({ fontSizes }: JobLayout) => fontSizes.mono * 2
 
 const columnsIn = (layout: JobLayout) =>
-  (layout.columns.partition.width - indentOf(layout) - 4 * layout.zoom) / monoWidth('0', layout.letters.mono)
+  (layout.columns.partition.width - indentOf(layout) - 4 * layout.zoom) / monoWidth('0', layout.fontSizes.mono)
 
 function tokensOf({ pairs, records }: PartitionPicture): Token[] {
   return [...pairs.map(tokenOfPair), ...(records > pairs.length ? [ELLIPSIS] : [])]
@@ -28,7 +28,7 @@ function tokensOf({ pairs, records }: PartitionPicture): Token[] {
 export function partitionRows({ index, partitions = [] }: MapPicture, layout: JobLayout): PartitionRow[] {
   const box = boxIn(layout, 'partition', index)
   if (box === undefined || !layout.detailed.maps) return []
-  const { mono } = layout.letters
+  const { mono } = layout.fontSizes
   const space = box.height - 4 * layout.zoom
   const capacity = Math.floor(space / (mono * LEAD.low))
   const rows = partitions.flatMap((partition, reducer) =>
@@ -64,7 +64,7 @@ export function wordsOfPartition(
   layout: JobLayout,
   followed?: string,
 ): Word[] {
-  const { mono } = layout.letters
+  const { mono } = layout.fontSizes
   const set = (tokens: readonly Token[]) => flow([tokens], columnsIn(layout), row.lines)
   let lines = set(tokensOf(partition))
   if (followed !== undefined && !lines.flat().some(({ pair }) => pair?.[0] === followed)) {

@@ -26,10 +26,10 @@ export interface Rows<T> {
  * @param isWanted selects a row that must be shown. If necessary, it replaces the last visible row.
  */
 function place<T>(all: readonly T[], box: Box, layout: JobLayout, isWanted: (row: T) => boolean): Rows<T> {
-  const { most, lead } = linesIn(box, layout, all.length)
-  const shown = withWanted(all, all.length > most ? Math.max(0, most - 1) : all.length, isWanted)
+  const { maxLines, lineHeight } = linesIn(box, layout, all.length)
+  const shown = withWanted(all, all.length > maxLines ? Math.max(0, maxLines - 1) : all.length, isWanted)
   const pad = padOf(box, layout)
-  const startOf = (line: number) => ({ x: box.x + pad, y: headOf(box, layout) + lead * (line + 1) })
+  const startOf = (line: number) => ({ x: box.x + pad, y: headOf(box, layout) + lineHeight * (line + 1) })
   return {
     rows: shown.map((row, i) => ({ row, ...startOf(i), width: box.width - 2 * pad })),
     more: all.length - shown.length,

@@ -9,10 +9,10 @@ import { partitionRow } from './partitions.ts'
 export interface ShuffleMark {
   readonly map: number
   readonly reducer: number
-  readonly standing: Exclude<PieceStanding, 'none'>
+  readonly status: Exclude<PieceStanding, 'none'>
   readonly curve: Curve
   /** The point where the line ends at the reducer. */
-  readonly hook: Point
+  readonly entryPoint: Point
   /** The stroke width in pixels. It grows with the number of pairs. */
   readonly width: number
 }
@@ -32,9 +32,9 @@ export function shuffleMarks({ maps, reduces }: JobPicture, layout: JobLayout): 
         {
           map,
           reducer: reduce.index,
-          standing,
+          status: standing,
           curve: shuffleCurve(startBox(layout, row, reduce, reduces.length), hook, layout.zoom),
-          hook,
+          entryPoint: hook,
           width: (1.1 + 1.2 * Math.min(2.2, Math.log2(records + 1))) * Math.min(1, layout.zoom),
         },
       ]

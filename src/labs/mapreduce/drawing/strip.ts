@@ -21,23 +21,23 @@ const SQUARE = 14
  * the workers' names do not fit, the workers become squares in as many rows as needed.
  */
 export function placeChips(layout: JobLayout, services: readonly string[], workers: readonly string[]): ChipPlace[] {
-  const { zoom, margin, right, strip } = layout
+  const { zoom, margin, right, nodeRow } = layout
   const widthOf = (name: string) => widthOfName(name.length, zoom)
-  const inTwo = strip.lines === 2
+  const inTwo = nodeRow.lines === 2
   const needed = services.reduce((sum, name) => sum + widthOf(name) + 6 * zoom, 0)
   // On a single line, try giving the workers more and more of the width until their names fit. The other nodes start
   // with two thirds.
   const halves = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
     const end = margin + Math.max((right - margin) * share, Math.min(needed, right - margin))
     const x = inTwo ? margin : end + 12 * zoom
-    const y = inTwo ? strip.y + strip.height + 5 : strip.y
-    const box: Box = { x, y, width: Math.max(0, right - x), height: strip.height }
+    const y = inTwo ? nodeRow.y + nodeRow.height + 5 : nodeRow.y
+    const box: Box = { x, y, width: Math.max(0, right - x), height: nodeRow.height }
     return { end, box, chips: named(workers, box, inTwo, zoom) }
   })
   const found = halves.find(({ chips }) => chips !== undefined) ?? (halves.at(-1) as (typeof halves)[number])
   const placed = spread(services, margin, found.end, widthOf, inTwo ? 'edges' : 'start')
   return [
-    ...placed.map((place) => ({ ...place, y: strip.y, height: strip.height })),
+    ...placed.map((place) => ({ ...place, y: nodeRow.y, height: nodeRow.height })),
     ...(found.chips ?? squares(workers, found.box)),
   ]
 }

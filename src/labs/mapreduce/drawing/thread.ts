@@ -18,14 +18,14 @@ export interface ThreadMark {
   readonly line: string
   readonly width: number
   /** Whether the word has already traveled along this segment. */
-  readonly hasCome: boolean
+  readonly isTraveled: boolean
 }
 
 /** The path of the followed word through the whole job. */
 export interface Thread {
-  readonly marks: readonly ThreadMark[]
+  readonly segments: readonly ThreadMark[]
   /** The boxes that contain the word now or later, keyed by `jobEndpointKey`. All other boxes are dimmed. */
-  readonly places: ReadonlySet<string>
+  readonly boxKeys: ReadonlySet<string>
   readonly reducer: number
 }
 
@@ -54,13 +54,13 @@ export function threadOf(picture: JobPicture, layout: JobLayout, word: string): 
     if (inText.length > 0 || isThere || emitted.length > 0) places.add(`split ${i}`).add(`map ${i}`)
     if (isThere) places.add(`partition ${i}`)
     const line = throughMap(inText, emitted, boxIn(layout, 'map', i), isThere ? row : undefined, layout)
-    if (line !== '') marks.push({ name: `map ${i}`, line, width: thickness(1), hasCome: true })
+    if (line !== '') marks.push({ name: `map ${i}`, line, width: thickness(1), isTraveled: true })
   })
   const box = boxIn(layout, 'reduce', reducer)
   const own = reduces[reducer]
-  if (box === undefined || own === undefined) return { marks, places, reducer }
+  if (box === undefined || own === undefined) return { segments: marks, boxKeys: places, reducer }
   const rowOf = rowsOfReduce(own, layout, word)?.rows.find(({ row }) => row.word === word)
-  const mono = layout.letters.mono
+  const mono = layout.fontSizes.mono
   // The lines arrive stacked below each other, centered on the word's row in the reducer.
   let y = rowOf && rowOf.y - mono * 0.33 - thickness(total) / 2
   counts.forEach((count, i) => {
@@ -73,16 +73,16 @@ export function threadOf(picture: JobPicture, layout: JobLayout, word: string): 
         : { x: rowOf.x - mono * 0.5 + 5 * layout.zoom, y: y + width / 2 }
     if (y !== undefined) y += width
     const line = curvePath(shuffleCurve(row, end, layout.zoom))
-    marks.push({ name: `shuffle ${i}`, line, width, hasCome: own.pieces[i] === 'here' })
+    marks.push({ name: `shuffle ${i}`, line, width, isTraveled: own.pieces[i] === 'here' })
   })
   const file = outputs[reducer]
   const written = file && rowsOfOutput(file, layout, word)?.rows.find(({ row }) => row[0] === word)
   if (rowOf !== undefined && written !== undefined) {
     const start = { x: rowOf.x + rowOf.width + mono * 0.5, y: rowOf.y - mono * 0.33 }
     const line = level(start, { x: written.x - mono * 0.5, y: written.y - mono * 0.33 })
-    marks.push({ name: 'output', line, width: thickness(total), hasCome: true })
+    marks.push({ name: 'output', line, width: thickness(total), isTraveled: true })
   }
-  return { marks, places, reducer }
+  return { segments: marks, boxKeys: places, reducer }
 }
 
 /**
@@ -94,10 +94,10 @@ function throughMap(
   emitted: readonly Word[],
   box: Box | undefined,
   row: Box | undefined,
-  { letters, zoom }: JobLayout,
+  { fontSizes, zoom }: JobLayout,
 ): string {
   if (box === undefined) return ''
-  const under = letters.mono * 0.26
+  const under = fontSizes.mono * 0.26
   return emitted
     .map((pair, i) => {
       const source = inText[Math.min(i, inText.length - 1)]

@@ -11,7 +11,7 @@ import type { Box } from './layout.ts'
 export interface SmallPiece {
   readonly map: number
   readonly reducer: number
-  readonly standing: Exclude<PieceStanding, 'none'>
+  readonly status: Exclude<PieceStanding, 'none'>
   /** Whether this partition is the next message to arrive. */
   readonly isNext: boolean
   readonly curve: Curve
@@ -72,7 +72,7 @@ export function smallJob(picture: JobPicture, frame: Frame<unknown>, width: numb
           {
             map,
             reducer: index,
-            standing,
+            status: standing,
             isNext: flying?.map === map && flying.to === index,
             curve: shuffleCurve(start, hookOf(to, map, maps.length, unit), 0),
           },

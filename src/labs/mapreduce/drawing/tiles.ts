@@ -31,7 +31,7 @@ const MESSAGES = 128
 
 export function tilesOf(picture: JobPicture, layout: JobLayout): Tiles {
   const tiles = inGrids(picture, layout)
-  if (!layout.inLines) return tiles
+  if (!layout.usesTextRows) return tiles
   const { top, bottom, margin, right, part } = layout
   // During the shuffle, leave space for messages in flight to the left of the reducers.
   const x = part === 'shuffle' ? margin + MESSAGES : margin
@@ -62,19 +62,19 @@ function inGrids(picture: JobPicture, layout: JobLayout): Tiles {
   })
   return {
     maps: gridOf(
-      picture.maps.map(({ standing, again, backup }) =>
-        standing === 'running' && (again || backup !== undefined) ? 'again' : simple(standing),
+      picture.maps.map(({ status, again, backup }) =>
+        status === 'running' && (again || backup !== undefined) ? 'again' : simple(status),
       ),
       area('split', 'partition'),
     ),
     reduces: gridOf(
-      picture.reduces.map(({ standing, again, backup }) =>
-        standing !== 'done' && (again || backup !== undefined) ? 'again' : simple(standing),
+      picture.reduces.map(({ status, again, backup }) =>
+        status !== 'done' && (again || backup !== undefined) ? 'again' : simple(status),
       ),
       area('reduce', 'output'),
     ),
-    copied: picture.reduces.map(({ standing, pieces }) => {
-      if (standing === 'done') return 1
+    copied: picture.reduces.map(({ status, pieces }) => {
+      if (status === 'done') return 1
       const wanted = pieces.filter((piece) => piece !== 'none').length
       return wanted === 0 ? 0 : pieces.filter((piece) => piece === 'here').length / picture.maps.length
     }),

@@ -11,16 +11,16 @@ export interface Title extends Box {
 }
 
 /** Returns the font size in pixels. */
-export function titleSize({ zoom, letters }: Pick<JobLayout, 'zoom' | 'letters'>): number {
-  return Math.max(13, Math.min(15 * zoom, letters.text * 1.05))
+export function titleSize({ zoom, fontSizes }: Pick<JobLayout, 'zoom' | 'fontSizes'>): number {
+  return Math.max(13, Math.min(15 * zoom, fontSizes.text * 1.05))
 }
 
 /** A name, the first phase that it covers, and its left edge. */
 type Heading = readonly [name: string, phase: Phase, x: number]
 
 function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
-  const { columns, margin, scale, part, inLines, zoom } = layout
-  if (inLines) return [[{ map: 'Map', shuffle: 'Shuffle', output: 'Output' }[part ?? 'map'], 'input', margin]]
+  const { columns, margin, scale, part, usesTextRows, zoom } = layout
+  if (usesTextRows) return [[{ map: 'Map', shuffle: 'Shuffle', output: 'Output' }[part ?? 'map'], 'input', margin]]
   const reduce = columns.reduce.x
   if (scale === 'tiles')
     return [
@@ -44,11 +44,11 @@ function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): r
 
 /** Lays out the column headings. While the input is being written, its replicas replace the map tasks. */
 export function titlesOf(layout: JobLayout, combiner: boolean, isWriting: boolean, now: Phase): Title[] {
-  const { columns, titleY, zoom, right, inLines } = layout
+  const { columns, titleY, zoom, right, usesTextRows } = layout
   const letter = titleSize(layout)
   const headings = headingsOf(layout, combiner, isWriting)
   const current = headings.findLastIndex(([, phase]) => PHASES.indexOf(phase) <= PHASES.indexOf(now))
-  const end = inLines ? right : columns.output.x + columns.output.width
+  const end = usesTextRows ? right : columns.output.x + columns.output.width
   return headings.map(([name, , x], i) => {
     const next = headings[i + 1]?.[2]
     const band = { x, width: (next === undefined ? end : next + 3 * zoom) - x }

@@ -19,26 +19,26 @@ export interface Word extends Token {
 }
 
 /** Returns the baseline of a box's title. */
-export function headOf(box: Box, { letters }: JobLayout): number {
-  const isLow = box.height < 6 * letters.text
-  return box.y + Math.min(letters.text * (isLow ? 1.2 : 1.45), box.height * 0.5 + letters.text * 0.35)
+export function headOf(box: Box, { fontSizes }: JobLayout): number {
+  const isLow = box.height < 6 * fontSizes.text
+  return box.y + Math.min(fontSizes.text * (isLow ? 1.2 : 1.45), box.height * 0.5 + fontSizes.text * 0.35)
 }
 
 export const padOf = (box: Box, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
 
 /** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
-export function linesIn(box: Box, layout: JobLayout, wanted: number): { most: number; lead: number } {
-  const { mono } = layout.letters
+export function linesIn(box: Box, layout: JobLayout, wanted: number): { maxLines: number; lineHeight: number } {
+  const { mono } = layout.fontSizes
   const space = box.y + box.height - headOf(box, layout) - mono * 0.42
   const most = Math.max(0, Math.floor(space / (mono * LEAD.low) + 0.05))
-  return { most, lead: Math.min(mono * LEAD.high, space / Math.max(1, Math.min(most, wanted))) }
+  return { maxLines: most, lineHeight: Math.min(mono * LEAD.high, space / Math.max(1, Math.min(most, wanted))) }
 }
 
 /** Returns the baseline of a split's footer, which says where the split is stored. */
-export const footOf = (box: Box, { letters }: JobLayout) => box.y + box.height - letters.text * 0.6
+export const footOf = (box: Box, { fontSizes }: JobLayout) => box.y + box.height - fontSizes.text * 0.6
 
 /** Returns the lowest baseline for a split's text that leaves space for the footer. */
-export const lastLineAboveFoot = (box: Box, layout: JobLayout) => footOf(box, layout) - layout.letters.text * 1.2
+export const lastLineAboveFoot = (box: Box, layout: JobLayout) => footOf(box, layout) - layout.fontSizes.text * 1.2
 
 export const showsLocation = ({ hosts }: SplitPicture, { hasNodes }: JobLayout) => hasNodes || hosts.length === 0
 
@@ -49,8 +49,8 @@ const MIN_LINES_ABOVE_FOOT = 5
 export function wordsOfSplit(split: SplitPicture, how: MapFunction, layout: JobLayout): Word[] {
   const box = boxIn(layout, 'split', split.index)
   if (box === undefined) return []
-  const { lead } = linesIn(box, layout, Number.POSITIVE_INFINITY)
-  const aboveFoot = Math.floor((lastLineAboveFoot(box, layout) - headOf(box, layout)) / lead)
+  const { lineHeight } = linesIn(box, layout, Number.POSITIVE_INFINITY)
+  const aboveFoot = Math.floor((lastLineAboveFoot(box, layout) - headOf(box, layout)) / lineHeight)
   const keepsFoot = showsLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
   return placed(tokensOf(split.text, how), box, layout, keepsFoot ? aboveFoot : undefined)
 }
@@ -68,7 +68,7 @@ export function wordsInLine(
   { splits, maps, reduces, outputs, shape }: JobPicture,
   index: number,
   box: Box,
-  { part, letters }: JobLayout,
+  { part, fontSizes }: JobLayout,
 ): Word[] {
   const pairs = (all: readonly Pair[]) =>
     all.map(([key, value], i): Token => {
@@ -88,12 +88,12 @@ export function wordsInLine(
       .filter((row) => valuesOfRow(row).length > 0)
       .map((row): Token => ({ text: `${row.word}→[${valuesOfRow(row).join(', ')}]`, keys: [row.word] }))
   }
-  const x = box.x + monoWidth('m00 ', letters.mono)
-  const lead = letters.mono * LEAD.low
-  const wide = monoFits(box.x + box.width - x, letters.mono)
+  const x = box.x + monoWidth('m00 ', fontSizes.mono)
+  const lead = fontSizes.mono * LEAD.low
+  const wide = monoFits(box.x + box.width - x, fontSizes.mono)
   const most = Math.max(1, Math.floor(box.height / lead))
   const lines = flow([part === 'map' ? ofMap() : ofReduce()], wide, most)
-  return placeWords(lines, { x, y: box.y + lead }, lead, letters.mono)
+  return placeWords(lines, { x, y: box.y + lead }, lead, fontSizes.mono)
 }
 
 /** Gives pixel positions to lines of tokens, whose first baseline starts at `start`. */
@@ -110,14 +110,14 @@ export function placeWords(lines: readonly (readonly Placed[])[], start: Point, 
 }
 
 function placed(lines: readonly (readonly Token[])[], box: Box, layout: JobLayout, maxLines?: number): Word[] {
-  const { mono } = layout.letters
+  const { mono } = layout.fontSizes
   const pad = padOf(box, layout)
   // The same line height in every box keeps the pairs beside the text that they come from.
-  const { most, lead } = linesIn(box, layout, Number.POSITIVE_INFINITY)
+  const { maxLines: most, lineHeight } = linesIn(box, layout, Number.POSITIVE_INFINITY)
   if (most < 1) return []
   const wide = (box.width - 2 * pad) / monoWidth('0', mono)
   const flowed = flow(lines, wide, maxLines ?? most)
-  return placeWords(flowed, { x: box.x + pad, y: headOf(box, layout) + lead }, lead, mono)
+  return placeWords(flowed, { x: box.x + pad, y: headOf(box, layout) + lineHeight }, lineHeight, mono)
 }
 
 const known = new Map<string, readonly (readonly Token[])[]>()

@@ -14,7 +14,7 @@ export function Backups({
   layout: JobLayout
   active: ReadonlySet<string>
 }) {
-  const running = reduces.filter(({ backup, standing }) => backup !== undefined && standing !== 'done')
+  const running = reduces.filter(({ backup, status }) => backup !== undefined && status !== 'done')
   const [first, ...others] = running
   if (first?.backup === undefined) return null
   const { x, y, width, height } = layout.backup
@@ -36,9 +36,9 @@ export function Backups({
         y={y + height / 2}
         dy="0.35em"
         textAnchor="middle"
-        fontSize={layout.letters.text}
+        fontSize={layout.fontSizes.text}
       >
-        {cutUi(words, width - 12, layout.letters.text)}
+        {cutUi(words, width - 12, layout.fontSizes.text)}
       </text>
     </g>
   )

@@ -41,7 +41,7 @@ export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobDraw
       />
       <Strip chips={chips} layout={layout} />
       <Titles layout={layout} titles={titles} />
-      {layout.inLines ? (
+      {layout.usesTextRows ? (
         <LinesFigure drawing={drawing} />
       ) : layout.scale === 'tiles' ? (
         <TilesFigure drawing={drawing} />
@@ -53,27 +53,27 @@ export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobDraw
 })
 
 function Columns({ drawing }: { drawing: JobDrawing }) {
-  const { layout, picture, active, shuffle, replicas } = drawing
-  const reducers = picture.reduces.length
-  const writing = new Set(picture.pipelines.map(({ split }) => split))
-  const followed = useView((view) => view.followed)
-  const follow = useView((view) => view.follow)
+  const { layout, viewModel, active, shuffle, replicas } = drawing
+  const reducers = viewModel.reduces.length
+  const writing = new Set(viewModel.pipelines.map(({ split }) => split))
+  const followed = useView((view) => view.followedWord)
+  const follow = useView((view) => view.followWord)
   const featured = useFeaturedKey()
   const cursor = useSession((session) => session.opened?.cursor)
   const thread = useMemo(
-    () => (followed === undefined ? undefined : threadOf(picture, layout, followed)),
-    [picture, layout, followed],
+    () => (followed === undefined ? undefined : threadOf(viewModel, layout, followed)),
+    [viewModel, layout, followed],
   )
   const trail = useTrail()
   useTouchWords(trail)
   const touched = trail.filter(({ step }) => step === cursor).map(placeTouched)
   const look = (name: string) => {
     if (thread === undefined) return ''
-    if (!thread.places.has(name)) return styles.aside
+    if (!thread.boxKeys.has(name)) return styles.aside
     return `${styles.onThread} ${touched.includes(name) ? styles.now : ''}`
   }
   const isOnThread = (map: number, reducer: number) =>
-    reducer === thread?.reducer && thread.marks.some(({ name }) => name === `shuffle ${map}`)
+    reducer === thread?.reducer && thread.segments.some(({ name }) => name === `shuffle ${map}`)
   return (
     <Followed value={followed}>
       <Featured value={followed === undefined ? featured : undefined}>
@@ -93,17 +93,17 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
               zoom={layout.zoom}
             />
           </g>
-          {picture.splits.map((split) => {
+          {viewModel.splits.map((split) => {
             const name = `split ${split.index}`
             const box = boxIn(layout, 'split', split.index)
             if (box === undefined) return null
             return (
               <g key={split.index} className={look(name)}>
-                <SplitBox split={split} map={picture.shape.map} box={box} layout={layout} active={active.has(name)} />
+                <SplitBox split={split} map={viewModel.shape.map} box={box} layout={layout} active={active.has(name)} />
               </g>
             )
           })}
-          {picture.maps.map((map) => {
+          {viewModel.maps.map((map) => {
             const name = `map ${map.index}`
             const box = boxIn(layout, 'map', map.index)
             const partition = boxIn(layout, 'partition', map.index)
@@ -120,10 +120,10 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
             )
           })}
           <Replicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
-          {picture.reduces.map((reduce) => {
+          {viewModel.reduces.map((reduce) => {
             const box = boxIn(layout, 'reduce', reduce.index)
             const output = boxIn(layout, 'output', reduce.index)
-            const file = picture.outputs[reduce.index]
+            const file = viewModel.outputs[reduce.index]
             if (box === undefined || output === undefined || file === undefined) return null
             const name = `reduce ${reduce.index}`
             return (
@@ -137,8 +137,8 @@ function Columns({ drawing }: { drawing: JobDrawing }) {
               </g>
             )
           })}
-          <Backups reduces={picture.reduces} layout={layout} active={active} />
-          {thread && <ThreadLines thread={thread} />}
+          <Backups reduces={viewModel.reduces} layout={layout} active={active} />
+          {thread && <ThreadLines path={thread} />}
         </g>
       </Featured>
     </Followed>

@@ -8,20 +8,20 @@ export function Lines({
   box,
   from,
   pad,
-  letters,
+  fontSizes,
 }: {
   text: string
   box: Box
   /** The baseline of the box's title. */
   from: number
   pad: number
-  letters: JobLayout['letters']
+  fontSizes: JobLayout['fontSizes']
 }) {
-  const lead = letters.text * 1.3
+  const lead = fontSizes.text * 1.3
   const most = Math.floor((box.y + box.height - from - 4) / lead)
   if (text === '' || most < 1) return null
-  return wrap(text, uiFits(box.width - 2 * pad, letters.text), most).map((line, i) => (
-    <text key={i} className={ink.plain} x={box.x + pad} y={from + lead * (i + 1) + 1} fontSize={letters.text}>
+  return wrap(text, uiFits(box.width - 2 * pad, fontSizes.text), most).map((line, i) => (
+    <text key={i} className={ink.plain} x={box.x + pad} y={from + lead * (i + 1) + 1} fontSize={fontSizes.text}>
       {line}
     </text>
   ))

@@ -5,24 +5,24 @@ import ink from './ink.module.css'
 import { Words } from './Words.tsx'
 
 /** Draws a small job on a phone, with one row of text for each task in the visible section. */
-export function LinesFigure({ drawing: { tiles, layout, picture } }: { drawing: JobDrawing }) {
-  const follow = useView((view) => view.follow)
-  const { part, letters } = layout
+export function LinesFigure({ drawing: { tiles, layout, viewModel } }: { drawing: JobDrawing }) {
+  const follow = useView((view) => view.followWord)
+  const { part, fontSizes } = layout
   const [grid, tasks, letter] =
-    part === 'map' ? [tiles?.maps, picture.maps, 'm'] : [tiles?.reduces, picture.reduces, 'r']
+    part === 'map' ? [tiles?.maps, viewModel.maps, 'm'] : [tiles?.reduces, viewModel.reduces, 'r']
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the rail has the words as buttons, and a field that finds one
     <g onClick={(event) => follow((event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key)}>
-      {tasks.map(({ index, standing }) => {
+      {tasks.map(({ index, status }) => {
         const box = grid?.boxOf(index)
         if (box === undefined) return null
         return (
-          <g key={index} data-task={`${letter}${index}`} data-standing={standing}>
-            <text className={ink.strong} x={box.x} y={box.y + letters.mono * 1.17} fontSize={letters.mono}>
+          <g key={index} data-task={`${letter}${index}`} data-standing={status}>
+            <text className={ink.strong} x={box.x} y={box.y + fontSizes.mono * 1.17} fontSize={fontSizes.mono}>
               {letter}
               {index}
             </text>
-            <Words words={wordsInLine(picture, index, box, layout)} tone={ink.data ?? ''} size={letters.mono} />
+            <Words words={wordsInLine(viewModel, index, box, layout)} tone={ink.data ?? ''} size={fontSizes.mono} />
           </g>
         )
       })}

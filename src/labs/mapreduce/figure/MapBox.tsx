@@ -22,21 +22,21 @@ export function MapBox({
   layout: JobLayout
   active: boolean
 }) {
-  const { letters, zoom, columns } = layout
-  const { standing, again, byBackup, backup, worker } = map
-  const redone = again || byBackup || backup !== undefined || (map.lost.length > 0 && standing !== 'done')
-  const look = standing === 'planned' || standing === 'waiting' ? styles.pale : redone ? styles.again : ''
+  const { fontSizes, zoom, columns } = layout
+  const { status, again, byBackup, backup, worker } = map
+  const redone = again || byBackup || backup !== undefined || (map.lost.length > 0 && status !== 'done')
+  const look = status === 'planned' || status === 'waiting' ? styles.pale : redone ? styles.again : ''
   const pad = padOf(box, layout)
   const lines = linesOf(map)
   if (layout.withPairs)
     return (
       <WideBox map={map} lines={lines} box={box} layout={layout} look={`${look} ${active ? styles.activeBox : ''}`} />
     )
-  const roomFor = Math.max(1, Math.floor((box.height - 8 * zoom) / (letters.text * 1.25)))
+  const roomFor = Math.max(1, Math.floor((box.height - 8 * zoom) / (fontSizes.text * 1.25)))
   const shown = lines.slice(0, Math.max(0, roomFor - 1))
-  const idSize = letters.text
+  const idSize = fontSizes.text
   const lead = Math.min(25 * zoom, (box.height - idSize - 12 * zoom) / Math.max(1, shown.length))
-  const inline = shown.length === 0 && worker !== undefined && standing !== 'waiting'
+  const inline = shown.length === 0 && worker !== undefined && status !== 'waiting'
   const fullName = `Map task ${map.index}`
   const fits = fullName.length + (inline ? worker.length + 1 : 0) <= uiFits(box.width - 2 * pad, idSize)
   const first =
@@ -46,7 +46,7 @@ export function MapBox({
     <g
       className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
       data-task={`m${map.index}`}
-      data-standing={standing}
+      data-standing={status}
       data-node={worker}
     >
       <rect
@@ -60,14 +60,14 @@ export function MapBox({
       <text x={box.x + pad} y={first} fontSize={idSize}>
         <tspan className={look === styles.pale ? ink.faint : ink.strong}>{fits ? fullName : `Map ${map.index}`}</tspan>
         {inline && (
-          <tspan className={ink.plain} dx={5} fontSize={letters.text}>
+          <tspan className={ink.plain} dx={5} fontSize={fontSizes.text}>
             {worker}
           </tspan>
         )}
       </text>
       {shown.map(({ text, tone }, i) => (
-        <text key={i} className={ink[tone]} x={box.x + pad} y={first + lead * (i + 1)} fontSize={letters.text}>
-          {cutUi(text, box.width - pad, letters.text)}
+        <text key={i} className={ink[tone]} x={box.x + pad} y={first + lead * (i + 1)} fontSize={fontSizes.text}>
+          {cutUi(text, box.width - pad, fontSizes.text)}
         </text>
       ))}
       <Arrow from={box.x + box.width + 1} to={columns.partition.x - 4} y={middle} pale={map.partitions === undefined} />
@@ -89,18 +89,18 @@ function WideBox({
   layout: JobLayout
   look: string
 }) {
-  const { letters, zoom } = layout
-  const { index, standing, worker, lineOf } = map
+  const { fontSizes, zoom } = layout
+  const { index, status, worker, lineOf } = map
   const [pad, head] = [padOf(box, layout), headOf(box, layout)]
   const [first, second] = lines
-  const isPale = standing === 'planned' || standing === 'waiting'
+  const isPale = status === 'planned' || status === 'waiting'
   const fits = (...texts: readonly (string | undefined)[]) =>
-    textWidth([`Map task ${index}`, ...texts].join(' '), letters.text) * 0.95 <= box.width - 2 * pad
+    textWidth([`Map task ${index}`, ...texts].join(' '), fontSizes.text) * 0.95 <= box.width - 2 * pad
   const canAddOn = first?.text === worker && fits(`on ${worker}`, second?.text)
   return (
-    <g className={`${styles.task} ${look}`} data-task={`m${index}`} data-standing={standing} data-node={worker}>
+    <g className={`${styles.task} ${look}`} data-task={`m${index}`} data-standing={status} data-node={worker}>
       <rect className={styles.frame} {...box} rx={Math.min(10 * zoom, box.height / 4)} />
-      <text x={box.x + pad} y={head} fontSize={letters.text}>
+      <text x={box.x + pad} y={head} fontSize={fontSizes.text}>
         <tspan className={isPale ? ink.faint : ink.strong}>Map task {index}</tspan>
         {first && (
           <tspan className={ink[first.tone]} dx={6}>
@@ -114,14 +114,14 @@ function WideBox({
           x={box.x + box.width - pad}
           y={head}
           textAnchor="end"
-          fontSize={letters.text}
+          fontSize={fontSizes.text}
         >
           {second.text}
         </text>
       )}
-      <Words words={wordsOfMap(map, layout)} tone={ink.data ?? ''} size={letters.mono} />
+      <Words words={wordsOfMap(map, layout)} tone={ink.data ?? ''} size={fontSizes.mono} />
       {lineOf !== undefined && (
-        <Lines text={`Map task ${lineOf} reads this text.`} box={box} from={head} pad={pad} letters={letters} />
+        <Lines text={`Map task ${lineOf} reads this text.`} box={box} from={head} pad={pad} fontSizes={fontSizes} />
       )}
       <Arrow
         from={box.x + box.width}
@@ -139,21 +139,21 @@ interface Line {
 }
 
 /** Returns the status lines of a task, most important first. */
-function linesOf({ standing, worker, down, lost, again, backup, byBackup, doing, pairs }: MapPicture): Line[] {
-  if (standing === 'planned') return []
+function linesOf({ status, worker, down, lost, again, backup, byBackup, activity, pairs }: MapPicture): Line[] {
+  if (status === 'planned') return []
   const lines: Line[] = []
   if (down) {
     lines.push({ text: `${worker} ✕`, tone: 'struck' })
-    return standing === 'done' ? [...lines, { text: 'lost', tone: 'faint' }] : lines
+    return status === 'done' ? [...lines, { text: 'lost', tone: 'faint' }] : lines
   }
   const failed = lost.at(-1)
   if (failed !== undefined) lines.push({ text: `${failed} ✕`, tone: 'struck' })
-  if (standing === 'waiting') return [...lines, { text: 'waiting', tone: 'faint' }]
+  if (status === 'waiting') return [...lines, { text: 'waiting', tone: 'faint' }]
   if (failed !== undefined) return [...lines, { text: `${again ? 'now ' : ''}${worker}`, tone: 'greenInk' }]
   lines.push({ text: `${worker}`, tone: byBackup ? 'greenInk' : 'plain' })
   if (byBackup) lines.push({ text: 'backup', tone: 'greenInk' })
   else if (backup !== undefined) lines.push({ text: `backup ${backup}`, tone: 'greenInk' })
-  else if (doing !== undefined && pairs === undefined) lines.push({ text: doing, tone: 'plain' })
+  else if (activity !== undefined && pairs === undefined) lines.push({ text: activity, tone: 'plain' })
   else if (pairs !== undefined) lines.push({ text: counted(pairs, 'pair'), tone: 'plain' })
   return lines
 }

@@ -6,7 +6,7 @@ import ink from './ink.module.css'
 export function MoreKeys({ rows: { more, moreAt }, layout }: { rows: Rows<unknown>; layout: JobLayout }) {
   if (more === 0) return null
   return (
-    <text className={ink.faint} {...moreAt} fontSize={layout.letters.text}>
+    <text className={ink.faint} {...moreAt} fontSize={layout.fontSizes.text}>
       … {more.toLocaleString('en')} more
     </text>
   )

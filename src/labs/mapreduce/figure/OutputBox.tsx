@@ -27,22 +27,22 @@ export function OutputBox({
   layout: JobLayout
   active: boolean
 }) {
-  const { letters, zoom, detailed } = layout
-  const { standing, index, pairs } = output
-  const stored = standing === 'stored'
+  const { fontSizes, zoom, detailed } = layout
+  const { status, index, pairs } = output
+  const stored = status === 'stored'
   const pad = padOf(box, layout)
   const head = headOf(box, layout)
   const look = stored ? '' : styles.pale
   return (
-    <g data-output={index} data-standing={standing}>
+    <g data-output={index} data-standing={status}>
       <CutCorner box={box} zoom={zoom} className={`${look} ${active ? styles.activeBox : ''}`} />
-      <text className={stored ? ink.strong : ink.faint} x={box.x + pad} y={head} fontSize={letters.text}>
+      <text className={stored ? ink.strong : ink.faint} x={box.x + pad} y={head} fontSize={fontSizes.text}>
         File {index}
       </text>
-      {!stored && <Lines text={WORDS[standing]} box={box} from={head} pad={pad} letters={letters} />}
+      {!stored && <Lines text={WORDS[status]} box={box} from={head} pad={pad} fontSizes={fontSizes} />}
       {stored && detailed.reduces && <Pairs output={output} layout={layout} />}
       {stored && !detailed.reduces && (
-        <Lines text={summaryOf(pairs)} box={box} from={head} pad={pad} letters={letters} />
+        <Lines text={summaryOf(pairs)} box={box} from={head} pad={pad} fontSizes={fontSizes} />
       )}
     </g>
   )
@@ -57,7 +57,7 @@ function Pairs({ output, layout }: { output: OutputPicture; layout: JobLayout })
   const placed = rowsOfOutput(output, layout, useContext(Followed))
   if (placed === undefined) return null
   const { rows } = placed
-  const { mono } = layout.letters
+  const { mono } = layout.fontSizes
   return (
     <>
       {rows.map(({ row: [word, count], x, y, width }) => {
@@ -66,7 +66,7 @@ function Pairs({ output, layout }: { output: OutputPicture; layout: JobLayout })
           Math.max(monoFits(width * 0.6, mono), monoFits(width, mono) - word.length - 1),
         )
         return (
-          <Followable key={word} keys={[word]} lit={litRow({ x, y, width }, mono)}>
+          <Followable key={word} keys={[word]} highlightBox={litRow({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
               {cut(word, monoFits(width - monoWidth(number, mono) - 6, mono))}
             </text>

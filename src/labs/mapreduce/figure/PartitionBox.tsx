@@ -49,7 +49,7 @@ export function PartitionBox({
 
 function Rows({ map, layout, active }: { map: MapPicture; layout: JobLayout; active: ReadonlySet<string> }) {
   const followed = useContext(Followed)
-  const { mono } = layout.letters
+  const { mono } = layout.fontSizes
   const side = mono * 0.9
   return partitionRows(map, layout).map((row) => {
     const { reducer, lines, x, y, width, height } = row
@@ -83,7 +83,7 @@ function Counts({
   layout: JobLayout
   reducers: number
 }) {
-  const { zoom, letters } = layout
+  const { zoom, fontSizes } = layout
   const cell = (box.width - 12 * zoom) / reducers
   const beside = cell >= 40 * zoom
   const under = !beside && box.height >= 36 * zoom
@@ -92,7 +92,7 @@ function Counts({
   return partitions.map(({ records }, reducer) => {
     const x = box.x + 6 * zoom + reducer * cell
     const text = records > 9999 ? `${Math.round(records / 1000)}k` : String(records)
-    const fits = text.length * letters.text * 0.58 <= (beside ? cell - side - 6 : cell)
+    const fits = text.length * fontSizes.text * 0.58 <= (beside ? cell - side - 6 : cell)
     return (
       <g key={reducer}>
         <Swatch
@@ -106,7 +106,7 @@ function Counts({
           <text
             className={ink.plain}
             x={beside ? x + side + 5 * zoom : x + cell / 2}
-            y={under ? middle + letters.text * 0.95 : middle}
+            y={under ? middle + fontSizes.text * 0.95 : middle}
             dy={under ? 0 : '0.35em'}
             textAnchor={beside ? 'start' : 'middle'}
             fontSize={13 * Math.max(1, zoom)}

@@ -21,12 +21,12 @@ export function ReduceBox({
   layout: JobLayout
   active: boolean
 }) {
-  const { letters, zoom, columns, detailed } = layout
-  const { standing, again, byBackup, lost, worker, down } = reduce
+  const { fontSizes, zoom, columns, detailed } = layout
+  const { status: standing, again, byBackup, lost, worker, down } = reduce
   const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')
   const look = standing === 'planned' || standing === 'waiting' ? styles.pale : redone ? styles.again : ''
   const pad = padOf(box, layout)
-  const side = Math.min(letters.text, box.height * 0.4)
+  const side = Math.min(fontSizes.text, box.height * 0.4)
   const head = headOf(box, layout)
   const pale = look === styles.pale
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
@@ -35,7 +35,7 @@ export function ReduceBox({
   const right = box.x + box.width - pad
   const title = `Reducer ${reduce.index}`
   const status = isLost ? `${worker} ✕` : statusOf(reduce, layout.hasNodes)
-  const spare = right - titleX - textWidth(`${title} ${status}`.trim(), letters.text)
+  const spare = right - titleX - textWidth(`${title} ${status}`.trim(), fontSizes.text)
   return (
     <g
       className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
@@ -52,21 +52,21 @@ export function ReduceBox({
         rx={Math.min(10 * zoom, box.height / 4)}
       />
       <Swatch reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
-      <text x={titleX} y={head} fontSize={letters.text}>
+      <text x={titleX} y={head} fontSize={fontSizes.text}>
         <tspan className={pale ? ink.faint : ink.strong}>{title}</tspan>
         <tspan className={isLost ? ink.struck : redone ? ink.greenInk : ink.plain} dx={5}>
           {status}
         </tspan>
       </text>
-      {textWidth(reduce.keys, letters.text) * 0.9 <= spare && (
-        <text className={ink.faint} x={right} y={head} textAnchor="end" fontSize={letters.text}>
+      {textWidth(reduce.keys, fontSizes.text) * 0.9 <= spare && (
+        <text className={ink.faint} x={right} y={head} textAnchor="end" fontSize={fontSizes.text}>
           {reduce.keys}
         </text>
       )}
       {detailed.reduces ? (
         <ReduceRows reduce={reduce} layout={layout} />
       ) : (
-        <Lines text={summaryOf(reduce)} box={box} from={head} pad={pad} letters={letters} />
+        <Lines text={summaryOf(reduce)} box={box} from={head} pad={pad} fontSizes={fontSizes} />
       )}
       <Arrow
         from={box.x + box.width}
@@ -89,9 +89,9 @@ function statusOf({ worker, lost, byBackup }: ReducePicture, hasNodes: boolean):
 }
 
 /** Returns the text for a small box: the fetch progress at first, and later the words with their counts. */
-function summaryOf({ standing, pieces, rows }: ReducePicture): string {
-  if (standing === 'planned' || standing === 'waiting') return ''
-  if (standing === 'copying') {
+function summaryOf({ status, pieces, rows }: ReducePicture): string {
+  if (status === 'planned' || status === 'waiting') return ''
+  if (status === 'copying') {
     const wanted = pieces.filter((piece) => piece !== 'none').length
     return `fetched ${pieces.filter((piece) => piece === 'here').length} of ${wanted}`
   }

@@ -15,7 +15,7 @@ export function ReduceRows({ reduce, layout }: { reduce: ReducePicture; layout: 
   const featured = useContext(Featured)
   const placed = rowsOfReduce(reduce, layout, followed ?? featured)
   if (placed === undefined) return null
-  const { mono } = layout.letters
+  const { mono } = layout.fontSizes
   const cell = monoWidth('0', mono)
   const groups = formatGroups(
     placed.rows.map(({ row }) => row),
@@ -30,7 +30,7 @@ export function ReduceRows({ reduce, layout }: { reduce: ReducePicture; layout: 
         const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
         const area = litRow(place, mono)
         return (
-          <Followable key={i} keys={[row.word]} lit={area}>
+          <Followable key={i} keys={[row.word]} highlightBox={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
               {isHighlighted && followed === undefined && (
                 <>

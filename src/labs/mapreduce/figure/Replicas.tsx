@@ -15,7 +15,7 @@ export function Replicas({
   /** Returns the CSS class for the replicas of a split's block while a word is followed. */
   look: (split: number) => string | undefined
 }) {
-  const { letters, zoom } = layout
+  const { fontSizes, zoom } = layout
   return (
     <g>
       {marks.map((mark, i) => {
@@ -39,7 +39,7 @@ export function Replicas({
               y={y + height / 2}
               dy="0.35em"
               textAnchor="middle"
-              fontSize={letters.text}
+              fontSize={fontSizes.text}
             >
               {worker}
             </text>

@@ -10,18 +10,18 @@ const TONES = { here: styles.here, asked: styles.asked, coming: styles.coming } 
 export const Shuffle = memo(function Shuffle({ marks, zoom }: { marks: readonly ShuffleMark[]; zoom: number }) {
   return (
     <g className={styles.shuffle}>
-      {marks.map(({ map, reducer, standing, curve, hook, width }) => (
+      {marks.map(({ map, reducer, status, curve, entryPoint, width }) => (
         <g
           key={`${map} ${reducer}`}
-          className={`${TONES[standing]} ${styles[`identity${lookOf(reducer)}`]}`}
+          className={`${TONES[status]} ${styles[`identity${lookOf(reducer)}`]}`}
           data-piece={`${map} ${reducer}`}
-          data-standing={standing}
+          data-standing={status}
         >
           <path
-            d={curvePath({ ...curve, to: { x: hook.x - 4 * zoom, y: hook.y } })}
-            strokeWidth={standing === 'here' ? width : 1.5 * Math.min(1, zoom)}
+            d={curvePath({ ...curve, to: { x: entryPoint.x - 4 * zoom, y: entryPoint.y } })}
+            strokeWidth={status === 'here' ? width : 1.5 * Math.min(1, zoom)}
           />
-          <circle cx={hook.x - 4 * zoom} cy={hook.y} r={3.5 * zoom} />
+          <circle cx={entryPoint.x - 4 * zoom} cy={entryPoint.y} r={3.5 * zoom} />
         </g>
       ))}
     </g>

@@ -22,7 +22,7 @@ export function SplitBox({
   layout: JobLayout
   active: boolean
 }) {
-  const { letters, zoom, columns } = layout
+  const { fontSizes, zoom, columns } = layout
   const { index, hosts } = split
   const stored = hosts.length > 0
   const pad = padOf(box, layout)
@@ -31,15 +31,15 @@ export function SplitBox({
   const foot = footOf(box, layout)
   const hasLocation = showsLocation(split, layout)
   const hasFoot =
-    hasLocation && (words.at(-1)?.y ?? head) <= lastLineAboveFoot(box, layout) && box.height >= 7 * letters.text
+    hasLocation && (words.at(-1)?.y ?? head) <= lastLineAboveFoot(box, layout) && box.height >= 7 * fontSizes.text
   const isInTitle = hasLocation && !hasFoot
-  const numberWidth = isInTitle ? String(index).length * letters.text * 0.62 + 12 * zoom : 0
-  const location = cutUi(whereText(split), box.width - pad - numberWidth, letters.text)
+  const numberWidth = isInTitle ? String(index).length * fontSizes.text * 0.62 + 12 * zoom : 0
+  const location = cutUi(whereText(split), box.width - pad - numberWidth, fontSizes.text)
   const middle = box.y + box.height / 2
   return (
     <g data-split={index} data-stored={stored}>
       <CutCorner box={box} zoom={zoom} className={`${stored ? '' : styles.pale} ${active ? styles.activeBox : ''}`} />
-      <text x={box.x + pad} y={head} fontSize={letters.text}>
+      <text x={box.x + pad} y={head} fontSize={fontSizes.text}>
         <tspan className={stored ? ink.strong : ink.faint}>{isInTitle ? index : `Split ${index}`}</tspan>
         {hasLocation && (
           <tspan className={stored ? ink.plain : ink.faint} {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}>
@@ -47,7 +47,7 @@ export function SplitBox({
           </tspan>
         )}
       </text>
-      <Words words={words} tone={stored ? (ink.data ?? '') : (ink.dataPale ?? '')} size={letters.mono} />
+      <Words words={words} tone={stored ? (ink.data ?? '') : (ink.dataPale ?? '')} size={fontSizes.mono} />
       <Arrow from={box.x + box.width} to={columns.map.x - 2} y={middle} pale={!stored} />
     </g>
   )

@@ -16,14 +16,14 @@ export const Strip = memo(function Strip({ chips, layout }: { chips: readonly Ch
 })
 
 function Chip({ chip, zoom }: { chip: ChipMark; zoom: number }) {
-  const { address, label, x, y, width, height, standing, slow, active, selected } = chip
-  const look = [styles.chip, styles[standing], active && styles.active, selected && styles.selected]
+  const { address, label, x, y, width, height, status, slow, active, selected } = chip
+  const look = [styles.chip, styles[status], active && styles.active, selected && styles.selected]
   const round = Math.min(8 * zoom, height / 3)
   return (
     <g
       className={look.filter(Boolean).join(' ')}
       data-node={address}
-      data-standing={standing}
+      data-standing={status}
       transform={`translate(${x} ${y})`}
     >
       <title>{slow === 1 ? address : `${address}, ${slow} times slower`}</title>

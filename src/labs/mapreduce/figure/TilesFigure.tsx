@@ -5,12 +5,12 @@ import { identityFill } from './shapes.tsx'
 import styles from './TilesFigure.module.css'
 
 /** Draws a job that has too many tasks for boxes, with one tile per task and the number of tasks in each state. */
-export function TilesFigure({ drawing: { tiles, layout, picture } }: { drawing: JobDrawing }) {
+export function TilesFigure({ drawing: { tiles, layout, viewModel } }: { drawing: JobDrawing }) {
   if (tiles === undefined) return null
   const { maps, reduces, copied } = tiles
   const y = layout.top + 12 * layout.zoom
   const size = Math.max(13, 14 * layout.zoom)
-  const fetched = picture.reduces.reduce(
+  const fetched = viewModel.reduces.reduce(
     (sum, { pieces }) => sum + pieces.filter((piece) => piece === 'here').length,
     0,
   )
@@ -23,7 +23,7 @@ export function TilesFigure({ drawing: { tiles, layout, picture } }: { drawing: 
         {wordsOf(reduces)}
       </text>
       <Grid grid={maps} />
-      <Names grid={maps} count={picture.maps.length} letter="m" />
+      <Names grid={maps} count={viewModel.maps.length} letter="m" />
       <g data-tiles="reduce">
         {copied.map((share, i) => {
           const box = reduces.boxOf(i)
@@ -41,7 +41,7 @@ export function TilesFigure({ drawing: { tiles, layout, picture } }: { drawing: 
           )
         })}
         <Grid grid={reduces} outline />
-        <Names grid={reduces} count={picture.reduces.length} letter="r" />
+        <Names grid={reduces} count={viewModel.reduces.length} letter="r" />
       </g>
       {fetched > 0 && (
         <text

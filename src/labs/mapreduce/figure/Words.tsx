@@ -25,7 +25,7 @@ export function Words({ words, tone, size }: { words: readonly Word[]; tone: str
 export function OneWord({ word, tone, size }: { word: Word; tone: string; size: number }) {
   const { text, keys, pair, x, y, width } = word
   return (
-    <Followable keys={keys} lit={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}>
+    <Followable keys={keys} highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}>
       <CodeText text={text} className={pair ? ink.faintMono : tone} x={x} y={y} size={size}>
         {pair && <PairSpans pair={pair} />}
       </CodeText>
@@ -38,12 +38,12 @@ export function OneWord({ word, tone, size }: { word: Word; tone: string; size: 
  */
 export function Followable({
   keys,
-  lit,
+  highlightBox,
   children,
 }: {
   keys: Token['keys']
   /** The rectangle of the highlight behind the content. */
-  lit: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
+  highlightBox: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
   children: React.ReactNode
 }) {
   const isLit = useIsFollowed(keys)
@@ -56,7 +56,7 @@ export function Followable({
       data-lit={isLit || undefined}
     >
       {(isLit || isFeatured) && (
-        <rect className={isLit ? ink.lit : ink.featured} {...lit} rx={Math.min(5, lit.height / 4)} />
+        <rect className={isLit ? ink.lit : ink.featured} {...highlightBox} rx={Math.min(5, highlightBox.height / 4)} />
       )}
       {children}
     </g>

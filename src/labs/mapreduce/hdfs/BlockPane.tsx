@@ -42,7 +42,7 @@ export function BlockPane() {
       <Inspector
         address={chosen}
         tone={world.status(chosen) === 'up' ? 'plain' : 'down'}
-        words={datanodeWords(String(chosen), world, picture)}
+        statusText={datanodeWords(String(chosen), world, picture)}
         actions={menuOf(String(chosen), world, picture)}
       />
     )
@@ -81,11 +81,11 @@ function Block({
   picture: HdfsPicture
   namenode: NamenodeState
 }) {
-  const { id, file, bytes, places } = block
-  const live = places.filter(({ standing }) => standing === 'live').length
-  const isOnNone = places.length === 0
+  const { id, file, bytes, locations } = block
+  const live = locations.filter(({ status }) => status === 'live').length
+  const isOnNone = locations.length === 0
   const primary = holderOf(namenode, id)
-  const isComing = places.some(({ standing }) => standing === 'coming') && bytes !== undefined
+  const isComing = locations.some(({ status }) => status === 'coming') && bytes !== undefined
   return (
     <>
       <header className={styles.head}>
@@ -102,15 +102,15 @@ function Block({
         <Field title="Replicas" name="copies">
           {isComing ? <Diff before={live} after={live + 1} /> : <b>{live}</b>}
           <span className={styles.wanted}>
-            of {picture.wanted}
+            of {picture.targetReplicas}
             {isComing && ', once copied'}
           </span>
         </Field>
         <Field title="Locations" name="places" wraps>
-          {places.map(({ datanode, standing }) => (
+          {locations.map(({ datanode, status }) => (
             <span key={datanode} className={styles.place} data-copy={datanode}>
-              <NodeId address={datanode} tone={TONES[standing]} />
-              {standing !== 'dead' && reasons.get(datanode)}
+              <NodeId address={datanode} tone={TONES[status]} />
+              {status !== 'dead' && reasons.get(datanode)}
             </span>
           ))}
           {isOnNone && <span className={styles.wanted}>none yet</span>}

@@ -21,7 +21,7 @@ import { seatingOf } from './picture/seating.ts'
 
 /** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
 export function HdfsStage({ opened }: { opened: Opened }) {
-  const { frame, scenario, recording, recordingOn } = opened
+  const { frame, scenario, recording, isRecording } = opened
   const config = scenario.config as MapReduceConfig
   const presenting = useView((view) => view.presenting)
   const chosen = useView((view) => view.selected)
@@ -42,8 +42,8 @@ export function HdfsStage({ opened }: { opened: Opened }) {
   // Presenter mode reserves a slot for every block, so that nothing jumps between steps. Otherwise the current blocks
   // use all the space.
   const seating = useMemo(
-    () => (presenting && !recordingOn ? seatingOf(recording, config) : undefined),
-    [presenting, recordingOn, recording, config],
+    () => (presenting && !isRecording ? seatingOf(recording, config) : undefined),
+    [presenting, isRecording, recording, config],
   )
   const drawing = useMemo(() => {
     if (size === undefined) return undefined
@@ -61,7 +61,7 @@ export function HdfsStage({ opened }: { opened: Opened }) {
       selected={chosen}
       menuTitle={String}
       menuOf={(id) => menuOf(String(id), world, picture)}
-      still={
+      staticLayer={
         drawing && (
           <HdfsFigure
             drawing={drawing}
@@ -72,9 +72,9 @@ export function HdfsStage({ opened }: { opened: Opened }) {
       }
       messages={drawing?.messages ?? []}
       zoom={zoom}
-      twin={layers.table && <HdfsTable picture={picture} />}
+      tableView={layers.table && <HdfsTable picture={picture} />}
       layers={viewMenu}
-      actionsStay={!hasJob}
+      showActionsOnPhone={!hasJob}
       actions={<Actions world={world} selected={chosen} />}
     />
   )

@@ -37,7 +37,7 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
         {racks.flatMap(({ name: rack, datanodes }) =>
           datanodes.map(({ name, isUp, missed, silent_s, blocks: onDisk }) => {
             const some = (garbage: boolean) =>
-              onDisk.filter(({ standing }) => standing !== 'coming' && (standing === 'garbage') === garbage)
+              onDisk.filter(({ status }) => status !== 'coming' && (status === 'garbage') === garbage)
             return (
               <tr key={name} data-row={name}>
                 <th scope="row">{name}</th>
@@ -56,6 +56,6 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
 
 const listed = (names: readonly string[]) => names.join(', ')
 
-function on({ places }: BlockPicture, wanted: string): string {
-  return listed(places.flatMap(({ datanode, standing }) => (standing === wanted ? [datanode] : [])))
+function on({ locations }: BlockPicture, wanted: string): string {
+  return listed(locations.flatMap(({ datanode, status }) => (status === wanted ? [datanode] : [])))
 }

@@ -88,7 +88,7 @@ export function SmallHdfs({
         const box = boxes.get(name) as Box
         const step = Math.min(BLOCK.width + BLOCK.gap, (box.width - GAP) / blocks.length)
         const side = Math.min(BLOCK.most, box.height - GAP)
-        return blocks.map(({ id, standing }, i) => (
+        return blocks.map(({ id, status }, i) => (
           <Sheet
             key={`${name} ${id}`}
             box={{
@@ -97,7 +97,7 @@ export function SmallHdfs({
               width: step - BLOCK.gap,
               height: side,
             }}
-            look={standing === 'stored' ? (id === picture.block ? 'chosen' : 'plain') : standing}
+            look={status === 'stored' ? (id === picture.block ? 'chosen' : 'plain') : status}
           />
         ))
       })}

@@ -8,7 +8,7 @@ export function datanodeWords(node: string, world: World<MapReduceState>, { rack
   const datanode = racks.flatMap(({ datanodes }) => datanodes).find(({ name }) => name === node)
   if (datanode === undefined) return nodeWords(world, node)
   const { blocks, used, disk, missed, silent_s } = datanode
-  const stored = counted(blocks.filter(({ standing }) => standing !== 'coming').length, 'block')
+  const stored = counted(blocks.filter(({ status }) => status !== 'coming').length, 'block')
   const fill = disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`
   return `${stored}${fill}${missed > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
 }

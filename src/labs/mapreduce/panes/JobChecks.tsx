@@ -9,6 +9,6 @@ const OF_HDFS_ALONE = ['AppendedAtLeastOnce']
 
 /** Lists the invariants of a job. While a word is followed, only the invariants about counts are shown. */
 export function JobChecks() {
-  const following = useView((view) => view.followed !== undefined)
+  const following = useView((view) => view.followedWord !== undefined)
   return <Checks hidden={following ? OF_HDFS : OF_HDFS_ALONE} />
 }

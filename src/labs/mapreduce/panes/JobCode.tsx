@@ -9,11 +9,11 @@ const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.
 /** The pseudocode. In key steps it stops at the line of combine or reduce, which the headline is about. */
 export function JobCode() {
   const opened = useSession((session) => session.opened)
-  const isInKeySteps = usePlayer((player) => player.pace === 'beats')
+  const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   const toneOf = useNodeTone()
   if (opened === undefined) return null
   const { last } = opened.frame
   const end = isInKeySteps && last ? last.notes.findIndex(({ line }) => FUNCTION_LINES.includes(line)) : -1
   const done = last && end >= 0 ? { node: last.node, notes: last.notes.slice(0, end + 1) } : last
-  return <Listing done={done} listing={opened.listing} toneOf={toneOf} />
+  return <Listing lastStep={done} listing={opened.listing} toneOf={toneOf} />
 }

@@ -32,7 +32,7 @@ export function JobPane() {
 
 function Sections({ opened }: { opened: Opened }) {
   const selected = useView((view) => view.selected)
-  const isFollowing = useView((view) => view.followed !== undefined)
+  const isFollowing = useView((view) => view.followedWord !== undefined)
   const [chosen, setChosen] = useState<Section>()
   const { frame } = opened
   const world = frame as World<MapReduceState>
@@ -71,7 +71,7 @@ function Sections({ opened }: { opened: Opened }) {
         <Inspector
           address={selected}
           tone={world.status(selected) === 'up' ? 'plain' : 'down'}
-          words={nodeWords(world, String(selected))}
+          statusText={nodeWords(world, String(selected))}
           actions={nodeActions(String(selected), world)}
         />
       )}
@@ -85,7 +85,7 @@ function sectionFor(phase: Phase, { maps, reduces }: JobPicture, world: World<Ma
     const state = world.state(worker)
     return world.status(worker) !== 'up' || (state?.role === 'worker' && state.slow > 1)
   })
-  const isMapping = maps.some(({ standing }) => standing !== 'done')
+  const isMapping = maps.some(({ status }) => status !== 'done')
   const isDelayed = isMapping || [...maps, ...reduces].some(({ down }) => down)
   if (hasTroubledWorker && isDelayed && phase !== 'input') return 'workers'
   return phase === 'combine' && !isMapping && !hasTroubledWorker ? 'bytes' : 'task'

@@ -22,7 +22,7 @@ const MOST_OFFERED = 60
 /** Shows what happened to the followed word in each phase, with buttons that jump to the steps that affect it. */
 export function WordPane() {
   const opened = useSession((session) => session.opened)
-  const word = useView((view) => view.followed)
+  const word = useView((view) => view.followedWord)
   const trail = useTrail()
   const words = useWords()
   if (opened === undefined) return null
@@ -58,11 +58,11 @@ export function WordPane() {
       {word !== undefined && isMissing && <p className={styles.missing}>This word is not in the text.</p>}
       {word !== undefined && !isMissing && (
         <ul className={styles.way}>
-          {journeyOf(word, trail, shape).map(({ kind, count, words, places }) => (
+          {journeyOf(word, trail, shape).map(({ kind, count, label, detail }) => (
             <li key={kind} data-stage={kind} data-now={now.some((one) => one === kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>
-              <span>{words}</span>
-              <em>{places}</em>
+              <span>{label}</span>
+              <em>{detail}</em>
             </li>
           ))}
         </ul>
@@ -84,8 +84,8 @@ export function WordSearch() {
 
 /** A field that shows the followed word and searches for another word. */
 function Finder() {
-  const word = useView((view) => view.followed)
-  const follow = useView((view) => view.follow)
+  const word = useView((view) => view.followedWord)
+  const follow = useView((view) => view.followWord)
   const words = useWords()
   const [text, setText] = useState(word ?? '')
   const find = (event: FormEvent) => {
@@ -126,8 +126,8 @@ const startsWith = (key: string, text: string) => key.toLowerCase().startsWith(t
 
 /** Lists words to follow, most frequent first. */
 function Others() {
-  const word = useView((view) => view.followed)
-  const follow = useView((view) => view.follow)
+  const word = useView((view) => view.followedWord)
+  const follow = useView((view) => view.followWord)
   const predicting = useView((view) => view.predicting)
   const words = useWords()
   const [all, setAll] = useState(false)

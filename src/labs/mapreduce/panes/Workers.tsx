@@ -37,7 +37,7 @@ export function Workers({ opened }: { opened: Opened }) {
         <tbody>
           {workers.map((worker) => {
             const words = workerWords(world, worker)
-            const failed = words.standing === 'failed'
+            const failed = words.status === 'failed'
             const heard = heartbeatsOf(opened.recording, opened.cursor, worker, world.now_us, window_us)
             return (
               <tr key={worker} className={failed ? styles.failed : ''} data-worker={worker}>
@@ -51,7 +51,7 @@ export function Workers({ opened }: { opened: Opened }) {
                 </td>
                 <td>
                   <svg width={LINE_WIDTH} height="22" viewBox={`0 0 ${LINE_WIDTH} 22`} aria-hidden="true">
-                    <path d={beatLine(heard.beats, world.now_us, window_us, LINE_WIDTH)} />
+                    <path d={beatLine(heard.times, world.now_us, window_us, LINE_WIDTH)} />
                     {failed && <path d={`M${LINE_WIDTH - 10} 6l8 12m0 -12l-8 12`} />}
                   </svg>
                 </td>

@@ -49,7 +49,7 @@ function taskOfStep<T extends MapPicture | ReducePicture>(
   const isFetch = last?.notes.some(({ line }) => line === 'fetch.return')
   const workers = isFetch ? [last?.from] : [last?.node, last?.from]
   const involved = workers.flatMap((address) => tasks.filter(({ worker }) => worker === address))
-  const isUnfinished = ({ standing }: T) => standing !== 'done'
+  const isUnfinished = ({ status }: T) => status !== 'done'
   return involved.find(isUnfinished) ?? involved[0] ?? tasks.find(isUnfinished) ?? tasks[0]
 }
 

@@ -8,9 +8,9 @@ export interface Stage {
   /** The number of occurrences, pairs or lines. Undefined while there are none. */
   readonly count: number | undefined
   /** The noun for the count, such as "pairs emitted". */
-  readonly words: string
+  readonly label: string
   /** Where the counted items are, or how many came from each task. */
-  readonly places: string
+  readonly detail: string
 }
 
 /** Returns the counts for a word in each phase, from its occurrences in the text to its line in the output. */
@@ -22,8 +22,8 @@ export function journeyOf(word: string, touches: readonly Touch[], { own, map, c
   const stage = (kind: Stage['kind'], count: number, one: string, places: string, many = `${one}s`): Stage => ({
     kind,
     count: count === 0 ? undefined : count,
-    words: count === 1 ? one : many,
-    places: count === 0 ? 'not yet' : places,
+    label: count === 1 ? one : many,
+    detail: count === 0 ? 'not yet' : places,
   })
   const pairs = (found: readonly Touch[]) => found.reduce((sum, { values }) => sum + values.length, 0)
   const times = pairs(emitted)

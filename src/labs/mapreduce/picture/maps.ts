@@ -29,7 +29,7 @@ export interface PartitionPicture {
 export interface MapPicture {
   readonly index: number
   /** `planned` means that the job has not started yet. `done` means that the output can be fetched. */
-  readonly standing: 'planned' | 'waiting' | 'running' | 'done'
+  readonly status: 'planned' | 'waiting' | 'running' | 'done'
   /** The worker that runs or ran the task. */
   readonly worker: string | undefined
   /** Whether that worker has crashed, even if the master has not noticed yet. */
@@ -41,7 +41,7 @@ export interface MapPicture {
   readonly backup: string | undefined
   /** Whether the main attempt is a backup attempt. */
   readonly byBackup: boolean
-  readonly doing: 'starting' | 'reading' | 'mapping' | 'writing' | undefined
+  readonly activity: 'starting' | 'reading' | 'mapping' | 'writing' | undefined
   /** The pairs that map emitted. Undefined if it has not emitted yet, or if pairs are not drawn. */
   readonly emission: Emission | undefined
   /** The number of pairs that map emitted, before the combiner. */
@@ -76,14 +76,14 @@ export function mapPictures(
 function planned(index: number): MapPicture {
   return {
     index,
-    standing: 'planned',
+    status: 'planned',
     worker: undefined,
     down: false,
     lost: [],
     again: false,
     backup: undefined,
     byBackup: false,
-    doing: undefined,
+    activity: undefined,
     emission: undefined,
     pairs: undefined,
     lineOf: undefined,
@@ -105,14 +105,14 @@ function mapPicture(
   const standing = main === undefined ? 'waiting' : hasOutput || task.output !== null ? 'done' : 'running'
   return {
     index,
-    standing,
+    status: standing,
     worker: main?.worker,
     down: main !== undefined && world.status(main.worker) !== 'up',
     lost,
     again,
     backup: backup?.worker,
     byBackup: main?.backup === true,
-    doing: standing !== 'running' ? undefined : doingOf(attempt?.phase),
+    activity: standing !== 'running' ? undefined : doingOf(attempt?.phase),
     emission,
     pairs: hasOutput ? attempt.report?.outputRecords : emission?.count,
     lineOf: undefined,
@@ -122,7 +122,7 @@ function mapPicture(
   }
 }
 
-function doingOf(phase: string | undefined): MapPicture['doing'] {
+function doingOf(phase: string | undefined): MapPicture['activity'] {
   return phase === 'reading'
     ? 'reading'
     : phase === 'mapping'

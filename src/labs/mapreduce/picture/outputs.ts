@@ -8,7 +8,7 @@ import { contentOf } from './splits.ts'
 export interface OutputPicture {
   readonly index: number
   /** `gone` means that a block of the file has no replica on a live datanode. */
-  readonly standing: 'none' | 'writing' | 'stored' | 'gone'
+  readonly status: 'none' | 'writing' | 'stored' | 'gone'
   readonly pairs: readonly Pair[]
 }
 
@@ -23,12 +23,12 @@ export function outputPictures(
   return writing.map((isWriting, index) => {
     const name = partName(index)
     if (!Object.hasOwn(files, name)) {
-      return { index, standing: isWriting ? 'writing' : 'none', pairs: [] }
+      return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
     }
-    if (!withPairs) return { index, standing: 'stored', pairs: [] }
+    if (!withPairs) return { index, status: 'stored', pairs: [] }
     const content = contentOf(world, name)
-    if (content === undefined) return { index, standing: 'gone', pairs: [] }
-    return { index, standing: 'stored', pairs: pairsOf(content, reduceReportOf(world, index)?.stringLines) }
+    if (content === undefined) return { index, status: 'gone', pairs: [] }
+    return { index, status: 'stored', pairs: pairsOf(content, reduceReportOf(world, index)?.stringLines) }
   })
 }
 

@@ -7,12 +7,12 @@ export type Phase = (typeof PHASES)[number]
 
 /** Returns the phase that a job is in. Tasks overlap, so the last step decides between map and combine. */
 export function phaseOf({ maps, reduces }: JobPicture, last: Step<unknown> | undefined): Phase {
-  if (maps.every(({ standing }) => standing === 'planned')) return 'input'
-  if (reduces.every(({ standing }) => standing === 'done')) return 'output'
-  if (reduces.some(({ standing }) => standing === 'writing' || standing === 'done')) return 'reduce'
+  if (maps.every(({ status }) => status === 'planned')) return 'input'
+  if (reduces.every(({ status }) => status === 'done')) return 'output'
+  if (reduces.some(({ status }) => status === 'writing' || status === 'done')) return 'reduce'
   const hasRun = (line: string) => last?.notes.some((note) => note.line === line) ?? false
   if (hasRun('map.write')) return 'combine'
-  const areMapsDone = maps.every(({ standing }) => standing === 'done')
+  const areMapsDone = maps.every(({ status }) => status === 'done')
   const isFetching = reduces.some(({ pieces }) => pieces.includes('here') || pieces.includes('asked'))
   if (isFetching && (areMapsDone || hasRun('reduce.fetch'))) return 'shuffle'
   return areMapsDone ? 'combine' : 'map'

@@ -47,7 +47,7 @@ export function pictureOf(frame: Frame<unknown>, focus: Focus, config: MapReduce
     reduces,
     outputs: outputPictures(
       world,
-      reduces.map(({ standing }) => standing === 'writing'),
+      reduces.map(({ status }) => status === 'writing'),
       detailed,
     ),
   }

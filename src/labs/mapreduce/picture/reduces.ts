@@ -47,7 +47,7 @@ export type PieceStanding = 'here' | 'asked' | 'coming' | 'none'
 /** A reduce task as the figure shows it. */
 export interface ReducePicture {
   readonly index: number
-  readonly standing: 'planned' | 'waiting' | 'copying' | 'sorting' | 'writing' | 'done'
+  readonly status: 'planned' | 'waiting' | 'copying' | 'sorting' | 'writing' | 'done'
   readonly worker: string | undefined
   /** Whether that worker has crashed, even if the master has not noticed yet. */
   readonly down: boolean
@@ -86,7 +86,7 @@ export function reducePictures(
 }
 
 const EMPTY = {
-  standing: 'planned',
+  status: 'planned',
   worker: undefined,
   down: false,
   lost: [],
@@ -145,7 +145,7 @@ function reducePicture(
   const rows = withRows ? rowsOf(attempt, fresh, wordsToCome(maps, index)) : []
   return {
     index,
-    standing: task.winner !== null ? 'done' : standingNow(main !== undefined, attempt),
+    status: task.winner !== null ? 'done' : standingNow(main !== undefined, attempt),
     worker: main?.worker,
     down: main !== undefined && world.status(main.worker) !== 'up',
     lost,
@@ -159,7 +159,7 @@ function reducePicture(
   }
 }
 
-function standingNow(begun: boolean, attempt: ReduceAttempt | undefined): ReducePicture['standing'] {
+function standingNow(begun: boolean, attempt: ReduceAttempt | undefined): ReducePicture['status'] {
   if (!begun) return 'waiting'
   switch (attempt?.phase) {
     case 'sorting':
@@ -184,7 +184,7 @@ function piecesOf(attempt: ReduceAttempt | undefined, maps: readonly MapPicture[
 
 /** Returns the partitions that the last step added to an attempt. */
 function freshPieces(focus: Focus, id: AttemptId): readonly Piece[] {
-  const step = focus.done
+  const step = focus.lastStep
   const before = piecesIn(step?.before, id)
   const after = piecesIn(step?.after, id)
   return before === after ? [] : after.slice(before.length)

@@ -37,14 +37,14 @@ function format({ text, mode, word }: Shown): string {
 }
 
 /** The page that counts the words of a whole text and shows where each word occurs. */
-export function ResultPage({ lab, rest, keep }: PageProps) {
+export function ResultPage({ lab, urlState, saveUrlState }: PageProps) {
   // If the URL names no text, use the text of the open scenario and write it into the URL.
   const [open] = useState(addressOfOpen)
-  const place = rest || open
+  const place = urlState || open
   useEffect(() => {
-    if (place !== rest) keep(place)
+    if (place !== urlState) saveUrlState(place)
   })
-  const [{ text, mode, word }, show] = useAddressState(place, keep, read, format)
+  const [{ text, mode, word }, show] = useAddressState(place, saveUrlState, read, format)
   const brought = useMemo(() => broughtAt(text), [text])
   // Adds an entry to the browser history, so that Back returns to the previous text.
   const goTo = (place: string) => {

@@ -67,7 +67,7 @@ export function WordList({
         <span>
           <i className={styles.standing} /> Exact spelling
         </span>
-        {shown.some(({ count, standing }) => count > standing) && (
+        {shown.some(({ count, exactCount }) => count > exactCount) && (
           <span>
             <i className={styles.others} /> Other spellings
           </span>
@@ -122,7 +122,7 @@ export function WordList({
 }
 
 function Row({
-  word: { word, count, standing, rank },
+  word: { word, count, exactCount, rank },
   scale,
   isChosen,
   onChoose,
@@ -146,8 +146,8 @@ function Row({
       <span className={styles.rank}>{rank.toLocaleString('en')}</span>
       <span className={styles.word}>{word}</span>
       <span className={styles.bar} data-longer={isLonger || undefined}>
-        {standing > 0 && <i className={styles.standing} style={{ width: share(standing) }} />}
-        {count > standing && <i className={styles.others} style={{ width: share(count - standing) }} />}
+        {exactCount > 0 && <i className={styles.standing} style={{ width: share(exactCount) }} />}
+        {count > exactCount && <i className={styles.others} style={{ width: share(count - exactCount) }} />}
       </span>
       <b>{count.toLocaleString('en')}</b>
     </button>

@@ -26,7 +26,7 @@ export async function stepFirstPart(file: File): Promise<void> {
   const refuse = (why: string) =>
     useNotices.getState().show({
       kind: 'error',
-      ofPlace: true,
+      clearsOnNavigation: true,
       title: `Cannot count the words in ${file.name}`,
       lines: [why],
     })

@@ -12,7 +12,7 @@ export interface CountedWord {
   readonly word: string
   readonly count: number
   /** The number of occurrences that have exactly this spelling. */
-  readonly standing: number
+  readonly exactCount: number
   /** The rank by frequency, starting at 1. */
   readonly rank: number
 }
@@ -34,7 +34,7 @@ export const MOST_FORMS = 8
 
 /** Adds a rank to each exact word. */
 export function ranked(standing: Standing): CountedWord[] {
-  return standing.map(([word, count], i) => ({ word, count, standing: count, rank: i + 1 }))
+  return standing.map(([word, count], i) => ({ word, count, exactCount: count, rank: i + 1 }))
 }
 
 /**
@@ -42,13 +42,13 @@ export function ranked(standing: Standing): CountedWord[] {
  * counts.
  */
 export function tally(standing: Standing): PlainWord[] {
-  const counts = new Map<string, { count: number; standing: number; forms: [number, number][] }>()
+  const counts = new Map<string, { count: number; exactCount: number; forms: [number, number][] }>()
   standing.forEach(([form, count], place) => {
     for (const word of plainWords(form)) {
-      const known = counts.get(word) ?? { count: 0, standing: 0, forms: [] }
+      const known = counts.get(word) ?? { count: 0, exactCount: 0, forms: [] }
       counts.set(word, known)
       known.count += count
-      if (form === word) known.standing += count
+      if (form === word) known.exactCount += count
       const last = known.forms.at(-1)
       if (last?.[0] === place) last[1] += count
       else if (known.forms.length < MOST_FORMS) known.forms.push([place, count])

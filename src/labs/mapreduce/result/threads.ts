@@ -19,10 +19,10 @@ const MOST_THREADS = 8
 export class TextThreads {
   readonly #text: OpenedText
   readonly #workers: readonly Worker[]
-  readonly #threads: readonly FarThread<PageTask, unknown>[]
-  #turn = 0
+  readonly #channels: readonly FarThread<PageTask, unknown>[]
+  #searchId = 0
   /** The total number of words from a direct count, for each matching mode. */
-  readonly #words = new Map<WordMode, number>()
+  readonly #wordTotals = new Map<WordMode, number>()
 
   constructor(text: OpenedText) {
     this.#text = text
@@ -31,14 +31,14 @@ export class TextThreads {
       { length: Math.max(1, count) },
       () => new Worker(new URL('./countThread.ts', import.meta.url), { type: 'module' }),
     )
-    this.#threads = this.#workers.map((worker) => {
+    this.#channels = this.#workers.map((worker) => {
       const thread = new FarThread<PageTask, unknown>((task) =>
         worker.postMessage(task, 'piece' in task ? memoryOf(task) : []),
       )
-      worker.addEventListener('message', ({ data }: MessageEvent<unknown>) => thread.hear(data))
+      worker.addEventListener('message', ({ data }: MessageEvent<unknown>) => thread.onReply(data))
       worker.addEventListener('error', (event) => {
         event.preventDefault()
-        thread.fail(new Error(event.message || 'The word counter could not be loaded. Check your connection.'))
+        thread.onError(new Error(event.message || 'The word counter could not be loaded. Check your connection.'))
       })
       return thread
     })
@@ -48,20 +48,20 @@ export class TextThreads {
   async count(progress: (share: number) => void): Promise<Words | undefined> {
     const { source } = this.#text
     const how = { splitBytes: Math.max(1, source.size), splits: 1 }
-    const threads = this.#threads.map(
-      (thread) => (task: CountTask) => thread.work({ ...task, how }) as Promise<Done<Counted>>,
+    const threads = this.#channels.map(
+      (thread) => (task: CountTask) => thread.request({ ...task, how }) as Promise<Done<Counted>>,
     )
     const standing = (await countPieces(source, threads, progress))?.top(Number.POSITIVE_INFINITY)
     if (standing === undefined) return undefined
-    const plain = (await this.#threads[0]?.work({ standing })) as PlainWord[]
+    const plain = (await this.#channels[0]?.request({ standing })) as PlainWord[]
     return { asTheyStand: ranked(standing), plain }
   }
 
   /** Searches the text for a word. Returns undefined if a newer search has started in the meantime. */
   async find(word: string, mode: WordMode, progress: (share: number) => void): Promise<Found | undefined> {
     const { source, splits } = this.#text
-    const known = this.#words.get(mode)
-    const turn = ++this.#turn
+    const known = this.#wordTotals.get(mode)
+    const turn = ++this.#searchId
     const wanted: Wanted = {
       word,
       mode,
@@ -69,21 +69,21 @@ export class TextThreads {
       size: source.size,
       countsAll: known === undefined,
     }
-    const threads = this.#threads.map(
-      (thread) => (task: Task) => thread.work({ ...task, wanted }) as Promise<Done<FoundPiece>>,
+    const threads = this.#channels.map(
+      (thread) => (task: Task) => thread.request({ ...task, wanted }) as Promise<Done<FoundPiece>>,
     )
     const found = await findWord(source, threads, splits.length, (share) => {
-      if (turn === this.#turn) progress(share)
-      return turn === this.#turn
+      if (turn === this.#searchId) progress(share)
+      return turn === this.#searchId
     })
     if (found === undefined) return undefined
     const words = known ?? found.words
-    this.#words.set(mode, words)
+    this.#wordTotals.set(mode, words)
     return { ...found, words }
   }
 
   end(): void {
-    this.#turn++
+    this.#searchId++
     for (const worker of this.#workers) worker.terminate()
   }
 }

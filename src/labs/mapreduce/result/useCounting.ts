@@ -9,7 +9,7 @@ import { TextThreads } from './threads.ts'
 export interface CountedText {
   readonly text: OpenedText
   readonly words: Words
-  readonly threads: TextThreads
+  readonly workers: TextThreads
 }
 
 export type Counting =
@@ -31,7 +31,7 @@ export function useCounting(brought: Brought): Counting {
       threads = new TextThreads(text)
       const words = await threads.count((share) => isWanted && setCounting({ kind: 'working', share }))
       if (!isWanted) return
-      if (words !== undefined) return setCounting({ kind: 'counted', text, words, threads })
+      if (words !== undefined) return setCounting({ kind: 'counted', text, words, workers: threads })
       threads.end()
       await count(true)
     }
@@ -45,7 +45,7 @@ export function useCounting(brought: Brought): Counting {
 }
 
 /** Searches the text for a word. `found` is undefined during the search, and `share` is the progress from 0 to 1. */
-export function useFound({ threads }: CountedText, word: string | undefined, mode: WordMode) {
+export function useFound({ workers }: CountedText, word: string | undefined, mode: WordMode) {
   const [{ found, share }, setState] = useState<{
     found?: Found & { word: string; mode: WordMode }
     share: number
@@ -54,11 +54,11 @@ export function useFound({ threads }: CountedText, word: string | undefined, mod
   })
   useEffect(() => {
     if (word === undefined) return
-    threads
+    workers
       .find(word, mode, (done) => setState((old) => ({ ...old, share: done })))
       .then((result) => result && setState({ found: { ...result, word, mode }, share: 1 }))
       // The file may have been moved since it was counted. The counts stay, and the checks show no verdict.
       .catch(() => setState({ share: 0 }))
-  }, [threads, word, mode])
+  }, [workers, word, mode])
   return { found: found?.word === word && found?.mode === mode ? found : undefined, share }
 }

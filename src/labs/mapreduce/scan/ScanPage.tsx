@@ -14,8 +14,8 @@ import { comparison } from './words.ts'
 /**
  * Compares sequential with random access (R7): updating some records in place, or reading and rewriting all of them.
  */
-export function ScanPage({ rest, keep }: PageProps) {
-  const [update, change] = useAddressState(rest, keep, readUpdate, formatUpdate)
+export function ScanPage({ urlState, saveUrlState }: PageProps) {
+  const [update, change] = useAddressState(urlState, saveUrlState, readUpdate, formatUpdate)
   const picture = useMemo(() => pictureOf(update), [update])
   const set = (name: keyof Update, value: number) => change((old) => ({ ...old, [name]: value }))
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
@@ -34,7 +34,7 @@ export function ScanPage({ rest, keep }: PageProps) {
       <div className={styles.result} data-percent={percent}>
         <PageNarration sentence={[comparison(update).join(' ')]} />
         <ChartFigure
-          picture={picture}
+          chart={picture}
           height={380}
           fileName="seek-against-scan"
           choice={{ x: percent, choose: (to) => set('percent', to) }}

@@ -20,7 +20,7 @@ const readings = new WeakMap<Recording<unknown>, Reading>()
 /** The recent heartbeats that the master has received from one worker. */
 export interface Heartbeats {
   /** The arrival times within the time window that ends now, oldest first. */
-  readonly beats: readonly Microseconds[]
+  readonly times: readonly Microseconds[]
   /** The time since the last heartbeat. Undefined before the first heartbeat. */
   readonly ago_us: Microseconds | undefined
 }
@@ -38,7 +38,7 @@ export function heartbeatsOf(
   window_us: Microseconds,
 ): Heartbeats {
   const heard = readUpTo(recording, cursor).get(worker)
-  if (heard === undefined) return { beats: [], ago_us: undefined }
+  if (heard === undefined) return { times: [], ago_us: undefined }
   const last = lastAtMost(heard.steps, cursor)
   const beats: Microseconds[] = []
   for (let i = last; i >= 0; i--) {
@@ -47,7 +47,7 @@ export function heartbeatsOf(
     beats.unshift(time)
   }
   const at = heard.times[last]
-  return { beats, ago_us: at === undefined ? undefined : now_us - at }
+  return { times: beats, ago_us: at === undefined ? undefined : now_us - at }
 }
 
 /** Continues the cached scan of the recording up to step `cursor`. */

@@ -6,7 +6,7 @@ import type { AgentEntry, MasterState, MesosState } from '../../../protocols/mes
 /** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
 export interface AgentCell {
   readonly name: string
-  readonly standing: 'member' | 'joining' | 'down'
+  readonly status: 'member' | 'joining' | 'down'
   /** The share that each framework's tasks use, largest first. */
   readonly held: readonly { readonly framework: string; readonly share: number }[]
   readonly offered: number
@@ -23,14 +23,15 @@ export function agentCells(world: World<MesosState>, names: readonly string[]): 
   return names.map((name) => {
     const entry = master.agents[name]
     const standing = world.status(name) !== 'up' ? 'down' : entry?.state === 'active' ? 'member' : 'joining'
-    if (entry?.state !== 'active') return { name, standing, held: [], offered: 0, offeredTo: [], declinedBy: [] }
+    if (entry?.state !== 'active')
+      return { name, status: standing, held: [], offered: 0, offeredTo: [], declinedBy: [] }
     const declined = filters.filter(
       ([, framework]) => usable(entry.free) && framework.filters[name]?.some((filter) => fits(entry.free, filter)),
     )
     const kind = fullest(entry)
     return {
       name,
-      standing,
+      status: standing,
       held: heldBy(entry, kind),
       offered: amountOf(entry.offered, kind) / amountOf(entry.total, kind),
       offeredTo: offeredTo.get(name) ?? [],

@@ -47,11 +47,11 @@ export function paintAgents(
 ): void {
   const fills = new Fills(context, colours)
   const outlines = { plain: new Path2D(), offered: new Path2D(), joining: new Path2D(), down: new Path2D() }
-  cells.forEach(({ standing, held, offered, declinedBy }, index) => {
+  cells.forEach(({ status, held, offered, declinedBy }, index) => {
     const { x, y, width, height } = cellBox(grid, index)
-    const outline = standing === 'member' ? outlines.plain : outlines[standing]
+    const outline = status === 'member' ? outlines.plain : outlines[status]
     outline.rect(x + 0.5, y + 0.5, width - 1, height - 1)
-    if (standing === 'down') fills.add('down', x, y, width, height)
+    if (status === 'down') fills.add('down', x, y, width, height)
     let floor = y + height
     for (const { framework, share } of held) {
       const identity = identities.get(framework)
@@ -120,12 +120,12 @@ type Fill = Identity['look'] | 'unknown' | 'offered' | 'declined' | 'down'
 /** Groups rectangles by fill, so that each canvas style is set only once. */
 class Fills {
   readonly #context: CanvasRenderingContext2D
-  readonly #colours: Colours
+  readonly #colors: Colours
   readonly #paths = new Map<Fill, Path2D>()
 
   constructor(context: CanvasRenderingContext2D, colours: Colours) {
     this.#context = context
-    this.#colours = colours
+    this.#colors = colours
   }
 
   add(fill: Fill, x: number, y: number, width: number, height: number): void {
@@ -145,7 +145,7 @@ class Fills {
   }
 
   #styleOf(fill: Fill): string | CanvasPattern {
-    const colours = this.#colours
+    const colours = this.#colors
     if (fill === 'unknown') return colours['--line-2']
     if (fill === 'offered') return colours['--msg-tint']
     if (fill === 'down') return this.#pattern('stripes', colours['--fail'], colours['--fail-tint'], 0.35)

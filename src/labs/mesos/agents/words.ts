@@ -7,8 +7,8 @@ export const STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'd
 export type CellState = (typeof STATES)[number]
 
 /** A registered agent with tasks always counts as allocated. An agent without tasks is offered, declined or idle. */
-export function stateOf({ standing, held, offered, declinedBy }: AgentCell): CellState {
-  if (standing !== 'member') return standing
+export function stateOf({ status, held, offered, declinedBy }: AgentCell): CellState {
+  if (status !== 'member') return status
   if (held.length > 0) return 'allocated'
   if (offered > 0) return 'offered'
   return declinedBy.length > 0 ? 'declined' : 'idle'
@@ -22,8 +22,8 @@ export function countStates(cells: readonly AgentCell[]): Readonly<Record<CellSt
 
 /** Describes an agent in one line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
 export function cellWords(cell: AgentCell): string {
-  const { name, standing, held, offeredTo, declinedBy } = cell
-  if (standing !== 'member') return `${name}: ${standing === 'down' ? 'down' : 'not registered'}`
+  const { name, status, held, offeredTo, declinedBy } = cell
+  if (status !== 'member') return `${name}: ${status === 'down' ? 'down' : 'not registered'}`
   const parts = [
     ...held.map(({ framework, share }) => `${percent(share)} used by ${framework}`),
     ...(offeredTo.length > 0 ? [`offered to ${shortList(offeredTo)}`] : []),

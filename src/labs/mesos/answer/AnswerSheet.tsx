@@ -87,7 +87,7 @@ export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>
           answer={answer}
           draft={draft}
           zoom={zoom}
-          onPut={put}
+          onPlace={put}
           onScale={(found) => setScale((known) => (isSameData(known, found) ? known : found))}
         />
         <TaskTray
@@ -96,8 +96,8 @@ export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>
           identity={identity}
           scale={scale}
           zoom={zoom}
-          carry={carry}
-          onPlaceTheRest={() => {
+          drag={carry}
+          onPlaceRemaining={() => {
             const state = world.state(framework) as FrameworkState
             changeDraft({
               places: placeTheRest(answer, draft.places, state),
@@ -122,7 +122,7 @@ const labelIn = ({ waiting }: OpenAnswer, identity: Identity, task: string) =>
 
 /** Makes the narration describe the draft while the sheet is open. */
 function useSentence(answer: OpenAnswer, draft: Draft, identity: Identity, feedback: string | undefined): void {
-  const say = useView((view) => view.say)
+  const say = useView((view) => view.overrideNarration)
   useEffect(() => {
     say(sentenceOf(answer, draft, (task) => labelIn(answer, identity, task), feedback))
   }, [answer, draft, identity, feedback, say])

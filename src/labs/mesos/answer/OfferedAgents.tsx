@@ -26,14 +26,14 @@ export function OfferedAgents({
   answer,
   draft,
   zoom,
-  onPut,
+  onPlace,
   onScale,
 }: {
   world: World<MesosState>
   answer: OpenAnswer
   draft: Draft
   zoom: number
-  onPut(task: string, agent: string): void
+  onPlace(task: string, agent: string): void
   /** Reports the scale of the bars, so that tasks can be drawn to the same scale. */
   onScale(scale: Scale): void
 }) {
@@ -93,7 +93,7 @@ export function OfferedAgents({
                   onPointerLeave={release}
                   onFocus={hold}
                   onBlur={release}
-                  onClick={() => held !== undefined && isPossible && onPut(held, name)}
+                  onClick={() => held !== undefined && isPossible && onPlace(held, name)}
                 />
               )
             })}

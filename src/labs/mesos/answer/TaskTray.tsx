@@ -23,16 +23,16 @@ export function TaskTray({
   identity,
   scale,
   zoom,
-  carry,
-  onPlaceTheRest,
+  drag,
+  onPlaceRemaining,
 }: {
   answer: OpenAnswer
   draft: Draft
   identity: Identity
   scale: Scale
   zoom: number
-  carry: ReturnType<typeof useCarry>
-  onPlaceTheRest(): void
+  drag: ReturnType<typeof useCarry>
+  onPlaceRemaining(): void
 }) {
   const { places, held } = draft
   const placed = Object.keys(places).length
@@ -45,7 +45,7 @@ export function TaskTray({
       <div className={styles.trayHead}>
         <h2>Your tasks</h2>
         <p>Drag a task onto an agent, or click one, then the other.</p>
-        <Button weight="quiet" disabled={!isLeft} onClick={onPlaceTheRest}>
+        <Button weight="quiet" disabled={!isLeft} onClick={onPlaceRemaining}>
           Place automatically
         </Button>
       </div>
@@ -61,7 +61,7 @@ export function TaskTray({
               data-task={name}
               data-placed={places[name]}
               aria-pressed={held === name}
-              {...carry.handlersOf(name)}
+              {...drag.handlersOf(name)}
               onClick={({ currentTarget, detail }) => {
                 const { [name]: _, ...others } = places
                 flushSync(() =>

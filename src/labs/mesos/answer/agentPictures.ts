@@ -54,7 +54,7 @@ export function agentPictures(
       bars: place.bars.map(({ kind, box }) =>
         barOf(kind, box, entry.total, then, identities, { large: true, zoom }, isTried),
       ),
-      standing: 'member',
+      status: 'member',
       active: name === over,
       selected: false,
       lines: ['left:', ...kindsOf(offered).map((kind) => kindWords(kind, amountOf(offered, kind)))],

@@ -46,7 +46,7 @@ export interface AgentMark {
   readonly place: AgentPlace
   readonly bars: readonly BarMark[]
   /** `joining` if the agent is not active at the master, and `down` if it has crashed. */
-  readonly standing: 'member' | 'joining' | 'down'
+  readonly status: 'member' | 'joining' | 'down'
   readonly active: boolean
   readonly selected: boolean
   /** Its capacity and status, shown if they fit. */
@@ -91,7 +91,7 @@ export function agentMarks(
       name,
       place,
       bars: place.bars.map(({ kind, box }) => barOf(kind, box, state.total, entry, identities, layout, isFresh)),
-      standing: !isUp ? 'down' : entry === undefined ? 'joining' : 'member',
+      status: !isUp ? 'down' : entry === undefined ? 'joining' : 'member',
       active: inFocus.has(name),
       selected: name === selected,
       lines: [words(state.total), ...(executors.length > 0 ? [] : [formatStatus(entry, isUp)])],

@@ -206,10 +206,10 @@ function endsOf(
   }
   const agent = agents.find((one) => one.name === name)
   if (agent === undefined) return undefined
-  const { frame, door } = agent
-  const x = Math.max(frame.x, Math.min(frame.x + frame.width, door.x + aside))
+  const { frame, port } = agent
+  const x = Math.max(frame.x, Math.min(frame.x + frame.width, port.x + aside))
   return {
-    master: { x: inside(door.x + aside), y: master.y + master.height },
-    other: { x, y: door.y },
+    master: { x: inside(port.x + aside), y: master.y + master.height },
+    other: { x, y: port.y },
   }
 }

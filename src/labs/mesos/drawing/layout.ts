@@ -11,11 +11,11 @@ export interface AgentPlace {
   /** The bounding box of all bars. */
   readonly frame: Box
   /** The point at the top center where messages arrive. */
-  readonly door: { readonly x: number; readonly y: number }
+  readonly port: { readonly x: number; readonly y: number }
   /** The area for the text next to the bars. Undefined if there is space only for the name. */
-  readonly words: Omit<Box, 'width'> | undefined
+  readonly textArea: Omit<Box, 'width'> | undefined
   /** The maximum width of the text or the name. */
-  readonly wordsWidth: number
+  readonly maxTextWidth: number
   /** The center of the name below the bars. Undefined if the name is in `textArea` or is not shown. */
   readonly nameAt: { readonly x: number; readonly y: number } | undefined
   /** The top center of the row of executors below the name. Undefined if the row does not fit. */
@@ -223,9 +223,9 @@ export function largeAgents(
       name,
       bars,
       frame: { x, y: top, width, height: floor - top },
-      door: { x: middle, y: top - 8 * zoom },
-      wordsWidth: beside ? column - width - (isTight ? 16 : 24) * zoom : Math.max(column, width) - 6,
-      words: beside ? { x: x + width + (isTight ? 10 : 14) * zoom, y: wordsY, height: wordsHeight } : undefined,
+      port: { x: middle, y: top - 8 * zoom },
+      maxTextWidth: beside ? column - width - (isTight ? 16 : 24) * zoom : Math.max(column, width) - 6,
+      textArea: beside ? { x: x + width + (isTight ? 10 : 14) * zoom, y: wordsY, height: wordsHeight } : undefined,
       nameAt: hasNameBelow ? { x: middle, y: floor + caption + 12 * zoom } : undefined,
       tagsAt: hasTags ? { x: middle, y: floor + caption + 19 * zoom } : undefined,
     }
@@ -280,9 +280,9 @@ function smallAgents(agents: Cast['agents'], area: Box, zoom: number): AgentPlac
         return amountOf(total, kind) === 0 ? [] : [{ kind, box }]
       }),
       frame: { x, y, width, height },
-      door: { x: middle, y: y - 3 },
-      words: undefined,
-      wordsWidth: cell.width - 1,
+      port: { x: middle, y: y - 3 },
+      textArea: undefined,
+      maxTextWidth: cell.width - 1,
       nameAt: { x: middle, y: y + height + 15 },
     }
   })

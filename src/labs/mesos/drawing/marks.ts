@@ -24,7 +24,7 @@ export interface FrameworkMark {
   readonly identity: Identity
   readonly box: Box
   readonly words: string
-  readonly standing: 'member' | 'joining' | 'down'
+  readonly status: 'member' | 'joining' | 'down'
   readonly active: boolean
   readonly selected: boolean
 }
@@ -80,7 +80,7 @@ export function mesosMarks(
   const tickets = ticketMarks(frame, layout)
   const rows = shareRows(master, focus, identities)
   const shortScheduling =
-    master.scheduler === undefined ? allocators[master.allocator].title : WORDS[master.scheduler.kind].inText
+    master.scheduler === undefined ? allocators[master.allocator].title : WORDS[master.scheduler.kind].nameInSentence
   return {
     frameworks: [...layout.frameworks].map(([name, box]) => {
       const state = world.state(name) as FrameworkState
@@ -90,7 +90,7 @@ export function mesosMarks(
         identity: identities.get(name) as Identity,
         box,
         words: frameworkWords(state, heldOffers(world, name), identities.get(name) as Identity),
-        standing: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
+        status: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
         active: inFocus.has(name),
         selected: name === selected,
       }
@@ -135,8 +135,8 @@ function shareRows(master: MasterState, focus: Focus, identities: ReadonlyMap<st
     if (standing === undefined || identity === undefined) return []
     const share = master.allocator === 'priority' ? standing.dominant : Math.min(1, standing.figure)
     const was = old.get(name)
-    const before = was === undefined ? undefined : module.words(was.figure)
-    const now = module.words(standing.figure)
+    const before = was === undefined ? undefined : module.formatSortKey(was.figure)
+    const now = module.formatSortKey(standing.figure)
     return [{ identity, share, words: now, before: before === now ? undefined : before, picked: name === picked }]
   })
 }

@@ -13,17 +13,17 @@ type Look = Pick<StageLayout, 'large' | 'zoom'>
 
 /** Draws an agent as one bar per resource. Tasks fill each bar from the bottom, followed by the offered resources. */
 export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: AgentMark; layout: Look }) {
-  const { name, place, bars, standing, active, selected } = mark
+  const { name, place, bars, status, active, selected } = mark
   const { zoom, large } = layout
   const floor = place.frame.y + place.frame.height
   const target = targetOf(place)
   const nameSize = Math.max(13, (large ? 15 : 13) * zoom)
-  const shortName = fitText(name, place.wordsWidth, nameSize)
+  const shortName = fitText(name, place.maxTextWidth, nameSize)
   return (
     <g
-      className={`${styles.agent} ${large ? '' : styles.small} ${styles[standing]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
+      className={`${styles.agent} ${large ? '' : styles.small} ${styles[status]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
       data-node={name}
-      data-standing={standing}
+      data-standing={status}
     >
       <title>{name}</title>
       <rect className={styles.target} {...target} />
@@ -37,14 +37,14 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
             {UNITS[kind]}
           </text>
         ))}
-      {place.words && <Words mark={mark} area={{ ...place.words, width: place.wordsWidth }} zoom={zoom} />}
+      {place.textArea && <Words mark={mark} area={{ ...place.textArea, width: place.maxTextWidth }} zoom={zoom} />}
       {place.nameAt && (
         <text className={styles.agentName} x={place.nameAt.x} y={place.nameAt.y} fontSize={nameSize}>
           {shortName}
         </text>
       )}
       {place.tagsAt && (
-        <ExecutorTags executors={mark.executors} center={place.tagsAt} width={place.wordsWidth} zoom={zoom} />
+        <ExecutorTags executors={mark.executors} center={place.tagsAt} width={place.maxTextWidth} zoom={zoom} />
       )}
       {mark.file !== undefined && place.nameAt && large && (
         <File at={besideName(shortName, place.nameAt, zoom)} zoom={0.75 * zoom} />
@@ -59,14 +59,14 @@ function besideName(name: string, { x, y }: Point, zoom: number): Point {
 }
 
 /** Returns the clickable area: the bars, the gaps between them and the text. */
-function targetOf({ frame, door, words, wordsWidth }: AgentMark['place']): Box {
+function targetOf({ frame, port, textArea, maxTextWidth }: AgentMark['place']): Box {
   const bottom = frame.y + frame.height
-  const right = words === undefined ? frame.x + frame.width : words.x + wordsWidth
+  const right = textArea === undefined ? frame.x + frame.width : textArea.x + maxTextWidth
   return {
     x: frame.x - 4,
-    y: door.y,
+    y: port.y,
     width: right - frame.x + 8,
-    height: bottom - door.y + 22,
+    height: bottom - port.y + 22,
   }
 }
 

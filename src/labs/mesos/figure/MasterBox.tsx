@@ -8,16 +8,16 @@ import { Halo } from './Halo.tsx'
 import styles from './MesosFigure.module.css'
 
 /** Draws the master with its allocation module: each framework's share, and which framework has the open offer. */
-export const MasterBox = memo(function MasterBox({ marks, layout }: { marks: MesosMarks; layout: StageLayout }) {
+export const MasterBox = memo(function MasterBox({ shapes, layout }: { shapes: MesosMarks; layout: StageLayout }) {
   const { master: box, zoom, narrow } = layout
-  const { name, active, selected, down } = marks.master
+  const { name, active, selected, down } = shapes.master
   const pad = (narrow ? 10 : 18) * zoom
   const head = box.y + (narrow ? 17 : 24) * zoom
   const step = (box.height - (narrow ? 32 : 46) * zoom) / Math.max(1, layout.rows)
   const title = `M${name.slice(1)}`
   const captionRoom = box.width - 2 * pad - textWidth(title, 14.5 * zoom)
-  const isShortCaptionShown = marks.moreRows === 0 && textWidth(marks.shortScheduling, 13.5 * zoom) < captionRoom
-  const caption = box.width > 330 * zoom ? marks.scheduling : isShortCaptionShown && marks.shortScheduling
+  const isShortCaptionShown = shapes.moreRows === 0 && textWidth(shapes.shortScheduling, 13.5 * zoom) < captionRoom
+  const caption = box.width > 330 * zoom ? shapes.scheduling : isShortCaptionShown && shapes.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
       <rect className={frameClass(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
@@ -30,7 +30,7 @@ export const MasterBox = memo(function MasterBox({ marks, layout }: { marks: Mes
           {caption}
         </text>
       )}
-      {marks.rows.map((row, i) => (
+      {shapes.rows.map((row, i) => (
         <Share
           key={row.identity.name}
           row={row}
@@ -41,14 +41,14 @@ export const MasterBox = memo(function MasterBox({ marks, layout }: { marks: Mes
           zoom={zoom}
         />
       ))}
-      {marks.rows.length === 0 && (
+      {shapes.rows.length === 0 && (
         <text className={styles.words} x={box.x + pad} y={head + 30 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
           No frameworks have registered.
         </text>
       )}
-      {marks.moreRows > 0 && (
+      {shapes.moreRows > 0 && (
         <text className={styles.words} x={box.x + pad + 62 * zoom} y={head} dy="0.34em" fontSize={13 * zoom}>
-          +{marks.moreRows} more
+          +{shapes.moreRows} more
         </text>
       )}
     </g>
@@ -114,7 +114,7 @@ function Share({
           <rect {...track} width={track.width * share} y={y - track.height / 2} rx={2} fill={fillOf(identity)} />
         </>
       )}
-      <ShareFigure x={x + width} y={y} words={words} before={before} size={text} roomy={roomy} />
+      <ShareFigure x={x + width} y={y} words={words} before={before} size={text} showsOldValue={roomy} />
     </g>
   )
 }
@@ -126,14 +126,14 @@ function ShareFigure({
   words,
   before,
   size,
-  roomy,
+  showsOldValue,
 }: {
   x: number
   y: number
   words: string
   before: string | undefined
   size: number
-  roomy: boolean
+  showsOldValue: boolean
 }) {
   const width = words.length * size * 0.62 + 8
   return (
@@ -148,7 +148,7 @@ function ShareFigure({
             height={size * 1.44}
           />
           <path className={styles.highlighterEdge} d={`M${x - width + 3} ${y + size * 0.72}h${width}`} />
-          {roomy && (
+          {showsOldValue && (
             <g fontSize={size}>
               <text className={styles.before} x={x - width - size * 1.25} y={y} dy="0.34em">
                 {before}

@@ -11,19 +11,19 @@ import { MasterBox } from './MasterBox.tsx'
 import styles from './MesosFigure.module.css'
 
 /** Draws the static part of the cluster: the frameworks, the master, the agents and the lines between them. */
-export const MesosFigure = memo(function MesosFigure({ marks, layout }: { marks: MesosMarks; layout: StageLayout }) {
+export const MesosFigure = memo(function MesosFigure({ shapes, layout }: { shapes: MesosMarks; layout: StageLayout }) {
   return (
     <>
       <Lines layout={layout} />
-      {marks.frameworks.map((framework) => (
+      {shapes.frameworks.map((framework) => (
         <Framework key={framework.name} mark={framework} layout={layout} />
       ))}
-      <MasterBox marks={marks} layout={layout} />
-      {marks.agents.map((agent) => (
+      <MasterBox shapes={shapes} layout={layout} />
+      {shapes.agents.map((agent) => (
         <AgentBars key={agent.name} mark={agent} layout={layout} />
       ))}
-      {layout.shareTable && marks.shareTable && (
-        <DominantShares table={marks.shareTable} box={layout.shareTable} zoom={layout.zoom} />
+      {layout.shareTable && shapes.shareTable && (
+        <DominantShares table={shapes.shareTable} box={layout.shareTable} zoom={layout.zoom} />
       )}
     </>
   )
@@ -31,19 +31,19 @@ export const MesosFigure = memo(function MesosFigure({ marks, layout }: { marks:
 
 /** Draws the master's connections to its agents as one trunk with a branch to each agent. */
 function Lines({ layout: { master, ticket, agents, large, zoom } }: { layout: StageLayout }) {
-  const top = Math.min(...agents.map(({ door }) => door.y))
+  const top = Math.min(...agents.map(({ port }) => port.y))
   if (!large || agents.length === 0) return null
   const from = { x: master.x + master.width / 2, y: master.y + master.height }
   // Stay below the offer card too, which may be taller than the master's box.
   const low = Math.max(from.y, ticket.y + ticket.height)
   const bend = low + Math.min(14 * zoom, (top - low) / 2)
-  const branches = agents.map(({ door }) => `M${door.x} ${bend}V${door.y}`).join('')
-  const xs = [from.x, ...agents.map(({ door }) => door.x)]
+  const branches = agents.map(({ port }) => `M${port.x} ${bend}V${port.y}`).join('')
+  const xs = [from.x, ...agents.map(({ port }) => port.x)]
   return (
     <g className={styles.trunk}>
       <path d={`M${from.x} ${from.y}V${bend}M${Math.min(...xs)} ${bend}H${Math.max(...xs)}${branches}`} />
-      {agents.map(({ name, door }) => (
-        <circle key={name} cx={door.x} cy={door.y} r={4 * zoom} />
+      {agents.map(({ name, port }) => (
+        <circle key={name} cx={port.x} cy={port.y} r={4 * zoom} />
       ))}
     </g>
   )
@@ -53,7 +53,7 @@ function Lines({ layout: { master, ticket, agents, large, zoom } }: { layout: St
 const LEAST_WORDS = 90
 
 const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMark; layout: StageLayout }) {
-  const { box, identity, name, standing, active, selected } = mark
+  const { box, identity, name, status, active, selected } = mark
   const { zoom, wordy } = layout
   const pad = (wordy ? 18 : 10) * zoom
   const swatch = (wordy ? 18 : 14) * zoom
@@ -65,9 +65,9 @@ const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMar
   // The width that remains next to the title.
   const beside = last - first - textWidth(title, size) - 16 * zoom
   return (
-    <g className={styles.box} data-node={name} data-standing={standing}>
+    <g className={styles.box} data-node={name} data-standing={status}>
       <title>{name}</title>
-      <rect className={frameClass(standing, active, selected)} {...box} rx={8 * zoom} />
+      <rect className={frameClass(status, active, selected)} {...box} rx={8 * zoom} />
       {selected && <Halo box={box} zoom={zoom} />}
       <rect
         className={styles.swatch}
@@ -83,7 +83,7 @@ const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMar
       </text>
       {wordy && box.width > 270 * zoom && beside > 60 * zoom && (
         <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
-          {standing === 'down' ? 'down' : 'framework'}
+          {status === 'down' ? 'down' : 'framework'}
         </text>
       )}
       {!wordy && beside > LEAST_WORDS * zoom && (

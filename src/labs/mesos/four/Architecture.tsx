@@ -22,7 +22,7 @@ export function Architecture({
   const size = useSize(box)
   const scale = useMemo(() => size && scaleOf(outcomes, size), [outcomes, size])
   const { scheduler, figures } = outcome
-  const { name, character, decisions } = wordsOf(outcome)
+  const { name, description, decisions } = wordsOf(outcome)
   const link = useMemo(() => stepThroughLink(outcome), [outcome])
   const isFirst = outcomes.every((other) => other.figures.makespan_s >= figures.makespan_s)
   const { idle, locked, waits, conflicts } = momentOf(outcome, now_us)
@@ -34,7 +34,7 @@ export function Architecture({
             {name}
           </a>
         </h2>
-        <p data-aside>{character}</p>
+        <p data-aside>{description}</p>
         <dl>
           <Figure id="idle" label="idle" value={idle} />
           {outcome.locked.length > 0 && <Figure id="locked" label="locked" value={locked} />}

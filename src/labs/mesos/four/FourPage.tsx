@@ -16,10 +16,10 @@ const LOAD_WORDS: Readonly<Record<LoadName, string>> = {
 }
 
 /** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
-export function FourPage({ rest, keep }: PageProps) {
-  const [{ load, now_us }, setPlace] = useAddressState(rest, keep, read, formatPlace)
+export function FourPage({ urlState, saveUrlState }: PageProps) {
+  const [{ load, now_us }, setPlace] = useAddressState(urlState, saveUrlState, read, formatPlace)
   useAddressFaults(
-    rest,
+    urlState,
     readPlace,
     `The workload must be one of ${LOAD_NAMES.join(', ')}. The time is given in seconds.`,
   )

@@ -8,8 +8,8 @@ const read = (rest: string) => readTime(rest) ?? 0
 const format = (now_us: number) => String(now_us / 1e6)
 
 /** Compares the same work as a few long tasks and as many short tasks (CS162 slide 52). */
-export function GrainPage({ rest, keep }: PageProps) {
-  const [now_us, setNow] = useAddressState(rest, keep, read, format)
+export function GrainPage({ urlState, saveUrlState }: PageProps) {
+  const [now_us, setNow] = useAddressState(urlState, saveUrlState, read, format)
   const outcomes = useOutcomes(GRAIN_RUNS)
   return (
     <Comparison

@@ -64,7 +64,7 @@ export function TimeBar({
               textAnchor={i === 0 ? 'start' : 'middle'}
               data-past={at_us <= now_us || undefined}
             >
-              +{count(({ came_us }) => came_us === at_us, '/')}
+              +{count(({ arrived_us }) => arrived_us === at_us, '/')}
               <tspan className={styles.wide}> tasks</tspan>
             </text>
           ))}

@@ -4,9 +4,9 @@ import type { Figures, Outcome } from '../../../experiments/mesos/utilizationRun
 interface Words {
   readonly name: string
   /** The name as it is written inside a sentence. */
-  readonly inText: string
+  readonly nameInSentence: string
   /** A short description of what distinguishes this run. */
-  readonly character: string
+  readonly description: string
   readonly decisions: (figures: Figures) => string
 }
 
@@ -17,38 +17,38 @@ export const wordsOf = ({ load, scheduler }: Outcome): Words => WORDS[load in GR
 export const WORDS: Readonly<Record<Outcome['scheduler'] | Grain, Words>> = {
   coarse: {
     name: 'Coarse-grained',
-    inText: 'coarse-grained',
-    character: 'Hadoop runs 10 tasks of 100 s',
+    nameInSentence: 'coarse-grained',
+    description: 'Hadoop runs 10 tasks of 100 s',
     decisions: ({ decisions }) => `${decisions} offers answered`,
   },
   fine: {
     name: 'Fine-grained',
-    inText: 'fine-grained',
-    character: 'Hadoop runs 100 tasks of 10 s',
+    nameInSentence: 'fine-grained',
+    description: 'Hadoop runs 100 tasks of 10 s',
     decisions: ({ decisions }) => `${decisions} offers answered`,
   },
   static: {
     name: 'Static partitioning',
-    inText: 'static partitioning',
-    character: 'Half the machines per framework',
+    nameInSentence: 'static partitioning',
+    description: 'Half the machines per framework',
     decisions: ({ decisions }) => `${decisions} decisions, one per job`,
   },
   global: {
     name: 'Global scheduler',
-    inText: 'global scheduler',
-    character: 'Knows every task in advance',
+    nameInSentence: 'global scheduler',
+    description: 'Knows every task in advance',
     decisions: () => '1 plan, made in advance',
   },
   mesos: {
     name: 'Mesos offers',
-    inText: 'Mesos offers',
-    character: 'Resources are locked while offered',
+    nameInSentence: 'Mesos offers',
+    description: 'Resources are locked while offered',
     decisions: ({ decisions }) => `${decisions} offers answered`,
   },
   sharedState: {
     name: 'Shared state',
-    inText: 'shared state',
-    character: 'No locks; the first commit wins',
+    nameInSentence: 'shared state',
+    description: 'No locks; the first commit wins',
     decisions: ({ decisions, conflicts }) => `${decisions} commits, ${conflicts} conflicts`,
   },
 }

@@ -19,8 +19,8 @@ const isDuring = (now_us: number) => (span: { readonly from_us: number; readonly
 
 const isWaiting =
   (now_us: number) =>
-  ({ came_us, from_us }: TaskRun) =>
-    came_us <= now_us && now_us < from_us
+  ({ arrived_us, from_us }: TaskRun) =>
+    arrived_us <= now_us && now_us < from_us
 
 export function momentOf({ tasks, awaited, locked, machines, conflicts }: Outcome, now_us: number): Moment {
   const running = tasks.filter(isDuring(now_us)).length
@@ -40,7 +40,7 @@ export function momentOf({ tasks, awaited, locked, machines, conflicts }: Outcom
 /** Returns time 0 and every time at which something changes in one of the runs, in ascending order. */
 export function stopsOf(outcomes: readonly Outcome[]): number[] {
   const times = outcomes.flatMap(({ tasks, locked, conflicts }) => [
-    ...tasks.flatMap(({ came_us, from_us, to_us }) => [came_us, from_us, to_us]),
+    ...tasks.flatMap(({ arrived_us, from_us, to_us }) => [arrived_us, from_us, to_us]),
     ...locked.flatMap(({ from_us, to_us }) => [from_us, to_us]),
     ...conflicts.map(({ at_us }) => at_us),
   ])

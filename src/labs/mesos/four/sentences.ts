@@ -17,7 +17,7 @@ export function sentenceAt(outcomes: readonly Outcome[], now_us: number): string
 
 function ending(outcomes: readonly Outcome[]): string {
   const order = [...outcomes].sort((a, b) => a.figures.makespan_s - b.figures.makespan_s)
-  const said = order.map((one) => `${wordsOf(one).inText} ${one.figures.makespan_s} s`)
+  const said = order.map((one) => `${wordsOf(one).nameInSentence} ${one.figures.makespan_s} s`)
   return `All tasks have finished. Total time: ${said.join(', ')}.`
 }
 
@@ -69,7 +69,7 @@ function grainWords(outcomes: readonly Outcome[], now_us: number): string | unde
 }
 
 function atWork(outcomes: readonly Outcome[], now_us: number): string {
-  const said = outcomes.map((one) => `${momentOf(one, now_us).running} (${wordsOf(one).inText})`)
+  const said = outcomes.map((one) => `${momentOf(one, now_us).running} (${wordsOf(one).nameInSentence})`)
   return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${said.join(', ')}.`
 }
 

@@ -23,7 +23,9 @@ export function Ledger({
   const module = allocators[allocator]
   const isWeighed = allocator !== 'priority' && rows.some(({ weight }) => weight !== 1)
   const figureOf = ({ figure, weight }: Candidate) =>
-    isWeighed ? `${module.words(figure * weight)}/${weight} = ${module.words(figure)}` : module.words(figure)
+    isWeighed
+      ? `${module.formatSortKey(figure * weight)}/${weight} = ${module.formatSortKey(figure)}`
+      : module.formatSortKey(figure)
   return (
     <>
       <table className={styles.table} aria-label={`Why ${picked} received the offer`}>

@@ -17,7 +17,12 @@ export function MesosInspector() {
   const world = opened.frame as World<MesosState>
   const state = name === undefined ? undefined : world.state(name)
   if (name === undefined || state === undefined) {
-    return <EmptyInspector hint="Click the master, a framework or an agent to see its state." narrow={<ActionBar />} />
+    return (
+      <EmptyInspector
+        hint="Click the master, a framework or an agent to see its state."
+        smallScreenActions={<ActionBar />}
+      />
+    )
   }
   const focus = focusOf(opened.frame)
   return (
@@ -25,7 +30,7 @@ export function MesosInspector() {
       address={name}
       tone={world.status(name) === 'up' ? 'plain' : 'down'}
       actions={nodeButtons(String(name), world)}
-      narrow={<ActionBar />}
+      smallScreenActions={<ActionBar />}
     >
       {state.role === 'agent' && <AgentFields name={name} state={state} focus={focus} />}
       {state.role === 'framework' && <FrameworkFields name={name} state={state} focus={focus} />}

@@ -107,10 +107,10 @@ function Shares({
           {names.map((name) => (
             <ShareRow
               key={name}
-              standing={now.get(name) as Standing}
+              ranking={now.get(name) as Standing}
               before={before.get(name)}
               total={total}
-              isWeighed={isWeighed}
+              isWeighted={isWeighed}
               identity={identities.get(name) as Identity}
             />
           ))}
@@ -128,23 +128,23 @@ function Shares({
 }
 
 function ShareRow({
-  standing: { framework, allocated, dominant, resource, weight, figure },
+  ranking: { framework, allocated, dominant, resource, weight, figure },
   before,
   total,
-  isWeighed,
+  isWeighted,
   identity,
 }: {
-  standing: Standing
+  ranking: Standing
   before: Standing | undefined
   total: Resources
   /** Whether any framework has a weight other than 1. Shares are then divided by weight before they are compared. */
-  isWeighed: boolean
+  isWeighted: boolean
   identity: Identity
 }) {
   const old = before === undefined ? undefined : percent(before.dominant)
   const kinds = kindsOf(total)
   /** Whether there is space for "4/32 =" before the percentage. */
-  const isWritten = !isWeighed && kinds.length === 2 && kinds.every((kind) => amountOf(total, kind) < 1000)
+  const isWritten = !isWeighted && kinds.length === 2 && kinds.every((kind) => amountOf(total, kind) < 1000)
   return (
     <tr data-shares={framework}>
       <th scope="row">
@@ -167,7 +167,7 @@ function ShareRow({
         ) : (
           <Diff before={old} after={percent(dominant)} />
         )}
-        {weight !== 1 && isWeighed && (
+        {weight !== 1 && isWeighted && (
           <>
             {` / weight ${weight} = `}
             <b>{percent(figure)}</b>

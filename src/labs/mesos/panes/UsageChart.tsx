@@ -11,7 +11,7 @@ const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } 
 
 /** Maps the steps of a recording to positions. Steps at which playback stops are one unit apart. */
 interface Places {
-  placeOf(step: number): number
+  timelinePositionOf(step: number): number
 }
 
 /** Charts each framework's use of one resource over the steps. The part after the current step is pale. */
@@ -79,8 +79,8 @@ export function UsageChart({
 const y = scaleLinear([0, 1], [SIZE.height - SIZE.bottom, SIZE.top])
 
 function xScale(places: Places, length: number): (step: number) => number {
-  const scale = scaleLinear([0, Math.max(1, places.placeOf(length))], [SIZE.left, SIZE.width - SIZE.right])
-  return (step) => scale(places.placeOf(step))
+  const scale = scaleLinear([0, Math.max(1, places.timelinePositionOf(length))], [SIZE.left, SIZE.width - SIZE.right])
+  return (step) => scale(places.timelinePositionOf(step))
 }
 
 /** Returns one stacked area for each framework. An area keeps its height until the next change. */

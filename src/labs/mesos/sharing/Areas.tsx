@@ -12,12 +12,12 @@ import { fillOfUse } from './looks.ts'
  */
 export function Areas({
   history,
-  future,
+  forecast,
   now_s,
   onGo,
 }: {
   history: History
-  future: History | undefined
+  forecast: History | undefined
   now_s: number
   onGo: (to_s: number) => void
 }) {
@@ -47,7 +47,7 @@ export function Areas({
             ))}
             <rect className={styles.later} x={x(now_s)} y={0} width={width - x(now_s)} height={height} />
             <line className={styles.half} x1={0} x2={width} y1={y(AGENTS / 2)} y2={y(AGENTS / 2)} />
-            {future && <path className={styles.future} d={lineOf(future, now_s, x, y)} data-future />}
+            {forecast && <path className={styles.future} d={lineOf(forecast, now_s, x, y)} data-future />}
             <line className={styles.now} x1={x(now_s)} x2={x(now_s)} y1={0} y2={height} />
           </svg>
         )}

@@ -12,7 +12,7 @@ import { REASONS, REMEDY_WORDS } from './words.ts'
  */
 export function Remedies({
   history,
-  futures,
+  forecasts,
   now_s,
   earliest_s,
   tried,
@@ -22,7 +22,7 @@ export function Remedies({
   onUndo,
 }: {
   history: History
-  futures: Futures
+  forecasts: Futures
   now_s: number
   /** The earliest time at which a remedy can be previewed or applied. */
   earliest_s: number
@@ -33,7 +33,7 @@ export function Remedies({
   onUndo: () => void
 }) {
   const last = applied.at(-1)
-  const canApply = tried !== undefined && futures[tried] !== undefined
+  const canApply = tried !== undefined && forecasts[tried] !== undefined
   return (
     <section className={styles.remedies} aria-labelledby="remedies">
       <h2 id="remedies">Ways to help Hadoop</h2>
@@ -51,7 +51,7 @@ export function Remedies({
                 <b>from {done.at_s} s</b>
               </li>
             )
-          const future = remedy === undefined ? history : futures[remedy]
+          const future = remedy === undefined ? history : forecasts[remedy]
           const agents = future && nextMinute(future, now_s)
           return (
             <li key={remedy ?? 'nothing'} data-remedy={remedy ?? 'nothing'}>

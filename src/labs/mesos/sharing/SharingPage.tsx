@@ -21,8 +21,8 @@ const SECOND_ms = 120
  * Shows 100 agents that three kinds of frameworks share over time (CS162 slide 62). Hadoop starves, and applying a
  * remedy recomputes the rest of the run.
  */
-export function SharingPage({ rest, keep }: PageProps) {
-  const [{ now_s, tried, applied }, setPlace] = useAddressState(rest, keep, readPlace, formatPlace)
+export function SharingPage({ urlState, saveUrlState }: PageProps) {
+  const [{ now_s, tried, applied }, setPlace] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
   const history = useHistory(applied)
   const [playing, play] = usePlaying(SECOND_ms, () => {
     setPlace((old) => ({ ...old, now_s: Math.min(END_s, old.now_s + 1) }))
@@ -59,7 +59,7 @@ export function SharingPage({ rest, keep }: PageProps) {
           <div className={styles.upper} data-aside>
             <Remedies
               history={history}
-              futures={futures}
+              forecasts={futures}
               now_s={now_s}
               earliest_s={earliest_s}
               tried={tried}
@@ -89,7 +89,7 @@ export function SharingPage({ rest, keep }: PageProps) {
                 </li>
               )}
             </ul>
-            <Areas history={history} future={tried && futures[tried]} now_s={now_s} onGo={go} />
+            <Areas history={history} forecast={tried && futures[tried]} now_s={now_s} onGo={go} />
           </div>
           <TimeBar
             now_s={now_s}

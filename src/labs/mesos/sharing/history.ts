@@ -68,7 +68,7 @@ function momentOf({ tasks, offers }: Row, waiting: number): Moment {
     else if (asked !== undefined) counts.offered++
     return {
       name,
-      standing: 'member',
+      status: 'member',
       held: framework === undefined ? [] : [{ framework, share: 1 }],
       offered: asked === undefined ? 0 : 1,
       offeredTo: asked === undefined ? [] : [asked],

@@ -54,7 +54,7 @@ export const Column = memo(function Column({
         )}
       </div>
       <p className={styles.deed} data-aside={step < trip.end || undefined}>
-        {step >= trip.end && <PropertyIcon state={trip.isRight ? 'holds' : 'violated'} />}
+        {step >= trip.end && <PropertyIcon state={trip.isCorrect ? 'holds' : 'violated'} />}
         {deedAt(trip, step)}
       </p>
       <p className={styles.measure} data-aside={step >= trip.end || undefined}>

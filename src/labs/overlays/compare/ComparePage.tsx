@@ -17,9 +17,9 @@ import { sentenceAt } from './words.ts'
 const read = (rest: string): Place => readPlace(rest).place
 
 /** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
-export function ComparePage({ rest, keep }: PageProps) {
-  const [place, setPlace] = useAddressState(rest, keep, read, formatPlace)
-  useAddressFaults(rest, readPlace)
+export function ComparePage({ urlState, saveUrlState }: PageProps) {
+  const [place, setPlace] = useAddressState(urlState, saveUrlState, read, formatPlace)
+  useAddressFaults(urlState, readPlace)
   const { nodes, fail, key, from } = place
   const { field, means, share } = useField(nodes, fail)
   const race = useMemo(() => field && raceOf(field, { key, from }), [field, key, from])
@@ -53,8 +53,8 @@ export function ComparePage({ rest, keep }: PageProps) {
         </section>
       ) : (
         <div className={styles.columns}>
-          {race?.trips.map((trip, i) => (
-            <Column key={trip.name} trip={trip} step={step} fail={race.field.fail} means={means?.[i]} />
+          {race?.runs.map((trip, i) => (
+            <Column key={trip.name} trip={trip} step={step} fail={race.networks.fail} means={means?.[i]} />
           ))}
         </div>
       )}

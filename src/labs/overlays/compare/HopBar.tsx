@@ -22,7 +22,7 @@ export function HopBar({
   children: ReactNode
 }) {
   const stops = Array.from({ length: race.end + 1 }, (_, i) => i)
-  const milestones = stops.filter((stop) => race.trips.some(({ end }) => end === stop))
+  const milestones = stops.filter((stop) => race.runs.some(({ end }) => end === stop))
   const { moves, playing, goTo } = usePlayback({ stops, milestones, now: step, last: race.end }, REST_ms, onGo)
   return (
     <section className={styles.bar} aria-label="Timeline" data-aside>

@@ -14,7 +14,7 @@ export function Lanes({ race, step }: { race: Race; step: number }) {
   const along = (at: number) => `${(100 * at) / race.end}%`
   return (
     <div className={styles.lanes} ref={frame} aria-hidden="true">
-      {race.trips.map((trip) => (
+      {race.runs.map((trip) => (
         <div key={trip.name}>
           <em>{titleOf(trip.name)}</em>
           <hr style={{ width: along(trip.end) }} />
@@ -25,7 +25,7 @@ export function Lanes({ race, step }: { race: Race; step: number }) {
               at === trip.end
                 ? '|'
                 : legsAt(trip, at)
-                    .map(({ isSilent }) => (isSilent ? '×' : '•'))
+                    .map(({ isUnanswered }) => (isUnanswered ? '×' : '•'))
                     .join('')
             return (
               <span

@@ -83,18 +83,23 @@ export function Picture({
 function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number }) {
   const d = curves.map(curvePath).join('')
   const length = curves.reduce((sum, curve) => sum + 2 * distance(curve.from, pointAt(curve, 0.5)), 0)
-  const head = (name: string) => (length > 24 && !leg.isSilent ? `url(#head-${name})` : undefined)
+  const head = (name: string) => (length > 24 && !leg.isUnanswered ? `url(#head-${name})` : undefined)
   if (leg.step > step)
-    return leg.isSilent ? null : <path d={d} stroke="var(--line-2)" strokeWidth={1.25} markerEnd={head('pale')} />
+    return leg.isUnanswered ? null : <path d={d} stroke="var(--line-2)" strokeWidth={1.25} markerEnd={head('pale')} />
   if (leg.step < step)
-    return leg.isSilent ? (
+    return leg.isUnanswered ? (
       <path d={d} stroke="var(--fail)" strokeDasharray="3 3" />
     ) : (
       <path d={d} stroke="var(--ink-3)" strokeWidth={1.75} markerEnd={head('route')} />
     )
   const behind = curvePath(section(curves[0] as Curve, 0, curves.length > 1 ? 1 : 0.45))
   return (
-    <g stroke={leg.isSilent ? 'var(--fail)' : 'var(--msg)'} strokeWidth={2.25} strokeLinecap="round" data-to={leg.to}>
+    <g
+      stroke={leg.isUnanswered ? 'var(--fail)' : 'var(--msg)'}
+      strokeWidth={2.25}
+      strokeLinecap="round"
+      data-to={leg.to}
+    >
       <path d={d} strokeDasharray="1 5" markerEnd={head('message')} />
       <path d={behind} pathLength={1} strokeDasharray="1 2" data-travels="tail" />
       {/* A dash of length zero renders as a dot, which can be animated along the path. */}

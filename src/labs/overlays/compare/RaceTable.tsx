@@ -8,7 +8,7 @@ import { deedAt, stopAt } from './words.ts'
 
 /** The table view of the five diagrams, up to the given step. */
 export function RaceTable({
-  race: { trips },
+  race: { runs },
   step,
   means,
 }: {
@@ -16,8 +16,8 @@ export function RaceTable({
   step: number
   means: readonly Means[] | undefined
 }) {
-  const titles = trips.map(({ name }) => titleOf(name))
-  const counts = trips.map((trip, i) => countsOf(trip, means?.[i]))
+  const titles = runs.map(({ name }) => titleOf(name))
+  const counts = runs.map((trip, i) => countsOf(trip, means?.[i]))
   return (
     <>
       <TwinTable caption={`This lookup and the mean of ${MANY} lookups`} titles={['Metric', ...titles]}>
@@ -25,7 +25,7 @@ export function RaceTable({
           <tr key={id} data-count={id}>
             <th scope="row">{label}</th>
             {counts.map((column, i) => (
-              <td key={trips[i]?.name}>
+              <td key={runs[i]?.name}>
                 {column[row]?.own} (mean {column[row]?.mean})
               </td>
             ))}
@@ -36,7 +36,7 @@ export function RaceTable({
         {Array.from({ length: step + 1 }, (_, at) => (
           <tr key={at}>
             <th scope="row">{at}</th>
-            {trips.map((trip) => {
+            {runs.map((trip) => {
               const { measure, distance } = READINGS[trip.name]
               return (
                 <td key={trip.name}>

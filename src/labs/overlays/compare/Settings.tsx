@@ -60,17 +60,17 @@ export function Settings({
           nodes={nodes}
           onText={(key) => onPlace({ ...place, key })}
         />
-        {race?.trips.map((trip) => (
+        {race?.runs.map((trip) => (
           <Button
             key={trip.name}
             data-open-run={trip.name}
-            onClick={() => location.assign(linkToRun(scenarioOf(trip, race.field.fail)) ?? location.hash)}
+            onClick={() => location.assign(linkToRun(scenarioOf(trip, race.networks.fail)) ?? location.hash)}
           >
             Step through this lookup in {titleOf(trip.name)}
           </Button>
         ))}
       </MoreActions>
-      <Counting trips={race?.trips ?? []} />
+      <Counting trips={race?.runs ?? []} />
       {children}
     </div>
   )

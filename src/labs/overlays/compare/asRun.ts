@@ -7,7 +7,7 @@ export function scenarioOf({ name, from, key, testbed, workload }: Trip, percent
   const failure = { do: 'failPart', percent, seed: workload.seed }
   const lookup = { do: 'lookup', from, key }
   return {
-    ...testbed.contender.scenario,
+    ...testbed.adapter.scenario,
     title: `${titleOf(name)}: node ${from} looks up key ${key}`,
     actions: percent > 0 ? [failure, lookup] : [lookup],
   }

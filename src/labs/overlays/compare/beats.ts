@@ -74,10 +74,10 @@ export const compareBeats: PageBeats = {
   ],
   async facts(rest) {
     const { race, step } = await raceAt(rest)
-    const means = await meansOf(race.field, rests(UNWATCHED))
+    const means = await meansOf(race.networks, rests(UNWATCHED))
     return Object.fromEntries(
-      race.trips.map((trip, i) => {
-        const { name, key, workload, owner, isRight } = trip
+      race.runs.map((trip, i) => {
+        const { name, key, workload, owner, isCorrect } = trip
         const { keyText, distance } = READINGS[name]
         const many = means[i] as Means
         const mean = {
@@ -85,7 +85,7 @@ export const compareBeats: PageBeats = {
           entries: Math.round(many.entries),
           right: percentRight(many),
         }
-        return [name, { key: keyText(key, workload), distance: distance(trip, step), owner, isRight, mean }]
+        return [name, { key: keyText(key, workload), distance: distance(trip, step), owner, isRight: isCorrect, mean }]
       }),
     )
   },

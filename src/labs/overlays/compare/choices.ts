@@ -13,10 +13,10 @@ export interface Choice {
 }
 
 export function choiceOf(trip: Trip, { from, to, step }: Leg): Choice {
-  const { name, testbed, legs, key, workload } = trip
+  const { name, testbed, queries, key, workload } = trip
   const n = testbed.tables.get(from) as PrefixPeer
   if (name === 'pastry') {
-    const dead = legs.filter((leg) => leg.isSilent && leg.step < step).map((leg) => leg.to)
+    const dead = queries.filter((leg) => leg.isUnanswered && leg.step < step).map((leg) => leg.to)
     const { by } = pastryHop(n as PastryState, from, key, dead, reachedBy(trip, step - 1).slice(0, -1))
     if (by === 'leaves') return { title: 'leaf set', cells: ascending((n as PastryState).leaves) }
     if (by === 'rare') return { title: 'closer node', cells: [to] }

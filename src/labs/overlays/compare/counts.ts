@@ -30,7 +30,7 @@ export function countsOf(trip: Trip, means: Means | undefined): Count[] {
   const right: Count = {
     id: 'right',
     label: LABELS.right,
-    own: trip.isRight ? 'yes' : 'no',
+    own: trip.isCorrect ? 'yes' : 'no',
     mean: means ? `${percentRight(means)}%` : NOT_YET,
   }
   return [

@@ -6,9 +6,9 @@ import type { Race } from './race.ts'
 const MARGIN = 12
 
 /** Draws only Chord's ring and CAN's square, because five diagrams would be too small to tell apart. */
-export function drawSmall({ trips }: Race, step: number, { width, height }: Size): ReactNode {
+export function drawSmall({ runs }: Race, step: number, { width, height }: Size): ReactNode {
   const size = { width: width / 2 - 2 * MARGIN, height: height - 2 * MARGIN }
-  return trips.slice(0, 2).map((trip, i) => (
+  return runs.slice(0, 2).map((trip, i) => (
     <g key={trip.name} transform={`translate(${MARGIN + (i * width) / 2} ${MARGIN})`}>
       <Picture trip={trip} step={step} size={size} isNamed={false} />
     </g>

@@ -11,7 +11,7 @@ export interface Leg {
   readonly to: Id
   /** The step number, starting at 1. Only Kademlia sends several queries in one step. */
   readonly step: number
-  readonly isSilent: boolean
+  readonly isUnanswered: boolean
 }
 
 /** The lookup in one DHT, as simulated by the kernel. */
@@ -19,15 +19,15 @@ export interface Trip extends Lookup, Outcome {
   readonly name: Name
   readonly workload: Workload
   readonly testbed: Testbed
-  readonly legs: readonly Leg[]
+  readonly queries: readonly Leg[]
   /** The step at which the lookup finishes. */
   readonly end: number
 }
 
 /** The same lookup in all five DHTs. */
 export interface Race extends Lookup {
-  readonly field: Field
-  readonly trips: readonly Trip[]
+  readonly networks: Field
+  readonly runs: readonly Trip[]
   readonly end: number
 }
 
@@ -43,9 +43,9 @@ export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
     const outcome = testbed.lookup(lookup)
     const legs = legsOf(outcome.sent, testbed.failed)
     const end = 1 + Math.max(0, ...legs.map(({ step }) => step))
-    return { ...lookup, ...outcome, name: testbed.contender.name, workload, testbed, legs, end }
+    return { ...lookup, ...outcome, name: testbed.adapter.name, workload, testbed, queries: legs, end }
   })
-  return { ...lookup, field, trips, end: Math.max(...trips.map(({ end }) => end)) }
+  return { ...lookup, networks: field, runs: trips, end: Math.max(...trips.map(({ end }) => end)) }
 }
 
 /**
@@ -58,14 +58,14 @@ function legsOf(sent: readonly Sent[], failed: ReadonlySet<Id>): Leg[] {
     .map(({ from, to, message, cause }, i) => {
       const step = 1 + (message.kind === 'find_node' ? (steps.get(cause.request) ?? 0) : i)
       steps.set(message.request, step)
-      return { from, to, step, isSilent: failed.has(to) }
+      return { from, to, step, isUnanswered: failed.has(to) }
     })
 }
 
-export const legsAt = ({ legs }: Trip, step: number): Leg[] => legs.filter((leg) => leg.step === step)
+export const legsAt = ({ queries }: Trip, step: number): Leg[] => queries.filter((leg) => leg.step === step)
 
 /** Returns the nodes that have received the query by the end of a step, beginning with the start node. */
-export const reachedBy = ({ from, legs }: Trip, step: number): Id[] => [
+export const reachedBy = ({ from, queries }: Trip, step: number): Id[] => [
   from,
-  ...legs.filter((leg) => leg.step <= step && !leg.isSilent).map(({ to }) => to),
+  ...queries.filter((leg) => leg.step <= step && !leg.isUnanswered).map(({ to }) => to),
 ]

@@ -14,12 +14,12 @@ function clause(trips: readonly Trip[], ofOne: string, ofMany: string): string[]
 export function sentenceAt(race: Race, step: number): Sentence {
   if (step === 0) return opening(race)
   if (step === race.end) return closing(race)
-  const underWay = race.trips.filter(({ end }) => end > step)
-  const waiting = underWay.filter((trip) => legsAt(trip, step).some(({ isSilent }) => isSilent))
+  const underWay = race.runs.filter(({ end }) => end > step)
+  const waiting = underWay.filter((trip) => legsAt(trip, step).some(({ isUnanswered }) => isUnanswered))
   const going = underWay.filter((trip) => !waiting.includes(trip))
-  if (going.length === race.trips.length)
+  if (going.length === race.runs.length)
     return say`At step ${`${step}`}, all five lookups from node ${node(race.from)} move toward ${key(race.key)}, each using its own distance metric.`
-  const ending = race.trips.filter(({ end }) => end === step)
+  const ending = race.runs.filter(({ end }) => end === step)
   const clauses = [
     ...clause(
       ending.filter(({ owner }) => owner !== null),
@@ -37,7 +37,7 @@ export function sentenceAt(race: Race, step: number): Sentence {
   return [`At step ${step}, ${clauses.join('; ')}.`]
 }
 
-function opening({ from, key: sought, field: { workload, live } }: Race): Sentence {
+function opening({ from, key: sought, networks: { workload, live } }: Race): Sentence {
   const failed = workload.nodes - live.length
   const asks = say`Node ${node(from)} looks up ${key(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
   return failed === 0
@@ -45,14 +45,14 @@ function opening({ from, key: sought, field: { workload, live } }: Race): Senten
     : say`${asks} ${wrong(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
 }
 
-function closing({ trips, key: sought }: Race): Sentence {
+function closing({ runs, key: sought }: Race): Sentence {
   const [missing] = clause(
-    trips.filter(({ isRight }) => !isRight),
+    runs.filter(({ isCorrect }) => !isCorrect),
     'does',
     'do',
   )
   if (missing !== undefined) return say`Without repair, ${missing} not find the correct node for ${key(sought)}.`
-  const owners = new Set(trips.map(({ owner }) => owner)).size
+  const owners = new Set(runs.map(({ owner }) => owner)).size
   const who =
     owners === 1
       ? 'This time they all assign the key to the same node'
@@ -62,14 +62,14 @@ function closing({ trips, key: sought }: Race): Sentence {
 
 /** Returns a short description of one DHT's action at a step. */
 export function deedAt(trip: Trip, step: number): string {
-  const { from, owner, responsible, isRight } = trip
+  const { from, owner, responsible, isCorrect } = trip
   if (step === 0) return `Starts at node ${from}`
   if (step >= trip.end) {
     if (owner === null) return responsible === undefined ? 'Zone has no owner' : `No route to ${responsible}`
-    return isRight ? `Found node ${owner}` : `Found ${owner}, not ${responsible}`
+    return isCorrect ? `Found node ${owner}` : `Found ${owner}, not ${responsible}`
   }
   const legs = legsAt(trip, step)
-  const silent = legs.filter(({ isSilent }) => isSilent)
+  const silent = legs.filter(({ isUnanswered }) => isUnanswered)
   const told = silent.length > 0 ? silent : legs
   const whom = told.length > 2 ? `${told.length} nodes` : told.map(({ to }) => to).join(', ')
   if (silent.length > 0) return `No reply: ${whom}`
@@ -81,6 +81,6 @@ export function stopAt(trip: Trip, step: number): string {
   if (step === 0) return String(trip.from)
   if (step === trip.end) return trip.owner === null ? 'failed' : 'reply'
   return legsAt(trip, step)
-    .map(({ to, isSilent }) => (isSilent ? `×${to}` : to))
+    .map(({ to, isUnanswered }) => (isUnanswered ? `×${to}` : to))
     .join(', ')
 }

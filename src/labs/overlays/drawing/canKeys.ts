@@ -19,12 +19,12 @@ const MOST_NAMED = 12
 
 /** Returns the positions of the request's target and then of the stored keys. Omits keys outside the drawn slice. */
 export function keySpots(
-  { frame, rules, quest }: Picture,
+  { frame, rules, request }: Picture,
   square: Box,
   tiles: readonly { id: Id; zone: Zone; isDead: boolean }[],
 ): KeySpot[] {
   const held = tiles.flatMap(({ id, isDead }) => (isDead ? [] : storedKeys(frame.state(id) as Peer)))
-  return [...new Set(quest ? [quest.errand.key, ...held] : held)].flatMap((key) => {
+  return [...new Set(request ? [request.task.key, ...held] : held)].flatMap((key) => {
     const point = pointOf(key, rules)
     // In one dimension the nodes occupy the center line, so keys are drawn below it.
     const [x = 0, y = SIDE / 10] = point

@@ -50,7 +50,7 @@ export const isInSlice = ({ low, high }: Zone, slice: readonly number[]): boolea
 
 /** @param margin The area beside the square, for nodes that have no zone in it. */
 export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
-  const { frame, ids, cast, featured, quest, rules } = picture
+  const { frame, ids, allIds, featured, request, rules } = picture
   const slice = sliceOf(picture)
   const tiles = ids
     .flatMap((id) =>
@@ -59,8 +59,8 @@ export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
         .map((zone) => ({ id, zone, box: zoneBox(square, zone), isDead: frame.status(id) !== 'up' })),
     )
     .sort((a, b) => Number(b.isDead) - Number(a.isDead))
-  const height = cast.length > 40 || square.width < 300 ? 22 : square.width < 400 ? 28 : 32
-  const important = new Set(quest ? [...featured, quest.origin] : featured)
+  const height = allIds.length > 40 || square.width < 300 ? 22 : square.width < 400 ? 28 : 32
+  const important = new Set(request ? [...featured, request.origin] : featured)
   const talking = new Set(frame.inFlight.flatMap(({ from, to }) => [from, to] as Id[]))
   const seats = new Set<string>()
   const outside: Id[] = []
@@ -89,11 +89,11 @@ export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
     // If the stage has space to the right of the square, a message that crosses the right edge may be placed on that
     // edge.
     area: { ...square, x: square.x - 4, width: square.width + (margin.x > square.x + square.width ? 48 : 8) },
-    wayOf(from, to, bend) {
+    pathBetween(from, to, bend) {
       // A reply goes directly to the requester's network address, so it does not wrap around the coordinate space.
       const abut =
         anyTouch(zonesOf(frame.state(from.id)), zonesOf(frame.state(to.id))) ||
-        quest?.stations.some(({ id, passed }) => id === from.id && passed?.to === to.id)
+        request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
       const wraps = abut && isInBox(square, from.at) && isInBox(square, to.at)
       const ways = (rules.dimensions === 1 ? STRIP_BOWS : BOWS).map((bow) => {
         const curveTo = (end: Point) => trimmed(bowed(from.at, end, bow), from, to)
@@ -117,9 +117,9 @@ function crosses(way: Way, marks: readonly PeerMark[]): boolean {
  * Chooses the slice to draw. It passes through the focused node's zone, and through the target point on each axis where
  * the zone includes that point.
  */
-function sliceOf({ after, subject, quest, rules }: Picture): number[] {
+function sliceOf({ after, focusedNode, request, rules }: Picture): number[] {
   const [zone = zoneOf('', rules.dimensions)] = zonesOf(after)
-  return pointOf(quest?.errand.key ?? subject, rules)
+  return pointOf(request?.task.key ?? focusedNode, rules)
     .map((at, axis) => {
       const [low, high] = [zone.low[axis] as number, zone.high[axis] as number]
       return at >= low && at < high ? at : low + (3 / 8) * (high - low)
@@ -134,7 +134,7 @@ function sliceOf({ after, subject, quest, rules }: Picture): number[] {
 function seatOf(frame: Frame<Peer>, id: Id, slice: readonly number[]): Zone | undefined {
   const at = (cursor: number) => zonesOf(frame.recording.stateAt(id, cursor))
   const now = at(frame.cursor)
-  const ever = [...at(0), ...(frame.foretells ? at(Number.POSITIVE_INFINITY) : []), ...now].filter(
+  const ever = [...at(0), ...(frame.revealsFuture ? at(Number.POSITIVE_INFINITY) : []), ...now].filter(
     (zone) => isInSlice(zone, slice) && (now.length === 0 || now.some(({ code }) => zone.code.startsWith(code))),
   )
   return ever.reduce(

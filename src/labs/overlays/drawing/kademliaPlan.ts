@@ -35,7 +35,7 @@ export function kademliaPlan(
   [root, leaf, end]: readonly [number, number, number],
   pitch = 18,
 ): KademliaPlan {
-  const { frame, rules, subject, quest, ids } = picture
+  const { frame, rules, focusedNode, request, ids } = picture
   const { buckets } = picture.after as KademliaState
   const rows = rowsOf(picture, Math.max(2, Math.floor(room.height / pitch)))
   const box = { x: root, y: room.y, width: leaf - root, height: Math.min(room.height, rows.length * 56) }
@@ -43,20 +43,20 @@ export function kademliaPlan(
     rows,
     rules.bits,
     box,
-    quest?.errand.key,
+    request?.task.key,
     Math.min(box.width / 2, peerMark(rows.at(-1) as Id, box, 22).width / 2 + 2),
   )
-  const known = new Set([subject, ...buckets.flat()])
+  const known = new Set([focusedNode, ...buckets.flat()])
   const marks = new Map(
     Array.from(tree.leaves, ([id, at]) => [
       id,
-      { ...peerMark(id, at, Math.min(30, tree.pitch - 2)), isStranger: !known.has(id) },
+      { ...peerMark(id, at, Math.min(30, tree.pitch - 2)), isUnknown: !known.has(id) },
     ]),
   )
   const isLive = (id: Id) => frame.status(id) === 'up'
   const live = ids.filter(isLive)
   const bands = buckets.flatMap((contacts, bucket) => {
-    const range = bucketRange(subject, bucket)
+    const range = bucketRange(focusedNode, bucket)
     const first = rows.findIndex((id) => isIn(id, range))
     if (first < 0) return []
     const old = (picture.before as KademliaState).buckets[bucket] ?? []
@@ -73,7 +73,7 @@ export function kademliaPlan(
     bands,
     marks,
     area: { ...room, x: leaf, width: end - leaf },
-    wayOf(from, to, bend) {
+    pathBetween(from, to, bend) {
       const beside = ({ at, width }: PeerMark) => ({ x: at.x + width / 2 + 5, y: at.y })
       const [a, b] = [beside(from), beside(to)]
       const x = a.x + (end - a.x) * (0.5 + 0.16 * bend)
@@ -87,8 +87,8 @@ export function kademliaPlan(
  * Chooses the nodes that get a row. If not all nodes fit, prefers the nodes involved in the event, then the closest
  * candidates, then contacts from each bucket.
  */
-function rowsOf({ cast, featured, after, frame }: Picture, most: number): readonly Id[] {
-  if (cast.length <= most) return cast
+function rowsOf({ allIds, featured, after, frame }: Picture, most: number): readonly Id[] {
+  if (allIds.length <= most) return allIds
   const buckets = (after as KademliaState).buckets.toReversed()
   const wanted = new Set([
     ...featured.slice(0, 3),

@@ -14,7 +14,7 @@ export interface PeerMark extends Patch {
   readonly id: Id
   readonly isNamed: boolean
   /** Whether the node is missing from the focused node's routing table. */
-  readonly isStranger?: boolean
+  readonly isUnknown?: boolean
 }
 
 /** The layout data that the CAN, prefix and Kademlia figures share. Lengths are in pixels before zoom. */
@@ -25,7 +25,7 @@ export interface Plan {
   /** The area in which message capsules may be placed. */
   readonly area: Box
   /** @param variant 0 for the most direct path, or 1 to 3 for detours that make space for a message capsule. */
-  wayOf(from: PeerMark, to: PeerMark, bend: number): Curve | Wrapped
+  pathBetween(from: PeerMark, to: PeerMark, bend: number): Curve | Wrapped
   /** Returns the node to select when the user points outside all node shapes. */
   nodeAt?(point: Point): Id | undefined
 }

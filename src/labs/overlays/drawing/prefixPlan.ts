@@ -23,7 +23,7 @@ export interface PrefixPlan extends Plan {
 
 /** @param inset The margin around the ring, in pixels. */
 export function prefixPlan(
-  { cast, ids, featured, rules, frame, subject, quest }: Picture,
+  { allIds, ids, featured, rules, frame, focusedNode, request }: Picture,
   room: Box,
   inset = 36,
 ): PrefixPlan {
@@ -31,16 +31,16 @@ export function prefixPlan(
   const isLong = rules.bits > 16
   const radius = Math.max(30, Math.min(room.width - (isLong ? 36 : 0), room.height) / 2 - inset)
   const ring = { centre: centreOf(room), radius, size, zoom: 1 }
-  const height = radius >= 135 && cast.length <= 20 && size <= 1024 ? 30 : 22
-  const gap = ((peerMark(cast.at(-1) as Id, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
-  const hasRoom = gap * cast.length <= size
-  const spread = hasRoom ? spreading(cast, gap, size) : (id: number) => id
+  const height = radius >= 135 && allIds.length <= 20 && size <= 1024 ? 30 : 22
+  const gap = ((peerMark(allIds.at(-1) as Id, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
+  const hasRoom = gap * allIds.length <= size
+  const spread = hasRoom ? spreading(allIds, gap, size) : (id: number) => id
   const spotOf = (id: Id) => polar(ring, angleOf(ring, spread(id)))
   const talking = frame.inFlight.flatMap(({ from, to }) => [from, to] as Id[])
   // On a crowded ring, long labels would hide the short final hops. The table shows these IDs instead.
-  const named = new Set(hasRoom ? cast : isLong ? [quest?.origin ?? subject] : featured)
+  const named = new Set(hasRoom ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
   const marks = keptApart(
-    Array.from(new Set([...featured, ...(hasRoom ? cast : talking)]), (id) => ({
+    Array.from(new Set([...featured, ...(hasRoom ? allIds : talking)]), (id) => ({
       ...peerMark(id, spotOf(id), height),
       isNamed: named.has(id),
     })),
@@ -51,7 +51,7 @@ export function prefixPlan(
     marks,
     crowd: ids.filter((id) => !marks.has(id)),
     area: { x: ring.centre.x - radius, y: ring.centre.y - radius, width: 2 * radius, height: 2 * radius },
-    wayOf(from, to, bend) {
+    pathBetween(from, to, bend) {
       const inward = ({ at }: PeerMark) => lerp(at, ring.centre, 0.42 + 0.32 * bend)
       // Between adjacent nodes the curve would be a narrow spike, so widen it into a loop.
       const apart = Math.max(0, (40 / Math.max(1, distance(inward(from), inward(to))) - 1) / 2)

@@ -32,13 +32,13 @@ const MOST_LABELLED = 3
 /** If capsules had to avoid more points than this, there would be no space left for them. */
 const MOST_SPOTS = 6
 
-export function hopMarks({ quest }: Picture, plan: Plan): HopMark[] {
-  const ends = (quest?.stations ?? []).map(({ id }) => plan.marks.get(id))
+export function hopMarks({ request }: Picture, plan: Plan): HopMark[] {
+  const ends = (request?.hops ?? []).map(({ id }) => plan.marks.get(id))
   const taken = obstacles(plan)
   return ends.flatMap((to, number) => {
     const from = ends[number - 1]
     if (from === undefined || to === undefined || number < ends.length - MOST) return []
-    const way = plan.wayOf(from, to, 0)
+    const way = plan.pathBetween(from, to, 0)
     const at = [0.42, 0.3, 0.6]
       .map((t) => wayPoint(way, t))
       .find(
@@ -76,7 +76,7 @@ export function capsuleMarks(
       if (from === undefined || to === undefined) return []
       const message = record.message as OverlayMessage
       const words = shortened(message, plan.area.width)
-      const way = (bend: number) => (from === to ? loopAt(from) : plan.wayOf(from, to, bend))
+      const way = (bend: number) => (from === to ? loopAt(from) : plan.pathBetween(from, to, bend))
       return {
         mark: { ...look, id: record.id, label: words },
         isAside: message.kind === 'ack' && look.tone !== 'lost',

@@ -12,19 +12,27 @@ import { firstFitting, Words } from './Words.tsx'
 const PITCH = 28
 
 /** A bar chart of the distance from each node on the lookup path to the target point. */
-export function CanDistances({ quest, rules, box: { x, y, width, height } }: { quest: Quest; rules: Rules; box: Box }) {
-  const { errand, stations } = quest
+export function CanDistances({
+  request,
+  rules,
+  box: { x, y, width, height },
+}: {
+  request: Quest
+  rules: Rules
+  box: Box
+}) {
+  const { task, hops } = request
   const top = y + 3 * LINE + 22
-  const { shown, earlier } = lastThatFit(stations, (y + height - top + 16) / PITCH)
+  const { shown, earlier } = lastThatFit(hops, (y + height - top + 16) / PITCH)
   const names = textWidth(String(2 ** rules.bits - 1), SMALL) + 12
   const scale = Math.max(0, width - names - 36) / ((SIDE / 2) * Math.sqrt(rules.dimensions))
-  const point = pointOf(errand.key, rules)
+  const point = pointOf(task.key, rules)
   return (
     <>
       <Words x={x} y={y + 8} tone="ofKey">
-        {soughtText(quest)}
+        {soughtText(request)}
       </Words>
-      <Words x={x} y={y + 8 + LINE} room={width}>
+      <Words x={x} y={y + 8 + LINE} maxWidth={width}>
         {firstFitting(
           width,
           `maps to ${pointText(point)}`,
@@ -41,7 +49,7 @@ export function CanDistances({ quest, rules, box: { x, y, width, height } }: { q
         <Words x={x} y={top} tone="faint">{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>
       )}
       {shown.map((station, i) => {
-        const left = distanceLeft(station, errand)
+        const left = distanceLeft(station, task)
         const line = top + (i + Math.sign(earlier)) * PITCH
         const isLast = i === shown.length - 1
         const tone = isLast ? 'strong' : 'plain'

@@ -10,7 +10,7 @@ import { Words } from './Words.tsx'
 
 /** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
 export function CanKeys({
-  picture: { quest },
+  picture: { request },
   plan,
   stored,
   covered,
@@ -20,12 +20,12 @@ export function CanKeys({
   stored: boolean
   covered: readonly Patch[]
 }) {
-  const sought = plan.spots.find(({ key }) => key === quest?.errand.key)
-  const keys = plan.spots.filter((spot) => (quest && spot === sought ? seeksKey(quest) : stored))
+  const sought = plan.spots.find(({ key }) => key === request?.task.key)
+  const keys = plan.spots.filter((spot) => (request && spot === sought ? seeksKey(request) : stored))
   return (
     <>
       <path className={styles.stored} d={keys.map(({ at }) => diamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />
-      {quest && sought && <Sought quest={quest} at={sought.at} />}
+      {request && sought && <Sought request={request} at={sought.at} />}
       {keyNames(
         keys,
         plan.tiles.map(({ box }) => box),

@@ -28,9 +28,9 @@ export function CanZones({
   plan: CanPlan
   neighbours: boolean
 }) {
-  const { frame, subject, before, after } = picture
+  const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
-  const beside = neighbours ? neighbourIds(frame.state(subject) as CanState) : []
+  const beside = neighbours ? neighbourIds(frame.state(focusedNode) as CanState) : []
   const drawn = (zones: readonly Zone[]) =>
     outlines(zones.filter((zone) => isInSlice(zone, slice)).map((zone) => ({ box: zoneBox(square, zone) })))
   const onTheirWay = (frame.messagesInFlight() as OverlayMessage[]).flatMap((one) =>
@@ -47,7 +47,7 @@ export function CanZones({
       <rect className={styles.edge} {...square} />
       {gained && <path className={styles.changed} d={gained} data-zone="gained" />}
       {given && <path className={styles.given} d={given} data-zone="given" />}
-      <path className={styles.own} d={outlines(live.filter(({ id }) => id === subject))} />
+      <path className={styles.own} d={outlines(live.filter(({ id }) => id === focusedNode))} />
     </>
   )
 }

@@ -18,21 +18,21 @@ const TONES = { heard: 'faint', asked: 'ofMessage', answered: 'plain', silent: '
  * Shows, beside each candidate of a lookup, the bits that differ from the key, the XOR distance, and the query status.
  */
 export function KademliaDistances({
-  quest,
+  request,
   rules: { bits, k },
   tree,
   box,
 }: {
-  quest: Quest
+  request: Quest
   rules: Rules
   tree: Tree
   box: Box
 }) {
   const {
-    errand: { key },
+    task: { key },
     candidates,
     origin,
-  } = quest
+  } = request
   const right = box.x + box.width - 6
   // For long IDs, the leading bits are more informative than a decimal distance, so the distance column is omitted.
   const sums = bits <= 16 ? Math.max(32, textWidth(String(2 ** bits), SMALL) + 8) : 0
@@ -55,7 +55,7 @@ export function KademliaDistances({
   return (
     <>
       <Words x={box.x - 8} y={box.y} anchor="end" tone="ofKey">
-        {soughtText(quest)}
+        {soughtText(request)}
       </Words>
       {row(key, box.y, 'prefix')}
       {sums > 0 && (

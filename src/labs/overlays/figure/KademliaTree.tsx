@@ -6,7 +6,7 @@ import { Sought } from './Sought.tsx'
 import { firstFitting, Words } from './Words.tsx'
 
 /** Draws the binary tree of IDs and highlights the path to the key. */
-export function KademliaTree({ tree: { edges, key, level }, quest }: { tree: Tree; quest: Quest | undefined }) {
+export function KademliaTree({ tree: { edges, key, level }, request }: { tree: Tree; request: Quest | undefined }) {
   return (
     <>
       <path className={styles.branches} d={edges.map(({ path }) => path).join('')} />
@@ -20,13 +20,21 @@ export function KademliaTree({ tree: { edges, key, level }, quest }: { tree: Tre
             </Words>
           </g>
         ))}
-      {key && quest && <Sought quest={quest} at={key.at} />}
+      {key && request && <Sought request={request} at={key.at} />}
     </>
   )
 }
 
 /** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
-export function KademliaBands({ bands, bits, room }: { bands: readonly Band[]; bits: number; room: number }) {
+export function KademliaBands({
+  bands,
+  bits,
+  labelWidth,
+}: {
+  bands: readonly Band[]
+  bits: number
+  labelWidth: number
+}) {
   return bands.map(({ bucket, box, known, live, isChanged }) => {
     const name = `bucket ${bucket}`
     const count = `${known} of ${live.toLocaleString('en')}`
@@ -36,11 +44,11 @@ export function KademliaBands({ bands, bits, room }: { bands: readonly Band[]; b
       <g key={bucket} data-bucket={bucket}>
         <rect className={isChanged ? styles.changed : styles.band} {...box} rx={5} />
         <Words {...at} tone="strong">
-          {firstFitting(room, isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`, name)}
+          {firstFitting(labelWidth, isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`, name)}
         </Words>
         {isHigh && (
           <Words x={at.x} y={at.y + 17}>
-            {firstFitting(room, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
+            {firstFitting(labelWidth, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
           </Words>
         )}
       </g>

@@ -19,8 +19,8 @@ export function Peers({ picture, plan, badges }: { picture: Picture; plan: Plan;
       <PeerShape
         key={mark.id}
         mark={mark}
-        standing={standingOf(picture.frame, mark.id)}
-        isActive={mark.id === picture.subject || picture.focus.nodes.includes(mark.id)}
+        status={standingOf(picture.frame, mark.id)}
+        isActive={mark.id === picture.focusedNode || picture.focus.nodes.includes(mark.id)}
         isChosen={mark.id === picture.chosen}
         badge={badges ? badgeOf(picture, mark.id) : undefined}
       />
@@ -29,22 +29,22 @@ export function Peers({ picture, plan, badges }: { picture: Picture; plan: Plan;
 
 type Badge = 'stored' | 'pointer' | undefined
 
-function badgeOf({ frame, quest }: Picture, id: Id): Badge {
+function badgeOf({ frame, request }: Picture, id: Id): Badge {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryState>
   const has = (record: object) =>
-    quest && seeksKey(quest) ? quest.errand.key in record : Object.keys(record).length > 0
+    request && seeksKey(request) ? request.task.key in record : Object.keys(record).length > 0
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 
 function PeerShape({
-  mark: { id, at, width, height, isNamed, isStranger },
-  standing,
+  mark: { id, at, width, height, isNamed, isUnknown },
+  status,
   isActive,
   isChosen,
   badge,
 }: {
   mark: PeerMark
-  standing: Standing
+  status: Standing
   isActive: boolean
   isChosen: boolean
   badge: Badge
@@ -58,14 +58,14 @@ function PeerShape({
   })
   return (
     <g
-      className={`${styles.peer} ${styles[standing] ?? ''} ${isActive ? styles.active : ''} ${isStranger ? styles.stranger : ''}`}
+      className={`${styles.peer} ${styles[status] ?? ''} ${isActive ? styles.active : ''} ${isUnknown ? styles.stranger : ''}`}
       transform={`translate(${pair(at)})`}
-      data-node={standing === 'absent' ? undefined : id}
-      data-standing={standing}
+      data-node={status === 'absent' ? undefined : id}
+      data-standing={status}
     >
       {isChosen && <rect className={styles.halo} {...pill(4)} />}
       <rect className={styles.disc} {...pill(0)} />
-      {standing === 'down' && <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, height / 2)} />}
+      {status === 'down' && <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, height / 2)} />}
       {isNamed && (
         <text dy="0.35em" fontSize={nameSize(height)}>
           {id}

@@ -15,7 +15,7 @@ const NAMES = 60
  * changed.
  */
 export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture: Picture; box: Box }) {
-  const { rules, subject } = picture
+  const { rules, focusedNode } = picture
   const { rows, more } = gridOf(picture)
   const top = y + 2 * LINE + 4
   const room = y + height - top - 4
@@ -27,15 +27,15 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
   const shown = rows.slice(first, first + most)
   const pitch = Math.min(38, room / (shown.length + 1))
   const base = baseOf(rules)
-  const name = `Table of node ${subject}`
+  const name = `Table of node ${focusedNode}`
   const part = shown.length < rows.length ? `, ${shown.length} of ${rows.length} rows` : ''
   return (
-    <g data-table-of={subject}>
+    <g data-table-of={focusedNode}>
       <Words x={x} y={y + 10} tone="strong">
         {firstFitting(
           width,
-          `Routing table of node ${subject} = ${inDigits(subject, rules)}${part}`,
-          `${name} = ${inDigits(subject, rules)}${part}`,
+          `Routing table of node ${focusedNode} = ${inDigits(focusedNode, rules)}${part}`,
+          `${name} = ${inDigits(focusedNode, rules)}${part}`,
           name + part,
         )}
       </Words>
@@ -78,7 +78,7 @@ function Row({ row: { id, label, cells, isUsed }, box, columns }: { row: GridRow
           none
         </Words>
       )}
-      {cells.map(({ wordings, look, isDead }, i) => {
+      {cells.map(({ labels, look, isDead }, i) => {
         const cell = { ...box, x: box.x + NAMES + i * pitch + 1.5, width: Math.max(1, pitch - 3) }
         return (
           <g key={i} data-look={look}>
@@ -94,8 +94,8 @@ function Row({ row: { id, label, cells, isUsed }, box, columns }: { row: GridRow
             >
               {firstFitting(
                 cell.width - 2,
-                ...wordings.map((one) => (isDead ? `✕ ${one}` : one)),
-                isDead ? '✕' : (wordings.at(-1) ?? ''),
+                ...labels.map((one) => (isDead ? `✕ ${one}` : one)),
+                isDead ? '✕' : (labels.at(-1) ?? ''),
               )}
             </Words>
           </g>

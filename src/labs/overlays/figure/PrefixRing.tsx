@@ -13,7 +13,7 @@ import { Words } from './Words.tsx'
  * Draws the ID ring, divided by first digit, with the range of the focused node's leaf set and the request's target.
  */
 export function PrefixRing({
-  picture: { rules, quest, after, frame },
+  picture: { rules, request, after, frame },
   plan: { ring, spread, crowd, marks },
   leaves,
 }: {
@@ -30,7 +30,7 @@ export function PrefixRing({
       .filter((id) => (frame.status(id) === 'up') === isUp)
       .map((id) => `M${pair(spotOf(id, isUp ? -6 : -13))}L${pair(spotOf(id, isUp ? 6 : -6))}`)
       .join('')
-  const sought = quest && spotOf(quest.errand.key, 25)
+  const sought = request && spotOf(request.task.key, 25)
   return (
     <>
       <g transform={`translate(${pair(ring.centre)})`}>
@@ -56,7 +56,7 @@ export function PrefixRing({
           isFree && <Words key={first} {...at} anchor="middle" tone="faint">{`${inDigits(first, rules)[0]}…`}</Words>
         )
       })}
-      {quest && sought && <Sought quest={quest} at={sought} />}
+      {request && sought && <Sought request={request} at={sought} />}
     </>
   )
 }

@@ -13,10 +13,18 @@ import styles from './figure.module.css'
 import { firstFitting, Words } from './Words.tsx'
 
 /** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
-export function PrefixWay({ quest, rules, box: { x, y, width, height } }: { quest: Quest; rules: Rules; box: Box }) {
-  const { errand, stations } = quest
+export function PrefixWay({
+  request,
+  rules,
+  box: { x, y, width, height },
+}: {
+  request: Quest
+  rules: Rules
+  box: Box
+}) {
+  const { task, hops } = request
   const line = Math.max(24, Math.min(36, height / 5.2))
-  const { shown, earlier } = lastThatFit(stations, height / line - 1)
+  const { shown, earlier } = lastThatFit(hops, height / line - 1)
   const names = textWidth(`key ${2 ** rules.bits - 1}`, SMALL) + 14
   const room = Math.max(60, width - names - 116)
   const pitch = Math.max(15, Math.min(line - 4, room / digitCount(rules)))
@@ -27,7 +35,7 @@ export function PrefixWay({ quest, rules, box: { x, y, width, height } }: { ques
     <DigitRow
       x={x + names}
       y={yOf(row)}
-      boxes={digitBoxes(id, errand.key, rules, most)}
+      boxes={digitBoxes(id, task.key, rules, most)}
       pitch={pitch}
       height={line - 7}
       marks="prefix"
@@ -36,9 +44,9 @@ export function PrefixWay({ quest, rules, box: { x, y, width, height } }: { ques
   return (
     <>
       <Words x={x} y={yOf(0)} tone="ofKey">
-        {soughtText(quest)}
+        {soughtText(request)}
       </Words>
-      {digits(errand.key, 0)}
+      {digits(task.key, 0)}
       <Words x={reasons} y={yOf(0)} tone="faint">{`in base ${baseOf(rules)}`}</Words>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
       {earlier > 0 && (
@@ -46,8 +54,8 @@ export function PrefixWay({ quest, rules, box: { x, y, width, height } }: { ques
       )}
       {shown.map((station, i) => {
         const row = i + 1 + Math.sign(earlier)
-        const { words } = reasonOf(station, errand)
-        const { id, passed } = station
+        const { label } = reasonOf(station, task)
+        const { id, forwarded } = station
         const left = x + width - reasons
         return (
           <g key={i} data-station={id}>
@@ -58,10 +66,10 @@ export function PrefixWay({ quest, rules, box: { x, y, width, height } }: { ques
             <Words
               x={reasons}
               y={yOf(row)}
-              room={left + 12}
-              tone={passed === undefined ? 'ofKey' : i === shown.length - 1 ? 'ofMessage' : 'plain'}
+              maxWidth={left + 12}
+              tone={forwarded === undefined ? 'ofKey' : i === shown.length - 1 ? 'ofMessage' : 'plain'}
             >
-              {passed ? firstFitting(left, `${words} → ${passed.to}`, words) : words}
+              {forwarded ? firstFitting(left, `${label} → ${forwarded.to}`, label) : label}
             </Words>
           </g>
         )

@@ -5,8 +5,8 @@ import { seeksKey } from '../picture/quest.ts'
 import styles from './figure.module.css'
 
 /** Marks the target of a request, with a diamond for a key or a small circle for any other ID. */
-export function Sought({ quest, at }: { quest: Quest; at: Point }) {
-  return seeksKey(quest) ? (
+export function Sought({ request, at }: { request: Quest; at: Point }) {
+  return seeksKey(request) ? (
     <path className={styles.sought} d={diamondPath(at, 7.5)} />
   ) : (
     <circle className={styles.pointer} cx={at.x} cy={at.y} r={4} />

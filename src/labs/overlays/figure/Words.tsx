@@ -9,19 +9,19 @@ export function Words({
   y,
   tone = 'plain',
   anchor = 'start',
-  room,
+  maxWidth,
   children,
 }: Point & {
   tone?: 'plain' | 'strong' | 'faint' | 'ofKey' | 'ofMessage' | 'failed'
   anchor?: 'start' | 'middle' | 'end'
-  room?: number
+  maxWidth?: number
   children: string | number
 }) {
   return (
     <text className={`${styles.words} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
-      {room === undefined
+      {maxWidth === undefined
         ? children
-        : fitText(String(children), room, SMALL * (tone === 'plain' || tone === 'faint' ? 0.93 : 1))}
+        : fitText(String(children), maxWidth, SMALL * (tone === 'plain' || tone === 'faint' ? 0.93 : 1))}
     </text>
   )
 }

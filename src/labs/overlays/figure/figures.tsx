@@ -23,29 +23,29 @@ import { firstFitting, Words } from './Words.tsx'
 /** The parts of an overlay's figure: the node layout, and the layers below and above the nodes. */
 export interface Composition {
   readonly plan: Plan
-  readonly ground: ReactNode
+  readonly background: ReactNode
   /** Draws the content that nodes must not hide. Its labels avoid the `covered` boxes. */
-  above?(covered: readonly Patch[]): ReactNode
+  foreground?(covered: readonly Patch[]): ReactNode
 }
 
 type Composer = (picture: Picture, room: Box, layers: Layers) => Composition
 
 const square: Composer = (picture, room, layers) => {
-  const { rules, quest } = picture
+  const { rules, request } = picture
   const rooms = canRooms(room, rules.dimensions)
   const plan = canPlan(picture, rooms.square, rooms.margin)
   return {
     plan,
-    ground: (
+    background: (
       <>
         <CanRim plan={plan} dimensions={rules.dimensions} />
         <CanZones picture={picture} plan={plan} neighbours={layers.contacts} />
         <FurtherZones plan={plan} />
         <CanMargin plan={plan} box={rooms.margin} />
-        {quest && rooms.panel && layers.route && <CanDistances quest={quest} rules={rules} box={rooms.panel} />}
+        {request && rooms.panel && layers.route && <CanDistances request={request} rules={rules} box={rooms.panel} />}
       </>
     ),
-    above: (covered) => <CanKeys covered={covered} picture={picture} plan={plan} stored={layers.keys} />,
+    foreground: (covered) => <CanKeys covered={covered} picture={picture} plan={plan} stored={layers.keys} />,
   }
 }
 
@@ -53,27 +53,27 @@ const square: Composer = (picture, room, layers) => {
 const HEAD = 28
 
 const tree: Composer = (picture, room, layers) => {
-  const { rules, quest, subject, cast } = picture
+  const { rules, request, focusedNode, allIds } = picture
   const columns = kademliaColumns(room)
   const [root, , end] = columns
   const plan = kademliaPlan(picture, { ...room, y: room.y + HEAD, height: room.height - HEAD }, columns)
   const y = room.y + HEAD / 2 - 2
-  const name = `k-buckets of node ${subject}`
-  const part = `${plan.marks.size} of ${cast.length.toLocaleString('en')} nodes shown`
+  const name = `k-buckets of node ${focusedNode}`
+  const part = `${plan.marks.size} of ${allIds.length.toLocaleString('en')} nodes shown`
   const wordings =
-    plan.marks.size < cast.length ? [`${name}; ${part}`, part] : [`${name} (dotted: not a contact)`, name]
+    plan.marks.size < allIds.length ? [`${name}; ${part}`, part] : [`${name} (dotted: not a contact)`, name]
   return {
     plan,
-    ground: (
+    background: (
       <>
         <Words x={room.x} y={y}>
           {firstFitting(end - room.x - textWidth(`key ${2 ** rules.bits}`, SMALL) - 16, ...wordings)}
         </Words>
-        {layers.contacts && <KademliaBands bands={plan.bands} bits={rules.bits} room={root - room.x - 10} />}
-        <KademliaTree tree={plan.tree} quest={quest} />
-        {quest && layers.route && (
+        {layers.contacts && <KademliaBands bands={plan.bands} bits={rules.bits} labelWidth={root - room.x - 10} />}
+        <KademliaTree tree={plan.tree} request={request} />
+        {request && layers.route && (
           <KademliaDistances
-            quest={quest}
+            request={request}
             rules={rules}
             tree={plan.tree}
             box={{ ...room, x: end, y, width: room.x + room.width - end }}
@@ -85,20 +85,20 @@ const tree: Composer = (picture, room, layers) => {
 }
 
 const ring: Composer = (picture, room, layers) => {
-  const { rules, quest, chosen, focus } = picture
+  const { rules, request, chosen, focus } = picture
   const rooms = prefixRooms(room)
   const plan = prefixPlan(picture, rooms.ring)
   const hasBoth = rooms.table !== rooms.way
   const isAboutTable =
     chosen !== undefined || focus.changes.some(({ field }) => field === 'table' || field === 'leaves')
-  const hasWay = quest !== undefined && layers.route && (hasBoth || !isAboutTable)
+  const hasWay = request !== undefined && layers.route && (hasBoth || !isAboutTable)
   return {
     plan,
-    ground: (
+    background: (
       <>
         <PrefixRing picture={picture} plan={plan} leaves={layers.contacts} />
         {(hasBoth || !hasWay) && <PrefixGrid picture={picture} box={rooms.table} />}
-        {hasWay && <PrefixWay quest={quest} rules={rules} box={rooms.way} />}
+        {hasWay && <PrefixWay request={request} rules={rules} box={rooms.way} />}
       </>
     ),
   }

@@ -34,8 +34,8 @@ export function OverlayInspector() {
   const toneOf = useNodeTone()
   const isSelected = useView((view) => view.selected !== undefined)
   if (picture === undefined) return null
-  const { frame, subject, before, after, focus } = inspected(picture)
-  const [was, is] = [whereabouts(subject, before), whereabouts(subject, after)]
+  const { frame, focusedNode, before, after, focus } = inspected(picture)
+  const [was, is] = [whereabouts(focusedNode, before), whereabouts(focusedNode, after)]
   const [old, now] = [entriesOf(before), entriesOf(after)]
   const nodesOf = (entries: readonly Entry[], id: string) => entries.find((one) => one.id === id)?.nodes ?? []
   const rows = [...new Map([...now, ...old].map(({ id, label }) => [id, label]))].filter(
@@ -43,11 +43,11 @@ export function OverlayInspector() {
   )
   return (
     <Inspector
-      address={subject}
-      tone={toneOf(subject)}
-      title={`Node ${subject}`}
-      actions={peerActions(subject, frame)}
-      narrow={<OverlayActions picture={picture} />}
+      address={focusedNode}
+      tone={toneOf(focusedNode)}
+      title={`Node ${focusedNode}`}
+      actions={peerActions(focusedNode, frame)}
+      smallScreenActions={<OverlayActions picture={picture} />}
     >
       <NameList />
       <Field title={is.label} name="position">
@@ -66,7 +66,7 @@ export function OverlayInspector() {
         </Field>
       )}
       <Field title="stored keys" name="keys">
-        <StoredKeys id={subject} keys={after.keys} focus={focus} inWords={valuesText} />
+        <StoredKeys id={focusedNode} keys={after.keys} focus={focus} formatTooltip={valuesText} />
       </Field>
     </Inspector>
   )

@@ -11,7 +11,7 @@ import { reasonOf } from './reason.ts'
 
 export interface Cell {
   /** Alternative texts for the cell, from longest to shortest. */
-  readonly wordings: readonly string[]
+  readonly labels: readonly string[]
   readonly look: 'plain' | 'itself' | 'used' | 'changed'
   readonly isDead: boolean
 }
@@ -25,19 +25,19 @@ export interface GridRow {
 }
 
 /** Returns the focused node's routing table, plus one more row for its leaf set (Pastry) or its pointers (Tapestry). */
-export function gridOf({ frame, rules, subject, before, after, quest, focus }: Picture): {
+export function gridOf({ frame, rules, focusedNode, before, after, request, focus }: Picture): {
   rows: GridRow[]
   more: GridRow
 } {
-  const station = quest?.stations.findLast(({ id }) => id === subject)
-  const isDeciding = station === quest?.stations.at(-1) || focus.done?.node !== subject
-  const source = quest && station && isDeciding ? reasonOf(station, quest.errand).source : undefined
-  const next = station?.passed?.to as Id
+  const station = request?.hops.findLast(({ id }) => id === focusedNode)
+  const isDeciding = station === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
+  const source = request && station && isDeciding ? reasonOf(station, request.task).source : undefined
+  const next = station?.forwarded?.to as Id
   const cell = (from: Reason['source'], now: readonly Id[], old: readonly Id[], word: (id: Id) => string[]): Cell => {
     const isUsed = from !== undefined && from === source && now.includes(next)
     const id = isUsed ? next : now[0]
     return {
-      wordings: id === undefined ? [''] : [...word(id), '•'],
+      labels: id === undefined ? [''] : [...word(id), '•'],
       look: isUsed ? 'used' : now.join() === old.join() ? 'plain' : 'changed',
       isDead: id !== undefined && frame.status(id) !== 'up',
     }
@@ -48,7 +48,7 @@ export function gridOf({ frame, rules, subject, before, after, quest, focus }: P
     label: `row ${row}`,
     isUsed: row === source,
     cells: Array.from({ length: baseOf(rules) }, (_, digit): Cell => {
-      if (digit === digitAt(subject, row, rules)) return { wordings: ['itself', ''], look: 'itself', isDead: false }
+      if (digit === digitAt(focusedNode, row, rules)) return { labels: ['itself', ''], look: 'itself', isDead: false }
       const entry = entryAt(table, row, digit)
       return cell(row, entry, entryAt((before as PrefixPeer).table, row, digit), (id) => {
         const digits = inDigits(id, rules)
@@ -72,7 +72,7 @@ export function gridOf({ frame, rules, subject, before, after, quest, focus }: P
     return { rows, more: { id: 'leaves', label: 'leaf set', cells, isUsed: source === 'leaves' } }
   }
   const { pointers } = after as TapestryState
-  const isSought = (key: Id) => key === quest?.errand.key
+  const isSought = (key: Id) => key === request?.task.key
   const cells = Object.keys(pointers)
     .map(Number)
     .sort((a, b) => Number(isSought(b)) - Number(isSought(a)))
@@ -84,7 +84,7 @@ export function gridOf({ frame, rules, subject, before, after, quest, focus }: P
         (id) => [`key ${key} → ${id}`, `${key} → ${id}`, `→ ${id}`],
       ),
     )
-  const rest: Cell = { wordings: [`${cells.length - 2} more`], look: 'itself', isDead: false }
+  const rest: Cell = { labels: [`${cells.length - 2} more`], look: 'itself', isDead: false }
   return {
     rows,
     more: {

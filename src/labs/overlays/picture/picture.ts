@@ -22,11 +22,11 @@ export interface Picture {
    * All nodes of the run, including nodes that join later. Their positions are reserved, so that no node moves when
    * they join.
    */
-  readonly cast: readonly Id[]
-  readonly quest: Quest | undefined
+  readonly allIds: readonly Id[]
+  readonly request: Quest | undefined
   readonly chosen: Id | undefined
   /** The node whose routing tables are shown. */
-  readonly subject: Id
+  readonly focusedNode: Id
   /** The focused node's state before and after the event. */
   readonly before: Peer
   readonly after: Peer
@@ -43,18 +43,18 @@ export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
   const chosen = exists(selected) ? selected : undefined
   const subject = [chosen, actorOf(focus, quest, rules), ...focus.nodes, ids[0]].find(exists) as Id
   const state = frame.state(subject) as Peer
-  const event = focus.done
+  const event = focus.lastStep
   const own = event?.node === subject ? (event as Step<Peer>) : undefined
-  const sought = [...(quest?.stations.toReversed() ?? []), ...(quest?.candidates ?? [])].map(({ id }) => id)
+  const sought = [...(quest?.hops.toReversed() ?? []), ...(quest?.candidates ?? [])].map(({ id }) => id)
   return {
     frame,
     rules,
     focus,
     ids,
-    quest,
+    request: quest,
     chosen,
-    subject,
-    cast: ascending(frame.recording.addressesAt(Number.POSITIVE_INFINITY) as Id[]),
+    focusedNode: subject,
+    allIds: ascending(frame.recording.addressesAt(Number.POSITIVE_INFINITY) as Id[]),
     before: own?.before ?? state,
     after: own?.after ?? state,
     featured: [...new Set([subject, ...focus.nodes, quest?.origin, ...sought].filter(exists))],
@@ -65,11 +65,15 @@ export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
  * Returns the node that runs the Kademlia lookup, the node that just chose the next hop, or otherwise the node whose
  * state changed.
  */
-function actorOf({ done, changes }: Focus, quest: Quest | undefined, { overlay }: Rules): Address | null | undefined {
+function actorOf(
+  { lastStep, changes }: Focus,
+  quest: Quest | undefined,
+  { overlay }: Rules,
+): Address | null | undefined {
   if (overlay === 'kademlia' && quest) return quest.origin
-  const last = quest?.stations.at(-1)
-  if (overlay !== 'can' && last?.passed && last.id === done?.node) return last.id
-  return changes[0]?.node ?? (done?.kind === 'lost' ? done.from : done?.node)
+  const last = quest?.hops.at(-1)
+  if (overlay !== 'can' && last?.forwarded && last.id === lastStep?.node) return last.id
+  return changes[0]?.node ?? (lastStep?.kind === 'lost' ? lastStep.from : lastStep?.node)
 }
 
 /**

@@ -24,7 +24,7 @@ export const distanceText = (left: number): string =>
 
 /** Returns the progress of a request as a table, with column titles and one row per node. */
 export function progressOf(
-  { errand, stations, candidates, origin }: Quest,
+  { task, hops, candidates, origin }: Quest,
   rules: Rules,
 ): { titles: string[]; rows: (string | number)[][] } {
   if (rules.overlay === 'kademlia')
@@ -32,7 +32,7 @@ export function progressOf(
       titles: ['Node', 'XOR distance', 'Learned from', 'Status'],
       rows: candidates.map(({ id, via, status }) => [
         id,
-        xor(id, errand.key),
+        xor(id, task.key),
         via,
         id === origin ? 'asks' : STATUS_WORDS[status],
       ]),
@@ -40,15 +40,15 @@ export function progressOf(
   if (rules.overlay === 'can')
     return {
       titles: ['Node', 'Distance', 'Next hop'],
-      rows: stations.map((one) => [one.id, distanceText(distanceLeft(one, errand)), one.passed?.to ?? '']),
+      rows: hops.map((one) => [one.id, distanceText(distanceLeft(one, task)), one.forwarded?.to ?? '']),
     }
   return {
     titles: ['Node', 'Shared digits', 'Reason', 'Next hop'],
-    rows: stations.map((one) => [
+    rows: hops.map((one) => [
       one.id,
-      sharedDigits(one.id, errand.key, rules),
-      reasonOf(one, errand).words,
-      one.passed?.to ?? '',
+      sharedDigits(one.id, task.key, rules),
+      reasonOf(one, task).label,
+      one.forwarded?.to ?? '',
     ]),
   }
 }

@@ -13,15 +13,15 @@ export interface Station {
   /** The node's state when it made its routing decision. */
   readonly state: Peer
   /** The query as the node forwarded it, and its receiver. Undefined if the node did not forward the query. */
-  readonly passed?: { readonly query: Query; readonly to: Id }
+  readonly forwarded?: { readonly query: Query; readonly to: Id }
 }
 
 /** The request that a frame shows, and its progress up to that frame. */
 export interface Quest {
-  readonly errand: Errand
+  readonly task: Errand
   readonly origin: Id
   /** The nodes visited by a query that is forwarded from node to node. Empty for Kademlia. */
-  readonly stations: readonly Station[]
+  readonly hops: readonly Station[]
   /** The candidates of a Kademlia lookup, the closest first. */
   readonly candidates: readonly Candidate[]
 }
@@ -41,16 +41,16 @@ function askedIn({ kind, input, node }: Step<Peer>): Quest | undefined {
   if (kind !== 'command' || command.do === 'repair') return undefined
   const origin = node as Id
   return {
-    errand: { do: command.do, key: command.do === 'join' ? origin : command.key },
+    task: { do: command.do, key: command.do === 'join' ? origin : command.key },
     origin,
-    stations: [],
+    hops: [],
     candidates: [],
   }
 }
 
 const queryIn = (message: unknown): Query | undefined => (message as Partial<Message<'route'>> | null)?.query
 
-function passedIn({ recording }: Frame<Peer>, { sent }: Step<Peer>, origin?: Query): Station['passed'] {
+function passedIn({ recording }: Frame<Peer>, { sent }: Step<Peer>, origin?: Query): Station['forwarded'] {
   for (const id of sent) {
     const record = recording.message(id)
     const query = queryIn(record?.message)
@@ -85,16 +85,16 @@ function queryAt(frame: Frame<Peer>, last: Step<Peer> | undefined): Quest | unde
     query ??= passed?.query ?? (step.kind === 'message' ? queryIn(step.input) : undefined)
     if (query === undefined) {
       const asked = askedIn(step)
-      if (asked && step.before?.isMember) return { ...asked, stations: [{ id, state: step.before }] }
+      if (asked && step.before?.isMember) return { ...asked, hops: [{ id, state: step.before }] }
       continue
     }
     const isNewcomer = query.errand.do === 'join' && id === query.origin
     // After a timeout, a node chooses a next hop again. Only its latest choice is shown.
     if (step.before?.isMember && !isNewcomer && stations[0]?.id !== id)
-      stations.unshift({ id, state: step.before, passed })
+      stations.unshift({ id, state: step.before, forwarded: passed })
     if (id === query.origin && passed?.query.path.length === 1) break
   }
-  return query && { errand: query.errand, origin: query.origin, stations, candidates: [] }
+  return query && { task: query.errand, origin: query.origin, hops: stations, candidates: [] }
 }
 
 function searchAt({ recording, cursor }: Frame<Peer>): Quest | undefined {
@@ -114,12 +114,12 @@ function searchAt({ recording, cursor }: Frame<Peer>): Quest | undefined {
       (one): Candidate =>
         running || one.id !== ended?.to ? one : { ...one, status: step.kind === 'timer' ? 'silent' : 'answered' },
     )
-    return { errand: search.errand, origin: step.node as Id, stations: [], candidates }
+    return { task: search.errand, origin: step.node as Id, hops: [], candidates }
   }
   return undefined
 }
 
 /** Returns whether the request's target is a key, as opposed to the ID of a join or a refresh. */
-export const seeksKey = ({ errand }: Quest): boolean => errand.do !== 'join' && errand.do !== 'refresh'
+export const seeksKey = ({ task }: Quest): boolean => task.do !== 'join' && task.do !== 'refresh'
 
-export const soughtText = (quest: Quest): string => `${seeksKey(quest) ? 'key ' : ''}${quest.errand.key}`
+export const soughtText = (quest: Quest): string => `${seeksKey(quest) ? 'key ' : ''}${quest.task.key}`

@@ -14,17 +14,17 @@ const SHORTEST = 40
 export function groupsBeside(
   from: Point,
   to: Point,
-  { places, boxes }: Pick<StageLayout, 'places' | 'boxes'>,
+  { positions, boxes }: Pick<StageLayout, 'positions' | 'boxes'>,
   clients: readonly Name[],
 ): [Name[], Name[]] | undefined {
   if (distance(from, to) < SHORTEST) return undefined
   // Orient the line downward, so that the first group is on the left.
   const [top, end] = from.y <= to.y ? [from, to] : [to, from]
   const isLeft = ({ x, y }: Point) => (end.x - top.x) * (y - top.y) - (end.y - top.y) * (x - top.x) >= 0
-  const nodes: [Name, Point][] = [...places, ...[...boxes].map(([name, { at }]): [Name, Point] => [name, at])]
+  const nodes: [Name, Point][] = [...positions, ...[...boxes].map(([name, { at }]): [Name, Point] => [name, at])]
   const hidden = clients.filter((name) => !boxes.has(name))
   const left = nodes.flatMap(([name, at]) => (isLeft(at) ? [name] : []))
   const right = nodes.flatMap(([name, at]) => (isLeft(at) ? [] : [name]))
-  const hasReplica = (names: readonly Name[]) => names.some((name) => places.has(name))
+  const hasReplica = (names: readonly Name[]) => names.some((name) => positions.has(name))
   return hasReplica(left) && hasReplica(right) ? [[...left, ...hidden], right] : undefined
 }

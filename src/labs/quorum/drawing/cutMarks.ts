@@ -18,11 +18,14 @@ const TOOTH = { height: 11, width: 4 } as const
 const CLEAR = 16
 
 /** Returns one line between each pair of neighboring sides of the partition. */
-export function cutMarks(sides: readonly Side[], { cuts, height, boxes, row, places, zoom }: StageLayout): CutMark[] {
-  const middle = places.get(row[0] ?? '')?.y ?? height / 2
+export function cutMarks(
+  sides: readonly Side[],
+  { partitionXs, height, boxes, row, positions, zoom }: StageLayout,
+): CutMark[] {
+  const middle = positions.get(row[0] ?? '')?.y ?? height / 2
   const tops = [...boxes.values()].flatMap(({ at, height: box }) => (at.y > middle ? [at.y - box / 2] : []))
   const y = Math.min(height - 2 * zoom, ...tops) - CLEAR * zoom
-  return cuts.map((x, i) => ({
+  return partitionXs.map((x, i) => ({
     path: tornLine(x, height, zoom),
     left: nameOf(sides[i]),
     right: nameOf(sides[i + 1]),

@@ -22,9 +22,9 @@ export interface StageLayout {
   /** Whether the replicas are drawn small and in several rows. Quorums are then shown as rings instead of outlines. */
   readonly dense: boolean
   /** The position of a replica's status label relative to its name. */
-  readonly words: 'beside' | 'under' | 'none'
+  readonly statusPosition: 'beside' | 'under' | 'none'
   /** The distance from the upper client boxes to the replica circles. */
-  readonly reach: number
+  readonly clientGap: number
   /** The height of a replica's name and status label below its circle. */
   readonly below: number
   readonly height: number
@@ -33,8 +33,8 @@ export interface StageLayout {
   /** All storage nodes, from left to right. */
   readonly row: readonly Name[]
   /** The x coordinates of the lines between the sides of the current partition, from left to right. */
-  readonly cuts: readonly number[]
-  readonly places: ReadonlyMap<Name, Point>
+  readonly partitionXs: readonly number[]
+  readonly positions: ReadonlyMap<Name, Point>
   readonly boxes: ReadonlyMap<Name, BoxPlace>
 }
 
@@ -88,7 +88,7 @@ export function layOut(cast: Cast, width: number, height: number, zoom: number, 
     ? Math.max(SMALL.least, Math.min(SMALL.most * zoom, grid.spacing * 0.36, (grid.pitch - label - RINGS) / 2))
     : Math.max(LEAST, Math.min(RADIUS * zoom, grid.spacing * 0.36, low ? lowRadius(room, zoom) : room * 0.16))
   const words = dense ? 'none' : !isProjected && oneRow >= besideFrom(names) * zoom ? 'beside' : 'under'
-  const name = ((words === 'under' ? LABEL.two : LABEL.one) + (cast.noted ? LABEL.note : 0)) * zoom
+  const name = ((words === 'under' ? LABEL.two : LABEL.one) + (cast.hasNotes ? LABEL.note : 0)) * zoom
   // Shift the circles up, because the names below them need more height than the rings above them.
   const { above, below: under } = outermost(low)
   const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
@@ -98,14 +98,14 @@ export function layOut(cast: Cast, width: number, height: number, zoom: number, 
     radius,
     spacing: grid.spacing,
     dense,
-    words,
-    reach: room / 2 - radius - (dense ? 0 : lift),
+    statusPosition: words,
+    clientGap: room / 2 - radius - (dense ? 0 : lift),
     below: dense ? label : name,
     height,
     low,
     row: names,
-    cuts: dense || !cast.isCut ? [] : row.cuts.map((slot) => xOf(slot, row, oneRow, middle)),
-    places: dense ? gridPlaces(names, grid, middle) : rowPlaces(row, oneRow, middle),
+    partitionXs: dense || !cast.isPartitioned ? [] : row.partitionSlots.map((slot) => xOf(slot, row, oneRow, middle)),
+    positions: dense ? gridPlaces(names, grid, middle) : rowPlaces(row, oneRow, middle),
     boxes: new Map(
       (
         [

@@ -16,9 +16,9 @@ export interface QuorumMarks {
   readonly boxes: readonly BoxMark[]
   readonly sets: readonly SetMark[]
   readonly overlaps: readonly OverlapMark[]
-  readonly ways: readonly WayMark[]
+  readonly pastMessages: readonly WayMark[]
   readonly messages: readonly DrawnMessage[]
-  readonly cuts: readonly CutMark[]
+  readonly partitionLines: readonly CutMark[]
   readonly layout: StageLayout
 }
 
@@ -55,16 +55,18 @@ export function quorumMarks(scene: Scene, layers: Layers): QuorumMarks {
   }))
   // A replica that responded before it stored the put is in both quorums, but the get did not see the put there.
   const met = new Set(
-    replicas.flatMap(({ name, standing }) => (inRead.has(name) && standing !== 'updatedSince' ? [name] : [])),
+    replicas.flatMap(({ name, readStatus }) => (inRead.has(name) && readStatus !== 'updatedSince' ? [name] : [])),
   )
   return {
     replicas,
     boxes: [...layout.boxes].map(([name, place]) => boxMark(name, place, scene)),
     sets,
     overlaps: overlapMarks(sets, inWrite, met, layout),
-    ways: layers.ways ? wayMarks(frame, shown, layout, read, [...taken, ...roomsOf(messages, layout.zoom)]) : [],
+    pastMessages: layers.ways
+      ? wayMarks(frame, shown, layout, read, [...taken, ...roomsOf(messages, layout.zoom)])
+      : [],
     messages,
-    cuts: cutMarks(cast.sides, layout),
+    partitionLines: cutMarks(cast.sides, layout),
     layout,
   }
 }

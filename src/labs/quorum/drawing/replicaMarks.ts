@@ -38,10 +38,10 @@ export interface ReplicaMark {
   readonly word: string
   readonly age: Age['kind'] | undefined
   /** Why the displayed get did not return this replica's value. */
-  readonly standing: Standing['kind'] | undefined
+  readonly readStatus: Standing['kind'] | undefined
   /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
   readonly missed: boolean
-  readonly words: StageLayout['words']
+  readonly words: StageLayout['statusPosition']
   readonly refuses: boolean
   readonly active: boolean
   readonly selected: boolean
@@ -101,7 +101,7 @@ export function replicaMark(
       ...(note && note.text !== '' ? [note.text] : []),
       ...(hint ? [hint.title] : []),
     ].join(', '),
-    at: layout.places.get(name) as Point,
+    at: layout.positions.get(name) as Point,
     radius: isOther ? layout.radius * 0.62 : layout.radius,
     value: fitted(valueText(copy)),
     lines: linesOf(copy, fitted),
@@ -124,9 +124,9 @@ export function replicaMark(
               ? ''
               : formatAge(age),
     age: age?.kind,
-    standing: standing?.kind,
+    readStatus: standing?.kind,
     missed: isMissed,
-    words: layout.words,
+    words: layout.statusPosition,
     refuses: !isDown && (state?.refusing ?? 0) > 0,
     active: focus.nodes.includes(name),
     selected: name === selected,

@@ -35,7 +35,7 @@ export function setMarks(
   layout: StageLayout,
 ): SetMark[] {
   // Fallback nodes can be members too, so the row includes all storage nodes.
-  const row = layout.row.map((name) => layout.places.get(name) as Point)
+  const row = layout.row.map((name) => layout.positions.get(name) as Point)
   const outline = (kind: SetMark['kind'], members: ReadonlySet<Name>) =>
     outlineOf(kind, row, (i) => members.has(layout.row[i] as Name), layout)
   const write = outline('write', inWrite)
@@ -159,8 +159,8 @@ export function overlapMarks(
   const isInBoth = (i: number) => inWrite.has(row[i] as Name) && met.has(row[i] as Name)
   const half = layout.spacing * 0.43
   return runsOf(row.length, isInBoth).map(([from, to]) => ({
-    left: (layout.places.get(row[from] as Name) as Point).x - half,
-    right: (layout.places.get(row[to] as Name) as Point).x + half,
+    left: (layout.positions.get(row[from] as Name) as Point).x - half,
+    right: (layout.positions.get(row[to] as Name) as Point).x + half,
     top: read.top,
     bottom: write.bottom,
   }))

@@ -7,12 +7,12 @@ import type { BoxPlace, StageLayout } from './layout.ts'
  * replicas.
  */
 export function wayBetween(from: Name, to: Name, layout: StageLayout): Curve | undefined {
-  const { places, boxes } = layout
-  const [start, end] = [places.get(from), places.get(to)]
+  const { positions, boxes } = layout
+  const [start, end] = [positions.get(from), positions.get(to)]
   if (start !== undefined && end !== undefined) return arcBetween(start, end, layout)
   const fromClient = boxes.has(from)
   const box = boxes.get(fromClient ? from : to)
-  const replica = places.get(fromClient ? to : from)
+  const replica = positions.get(fromClient ? to : from)
   if (box === undefined || replica === undefined) return undefined
   const door = doorOf(box, replica)
   const shore = shoreOf(replica, door, layout)
@@ -29,13 +29,13 @@ const CAPSULE = 17
 /**
  * Returns an arc over the replicas in between. The right-to-left arc is flatter, so that both directions stay visible.
  */
-function arcBetween(from: Point, to: Point, { radius, spacing, reach, zoom }: StageLayout): Curve {
+function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }: StageLayout): Curve {
   const [right, apart] = [to.x >= from.x, Math.abs(to.x - from.x)]
   const lean = 0.6 * radius * (right ? 1 : -1)
   const top = 0.86 * radius
   const between = Math.max(0, apart / spacing - 1)
   // Keep the arc and its capsule below the client boxes.
-  const most = Math.max(4, 2 * (reach - CAPSULE * zoom))
+  const most = Math.max(4, 2 * (clientGap - CAPSULE * zoom))
   const rise = Math.min(most, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
   return {
     from: { x: from.x + lean, y: from.y - top },

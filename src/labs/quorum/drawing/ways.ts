@@ -52,7 +52,7 @@ export function wayMarks(
   read: ReadPolicy,
   taken: readonly Room[],
 ): WayMark[] {
-  const isWordy = layout.spacing >= WORDY * layout.zoom && layout.reach >= ROOM * layout.zoom
+  const isWordy = layout.spacing >= WORDY * layout.zoom && layout.clientGap >= ROOM * layout.zoom
   const records = [put, get].flatMap((one) => (one === undefined ? [] : messagesOf(frame, one.id)))
   const replies = repliesTo(records, frame)
   // A client's put and get use the same paths, which have space for the labels of only one operation.
@@ -144,8 +144,8 @@ const replyName = ({ message }: MessageRecord, replica: Address) => `${(message 
 type Mark = Omit<WayMark, 'name' | 'message' | 'curve'>
 
 /** Returns the x coordinate at which a path crosses a line of the current partition, if any. */
-export const cutOn = ({ from, to }: Curve, { cuts }: StageLayout): number | undefined =>
-  cuts.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
+export const cutOn = ({ from, to }: Curve, { partitionXs }: StageLayout): number | undefined =>
+  partitionXs.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
 
 function lostMark(record: MessageRecord, curve: Curve, layout: StageLayout, isWordy: boolean): Mark {
   const { x } = curve.to
@@ -178,10 +178,10 @@ export function clearPart(
   { from, to }: Curve,
   part: number,
   replica: Name,
-  { places, radius, below, zoom, low }: StageLayout,
+  { positions, radius, below, zoom, low }: StageLayout,
   half: number = WORDS,
 ): number {
-  const { y } = places.get(replica) as Point
+  const { y } = positions.get(replica) as Point
   const outline = outermost(low)
   const isBelow = Math.max(from.y, to.y) > y + radius
   const edge = isBelow ? y + radius + below + (outline.below + half) * zoom : y - radius - (outline.above + half) * zoom
@@ -190,8 +190,8 @@ export function clearPart(
   return isFromReplica ? Math.min(0.9, Math.max(part, limit)) : Math.max(0.1, Math.min(part, limit))
 }
 
-export const replicaOf = ({ from, to }: MessageRecord, { places }: StageLayout) =>
-  (places.has(to as Name) ? to : from) as Name
+export const replicaOf = ({ from, to }: MessageRecord, { positions }: StageLayout) =>
+  (positions.has(to as Name) ? to : from) as Name
 
 /**
  * Returns the arrow for a write with its outcome, a request, or a response with its value. Other messages, such as

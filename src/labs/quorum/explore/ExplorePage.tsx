@@ -16,16 +16,18 @@ import { Staleness } from './Staleness.tsx'
 import { stepThroughLink } from './stepThrough.ts'
 import { Why } from './Why.tsx'
 
-const readOf = (rest: string) => readChoice(rest).choice
+const readOf = (rest: string) => readChoice(rest).settings
 
 /** A page with sliders for N, W and R that shows the resulting overlap, staleness and availability. */
-export function ExplorePage({ rest, keep }: PageProps) {
-  const [choice, change] = useAddressState<Choice>(rest, keep, readOf, formatChoice)
+export function ExplorePage({ urlState, saveUrlState }: PageProps) {
+  const [choice, change] = useAddressState<Choice>(urlState, saveUrlState, readOf, formatChoice)
   useEffect(() => {
-    const { faults } = readChoice(rest)
+    const { faults } = readChoice(urlState)
     if (faults.length === 0) return
-    useNotices.getState().show({ kind: 'error', ofPlace: true, title: 'This link has invalid settings', lines: faults })
-  }, [rest])
+    useNotices
+      .getState()
+      .show({ kind: 'error', clearsOnNavigation: true, title: 'This link has invalid settings', lines: faults })
+  }, [urlState])
   const set = (sizes: Partial<System>) => change((old) => withSizes(old, sizes))
   const { n, w, r, lost } = choice
   const staleShare = chanceText(figureOf('stale').of(choice))

@@ -18,19 +18,19 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
       <section aria-label="Quorum sizes">
         <Slider
           letter="N"
-          words="replicas"
+          description="replicas"
           min={0}
           max={NS.length - 1}
           value={nearest(NS, n)}
           text={String(n)}
           onChange={(at) => set({ n: NS[at] ?? n })}
         />
-        <Slider letter="W" words="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
-        <Slider letter="R" words="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
-        <Slider letter="k" words="lost disks" min={0} max={w} value={lost} onChange={(to) => set({ lost: to })} />
+        <Slider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
+        <Slider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
+        <Slider letter="k" description="lost disks" min={0} max={w} value={lost} onChange={(to) => set({ lost: to })} />
         <Slider
           letter="p"
-          words="failure chance"
+          description="failure chance"
           min={0}
           max={PS.length - 1}
           value={nearest(PS, p)}

@@ -27,7 +27,7 @@ export function formatChoice({ n, w, r, p, lost, figure }: Choice): string {
 
 /** The valid settings from a URL, and its errors. */
 export interface ReadChoice {
-  readonly choice: Choice
+  readonly settings: Choice
   /** Error messages for a notice. Empty if the URL is valid. */
   readonly faults: readonly string[]
 }
@@ -59,5 +59,5 @@ export function readChoice(rest: string): ReadChoice {
   const show = query.get('show') ?? START.figure
   const figure = FIGURES.find(({ id }) => id === show)?.id
   if (figure === undefined) faults.push(`The table has no metric named “${show.slice(0, 30)}”.`)
-  return { choice: { n, w, r, p, lost, figure: figure ?? START.figure }, faults }
+  return { settings: { n, w, r, p, lost, figure: figure ?? START.figure }, faults }
 }

@@ -24,7 +24,7 @@ export function CutGesture({ layout }: { layout: StageLayout }) {
     const { frame } = useSession.getState().opened ?? {}
     setLine(undefined)
     if (line === undefined || frame === undefined) return
-    const clients = (frame.addresses as readonly Name[]).filter((name) => !layout.places.has(name))
+    const clients = (frame.addresses as readonly Name[]).filter((name) => !layout.positions.has(name))
     const groups = groupsBeside(line.from, to, layout, clients)
     if (groups !== undefined) perform({ do: 'partition', groups })
     arm(false)

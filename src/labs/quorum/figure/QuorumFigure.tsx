@@ -34,12 +34,12 @@ export const QuorumFigure = memo(function QuorumFigure({
         ))}
       </g>
       <g>
-        {marks.cuts.map((cut) => (
+        {marks.partitionLines.map((cut) => (
           <CutLine key={cut.labelAt.x} cut={cut} size={small} zoom={zoom} />
         ))}
       </g>
       <g>
-        {marks.ways.map((way) => (
+        {marks.pastMessages.map((way) => (
           <Way key={way.name} way={way} zoom={zoom} />
         ))}
       </g>
@@ -58,7 +58,7 @@ export const QuorumFigure = memo(function QuorumFigure({
         ))}
       </g>
       <g>
-        {marks.ways.map(
+        {marks.pastMessages.map(
           (way) =>
             way.label !== '' && (
               <text

@@ -35,14 +35,14 @@ export function readSetHold(
   const start = row.filter((name) => readSet(get).includes(name))
   if (get === undefined || start.length < get.need || start.length === row.length) return undefined
   const { zoom, radius } = layout
-  const at = (name: Name) => layout.places.get(name) as Point
+  const at = (name: Name) => layout.positions.get(name) as Point
   return {
     title: MOVE_READ_SET.label,
     start,
-    placeOf: ({ from, to }) =>
+    targetAt: ({ from, to }) =>
       setPulled(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
-    beside: (set, side) => setBeside(row, set, side),
-    prospect(set) {
+    adjacentTarget: (set, side) => setBeside(row, set, side),
+    preview(set) {
       const isMember = (i: number) => set.includes(layout.row[i] as Name)
       const outline = layout.dense ? undefined : outlineOf('read', layout.row.map(at), isMember, layout)
       const ghost = (
@@ -55,12 +55,12 @@ export function readSetHold(
       )
       if (set.every((name) => start.includes(name)))
         return {
-          says: say`The read quorum is ${listed(set)}. Move it to other replicas; its size stays the same.`,
+          description: say`The read quorum is ${listed(set)}. Move it to other replicas; its size stays the same.`,
           actions: [],
           ghost,
         }
       return {
-        says: say`Release to make ${node(get.client)} repeat the read of ${key(get.key)} ${change(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
+        description: say`Release to make ${node(get.client)} repeat the read of ${key(get.key)} ${change(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
         actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
         ghost,
       }

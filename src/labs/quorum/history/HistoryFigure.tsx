@@ -42,7 +42,7 @@ export function HistoryFigure({
   // Scroll to the lane of the latest operation, which may be out of view if there are many clients. Do not scroll if
   // there is a violation, so that its explanation above the figure stays visible.
   const isExplained = !operations.some(({ violates }) => violates)
-  const row = operations.findLast(({ standing }) => standing !== 'future')?.y ?? 0
+  const row = operations.findLast(({ status }) => status !== 'future')?.y ?? 0
   useEffect(() => {
     if (scroll.current !== null && available > 0 && isExplained) showRow(scroll.current, row)
   }, [row, available, isExplained])
@@ -121,7 +121,7 @@ function Operation({
   onSelect: (id: OperationId) => void
   onPoint: (id: OperationId | undefined) => void
 }) {
-  const { id, x1, x2, words: wordsAt, y, standing, label, title, tailTo, violates, isNow, point } = mark
+  const { id, x1, x2, labelX: wordsAt, y, status, label, title, tailTo, violates, isNow, point } = mark
   const words = violates ? `${title}, part of the linearizability violation` : title
   const middle = y + ROW.bar + ROW.barHeight / 2
   return (
@@ -132,7 +132,7 @@ function Operation({
       aria-pressed={isSelected}
       className={styles.operation}
       data-operation={id}
-      data-standing={standing}
+      data-standing={status}
       data-violates={violates || undefined}
       data-now={isNow || undefined}
       data-order={point?.number}
@@ -151,7 +151,7 @@ function Operation({
       )}
       <path
         className={styles.bar}
-        d={standing === 'pending' ? openBar(x1, x2, y + ROW.bar) : closedBar(x1, x2, y + ROW.bar)}
+        d={status === 'pending' ? openBar(x1, x2, y + ROW.bar) : closedBar(x1, x2, y + ROW.bar)}
       />
     </g>
   )

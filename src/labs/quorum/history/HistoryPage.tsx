@@ -31,8 +31,8 @@ const SAMPLE = `{
 let draft = ''
 
 /** A page that checks a user's history for linearizability, draws it, and marks the operations of any violation. */
-export function HistoryPage({ lab, rest }: PageProps) {
-  const found = useMemo(() => historyAt(rest), [rest])
+export function HistoryPage({ lab, urlState }: PageProps) {
+  const found = useMemo(() => historyAt(urlState), [urlState])
   const own = typeof found === 'object' ? found : undefined
   const show = (history: OwnHistory) => {
     // Create a browser history entry, so that Back returns to the previous history.
@@ -40,7 +40,7 @@ export function HistoryPage({ lab, rest }: PageProps) {
   }
   return (
     <div className={styles.page} data-projected>
-      <Setup key={rest} own={own} onShow={show} />
+      <Setup key={urlState} own={own} onShow={show} />
       <div className={styles.result}>
         {typeof found === 'string' && (
           <section role="alert">
@@ -54,7 +54,7 @@ export function HistoryPage({ lab, rest }: PageProps) {
             between its call and its return?
           </p>
         )}
-        {own && <JudgedHistory key={rest} own={own} />}
+        {own && <JudgedHistory key={urlState} own={own} />}
       </div>
     </div>
   )

@@ -15,14 +15,14 @@ import { useJudging } from './useJudging.ts'
 
 /** Checks a user's history, and shows the verdict and a figure for the selected key. */
 export function JudgedHistory({ own }: { own: OwnHistory }) {
-  const { judging, cancel, again } = useJudging(own)
+  const { checkState, cancel, retry } = useJudging(own)
   const [chosen, choose] = useState(0)
-  switch (judging.kind) {
+  switch (checkState.kind) {
     case 'working':
       return (
         <section className={styles.working}>
           <p role="status">Checking {own.name}…</p>
-          <progress max={1} value={judging.share} aria-label="Progress of the check" />
+          <progress max={1} value={checkState.share} aria-label="Progress of the check" />
           <Button onClick={cancel}>Cancel</Button>
         </section>
       )
@@ -30,28 +30,28 @@ export function JudgedHistory({ own }: { own: OwnHistory }) {
       return (
         <section className={styles.working}>
           <p role="status">The check of {own.name} was canceled.</p>
-          <Button onClick={again}>Check again</Button>
+          <Button onClick={retry}>Check again</Button>
         </section>
       )
     case 'failed':
       return (
         <section role="alert">
           <h2>Cannot check {own.name}</h2>
-          <p>{judging.why}.</p>
+          <p>{checkState.why}.</p>
         </section>
       )
     case 'refused':
       return (
         <section role="alert">
           <h2>{own.name} is not a valid history</h2>
-          {judging.lines.map((line) => (
+          {checkState.lines.map((line) => (
             <p key={line}>{line}</p>
           ))}
-          {judging.more > 0 && <p>… and {judging.more} more</p>}
+          {checkState.more > 0 && <p>… and {checkState.more} more</p>}
         </section>
       )
   }
-  const { count, histories } = judging
+  const { count, histories } = checkState
   const history = histories[chosen]
   if (history === undefined) return <p className={styles.voice}>{own.name} has no operations.</p>
   return (

@@ -12,11 +12,11 @@ export interface OperationMark {
   readonly label: string
   /** The description for screen readers, including the step numbers. */
   readonly title: string
-  readonly standing: Standing
+  readonly status: Standing
   readonly x1: number
   readonly x2: number
   /** The x coordinate at which the label starts. */
-  readonly words: number
+  readonly labelX: number
   readonly y: number
   /**
    * For a put with an unknown outcome: the x coordinate of the end of the line that shows when it may still take
@@ -85,7 +85,7 @@ export function historyLayout(
     lane: client,
     from: call,
     to: end,
-    room: roomOf(label),
+    labelWidth: roomOf(label),
   }))
   const clients = [...new Set(operations.map(({ client }) => client))]
   return layOutIntervals(intervals, clients, { available, rowHeight: ROW.height })
@@ -112,10 +112,10 @@ export function historyMarks(
         client: one.client,
         label: standing === 'future' || standing === 'pending' ? one.asked : one.label,
         title: describe(one, standing),
-        standing,
+        status: standing,
         x1: mark.x1,
         x2: standing === 'pending' ? Math.max(mark.x1 + SHORTEST, Math.min(now, mark.x2)) : mark.x2,
-        words: mark.words,
+        labelX: mark.labelX,
         y: mark.y,
         tailTo: standing === 'unknown' && one.verb === 'put' ? now : undefined,
         point: points.get(one.id),
@@ -142,9 +142,9 @@ function pointsOf(
   })
   const places = linearizationPoints(
     order.map(({ one }) => ({
-      call: layout.placeOf(one.call),
-      return: one.ok ? layout.placeOf(one.end) : null,
+      call: layout.rankOf(one.call),
+      return: one.ok ? layout.rankOf(one.end) : null,
     })),
   )
-  return new Map(order.map(({ one, number }, i) => [one.id, { x: layout.xOfPlace(places[i] as number), number }]))
+  return new Map(order.map(({ one, number }, i) => [one.id, { x: layout.xOfRank(places[i] as number), number }]))
 }

@@ -11,9 +11,9 @@ const BEGUN: Judging = { kind: 'working', share: 0 }
 
 /** Checks a history in a worker, so that the page stays responsive even for a large history. */
 export function useJudging({ text, initial }: HistoryText): {
-  readonly judging: Judging
+  readonly checkState: Judging
   readonly cancel: () => void
-  readonly again: () => void
+  readonly retry: () => void
 } {
   const [judging, setJudging] = useState(BEGUN)
   const [attempt, setAttempt] = useState(1)
@@ -36,9 +36,9 @@ export function useJudging({ text, initial }: HistoryText): {
     return () => worker.terminate()
   }, [text, initial, attempt, isWanted])
   return {
-    judging,
+    checkState: judging,
     cancel: () => setJudging({ kind: 'cancelled' }),
-    again: () => {
+    retry: () => {
       setJudging(BEGUN)
       setAttempt(attempt + 1)
     },

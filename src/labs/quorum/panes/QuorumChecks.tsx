@@ -5,5 +5,5 @@ import { violationText } from '../picture/violationText.ts'
 const EXPLAINED_BY = { Linearizable: 'History', FreshReads: 'History' } as const
 
 export function QuorumChecks() {
-  return <Checks violatedAs={violationText} explainedBy={EXPLAINED_BY} />
+  return <Checks formatViolation={violationText} explainedBy={EXPLAINED_BY} />
 }

@@ -38,7 +38,7 @@ export function QuorumInspector() {
   const { frame } = opened
   const state = name === undefined ? undefined : (frame.state(name) as QuorumState | undefined)
   if (name === undefined || state === undefined) {
-    return <EmptyInspector hint="Click a replica or a client to see its state." narrow={<ActionBar />} />
+    return <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<ActionBar />} />
   }
   const focus = focusOf(frame)
   const config = opened.scenario.config as QuorumConfig
@@ -48,7 +48,7 @@ export function QuorumInspector() {
       tone={frame.status(name) === 'up' ? 'plain' : 'down'}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
       actions={isChosen ? nodeActions(name, frame, config).slice(0, BUTTONS) : []}
-      narrow={
+      smallScreenActions={
         <>
           <ActionBar />
           <Answers frame={frame} shown={shownOf(frame)} />

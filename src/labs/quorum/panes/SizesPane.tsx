@@ -47,7 +47,7 @@ export function SizesPane() {
           Back to the overview
         </Button>
       )}
-      <Slider letter="N" words="replicas" value={n} max={most} onChange={(to) => editSizes({ n: to })} />
+      <Slider letter="N" description="replicas" value={n} max={most} onChange={(to) => editSizes({ n: to })} />
       {scheme === 'leader' ? <Followers config={config} /> : <Quorums config={config} />}
       {trouble ? (
         <p className={`${box.verdict} ${box.apart} ${styles.reason}`} data-trouble={trouble.kind}>
@@ -72,8 +72,8 @@ export function SizesPane() {
 function Quorums({ config: { n, w, r } }: { config: QuorumConfig }) {
   return (
     <>
-      <Slider letter="W" words="write quorum" value={w} max={n} onChange={(to) => editSizes({ w: to })} />
-      <Slider letter="R" words="read quorum" value={r} max={n} onChange={(to) => editSizes({ r: to })} />
+      <Slider letter="W" description="write quorum" value={w} max={n} onChange={(to) => editSizes({ w: to })} />
+      <Slider letter="R" description="read quorum" value={r} max={n} onChange={(to) => editSizes({ r: to })} />
     </>
   )
 }
@@ -83,7 +83,7 @@ function Followers({ config }: { config: QuorumConfig }) {
   return (
     <Slider
       letter="F"
-      words="follower acks"
+      description="follower acks"
       min={0}
       value={followersFirst(config)}
       max={config.n - 1}

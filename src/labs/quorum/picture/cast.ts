@@ -36,12 +36,12 @@ export function castOf(
       frame,
       clients.filter((name) => !writers.has(name)),
     ),
-    noted: config.scheme !== 'quorum',
+    hasNotes: config.scheme !== 'quorum',
     sides: sidesOf({
       networkPartition: frame.networkPartition ?? plannedCut(actions),
       addresses: frame.addresses,
     }),
-    isCut: frame.networkPartition !== undefined,
+    isPartitioned: frame.networkPartition !== undefined,
   }
 }
 

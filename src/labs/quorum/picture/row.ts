@@ -18,13 +18,13 @@ export interface Cast {
   /** The clients below the replicas: those that only read. */
   readonly bottom: readonly Name[]
   /** Whether each replica has a note below it. */
-  readonly noted: boolean
+  readonly hasNotes: boolean
   /**
    * The sides of the current partition, from left to right. Without a current partition, the sides of a past or future
    * one are used, so that no node moves when the partition starts. Empty if the run has no partition.
    */
   readonly sides: readonly Side[]
-  readonly isCut: boolean
+  readonly isPartitioned: boolean
 }
 
 /**
@@ -40,7 +40,7 @@ export interface Row {
   readonly slotOf: ReadonlyMap<Name, number>
   readonly slots: number
   /** The slot coordinates of the boundaries between the sides of a partition. */
-  readonly cuts: readonly number[]
+  readonly partitionSlots: readonly number[]
 }
 
 /** Orders the nodes by partition side. Within each side, the key's replicas come first. */
@@ -64,7 +64,7 @@ export function rowOf({ replicas, order, sides }: Cast): Row {
     // Reserve a slot for a side that has only clients.
     if (mine.length + rest.length === 0) slots++
   }
-  return { names: [...slotOf.keys()], slotOf, slots, cuts }
+  return { names: [...slotOf.keys()], slotOf, slots, partitionSlots: cuts }
 }
 
 /** Returns the x coordinate of a slot's left edge. */
@@ -86,7 +86,7 @@ export function zones(
   width: number,
 ): Zone[] {
   if (place === undefined || sides.length === 0) return [{ left: 0, right: width, holds: () => true }]
-  const edges = [0, ...row.cuts, row.slots].map((slot) => xOf(slot, row, place.spacing, place.middle))
+  const edges = [0, ...row.partitionSlots, row.slots].map((slot) => xOf(slot, row, place.spacing, place.middle))
   return sides.map((side, i) => ({
     left: i === 0 ? Math.max(0, (edges[0] as number) - CUT_GAP * place.spacing) : (edges[i] as number),
     right:

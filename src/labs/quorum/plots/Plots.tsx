@@ -21,13 +21,13 @@ export function Plots({ config, network }: { config: QuorumConfig; network: Netw
           <figcaption>
             <b>Reads done</b> within t ms
           </figcaption>
-          <Chart picture={answeredPicture(drawn)} height={HEIGHT_px} small />
+          <Chart chart={answeredPicture(drawn)} height={HEIGHT_px} small />
         </figure>
         <figure>
           <figcaption>
             <b>Fresh reads</b> t ms after a write
           </figcaption>
-          <Chart picture={freshPicture(drawn)} height={HEIGHT_px} small />
+          <Chart chart={freshPicture(drawn)} height={HEIGHT_px} small />
         </figure>
       </div>
       <p className={styles.note}>

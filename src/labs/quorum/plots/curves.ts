@@ -84,7 +84,7 @@ function endOf(samples: readonly Sample[], share: number): number {
  * vertical step.
  */
 function pointsOf(sample: Sample, end_ms: number): CurvePoints {
-  const points: Point[] = [[0, sample.share(0)]]
+  const points: Point[] = [[0, sample.fractionAtMost(0)]]
   for (let i = 1; i <= POINTS; i++) {
     const x = sample.percentile(i / POINTS)
     if (x > 0 && x <= end_ms) points.push([x, i / POINTS])
@@ -96,5 +96,5 @@ function pointsOf(sample: Sample, end_ms: number): CurvePoints {
     const begins = before !== undefined && next !== undefined && next[0] === point[0] && before[0] !== point[0]
     return begins ? [[point[0], before[1]], point] : [point]
   })
-  return [...upright, [end_ms, sample.share(end_ms)]]
+  return [...upright, [end_ms, sample.fractionAtMost(end_ms)]]
 }

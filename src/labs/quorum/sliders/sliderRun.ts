@@ -39,8 +39,8 @@ export function setSliderSizes(change: Partial<QuorumSizes>, cursor?: number): v
 /** Plays the write and the read of the open slider run, one message at a time. */
 export function watchSliderRun(): void {
   void whenRecorded(({ scenario }) => {
-    const { setPace, seek, play } = usePlayer.getState()
-    setPace('events')
+    const { setSteppingMode, seek, play } = usePlayer.getState()
+    setSteppingMode('events')
     seek(setupEndStep((scenario.config as QuorumConfig).n))
     play()
   })

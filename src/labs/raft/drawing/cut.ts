@@ -8,7 +8,7 @@ import type { Plan, Seat } from './plan.ts'
  */
 export function cutOf(
   cut: NetworkPartition | undefined,
-  { seats, top, pitch }: Plan,
+  { nodes: seats, top, rowHeight }: Plan,
 ): { lines: number[]; sides: (Seat & { side: string })[] } {
   const nodes = [...seats].sort(([, a], [, b]) => a.row - b.row)
   if (cut !== undefined && hasOverlap(cut)) {
@@ -29,5 +29,5 @@ export function cutOf(
   const turns = sides.filter(({ side }, i) => i > 0 && side !== sides[i - 1]?.side)
   const between = turns.filter((one) => sides.find(({ row }) => row === one.row) === one)
   const isPlain = turns.length === groups.length - 1 && between.length === turns.length
-  return { lines: between.map(({ row }) => top + row * pitch), sides: isPlain ? [] : sides }
+  return { lines: between.map(({ row }) => top + row * rowHeight), sides: isPlain ? [] : sides }
 }

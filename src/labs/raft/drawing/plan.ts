@@ -25,10 +25,10 @@ export interface Seat extends Point {
 export interface Plan {
   readonly width: number
   readonly height: number
-  readonly seats: ReadonlyMap<Address, Seat>
+  readonly nodes: ReadonlyMap<Address, Seat>
   /** The y coordinate of the top of the first row. */
   readonly top: number
-  readonly pitch: number
+  readonly rowHeight: number
   readonly isNarrow: boolean
   readonly x: { readonly heads: number; readonly logs: number; readonly counts: number | undefined }
   readonly cell: { readonly width: number; readonly height: number }
@@ -89,9 +89,9 @@ export function planOf(config: RaftConfig, extent: Extent, width: number, room: 
   return {
     width,
     height,
-    seats,
+    nodes: seats,
     top,
-    pitch,
+    rowHeight: pitch,
     isNarrow,
     cell,
     columns,

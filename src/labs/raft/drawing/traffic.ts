@@ -16,11 +16,11 @@ const BOWS = [14, 44, -44, 80, -80, 120, -120]
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
 const MOST_WORDED = 4
 
-function wayOf({ seats, x: { heads } }: Plan, sender: Address, receiver: Address): Curve {
-  const ends = [seats.get(sender), seats.get(receiver)] as [Seat, Seat]
+function wayOf({ nodes, x: { heads } }: Plan, sender: Address, receiver: Address): Curve {
+  const ends = [nodes.get(sender), nodes.get(receiver)] as [Seat, Seat]
   // Messages connect to the left end of a client, away from the logs.
   const [a, b] = ends.map((seat) => ({ ...seat, x: seat.x - seat.width / 2 + seat.radius })) as [Seat, Seat]
-  const others = [...seats.values()].filter((seat) => !ends.includes(seat))
+  const others = [...nodes.values()].filter((seat) => !ends.includes(seat))
   const [middle, length] = [lerp(a, b, 0.5), distance(a, b) || 1]
   const ways = BOWS.map((bow) => {
     const control = { x: middle.x - (bow * (b.y - a.y)) / length, y: middle.y + (bow * (b.x - a.x)) / length }
@@ -69,7 +69,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
     })),
     {
       height: CAPSULE.height,
-      nodes: [...plan.seats.values()].map((at) => ({ at, radius: at.radius * 0.8 })),
+      nodes: [...plan.nodes.values()].map((at) => ({ at, radius: at.radius * 0.8 })),
       neverCovers: true,
     },
   )

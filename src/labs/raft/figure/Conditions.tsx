@@ -13,7 +13,7 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
   const { lines, sides } = cutOf(frame.networkPartition, plan)
   const { width, height, x, isNarrow } = plan
   // If the rows are short, the partition label would touch their text, so it goes below the logs instead.
-  const isNamed = !isNarrow && plan.pitch >= 68
+  const isNamed = !isNarrow && plan.rowHeight >= 68
   const held = isHeld(frame)
   const free = width - x.logs - (held ? 120 : 0)
   const isCutBelow = lines.length > 0 && !isNamed && free >= CUT_WIDTH

@@ -7,7 +7,7 @@ import { EntryCell } from './EntryCell.tsx'
 import styles from './figure.module.css'
 
 interface RowProps {
-  readonly seen: Seen
+  readonly server: Seen
   readonly plan: Plan
   readonly indices: readonly number[]
 }
@@ -15,12 +15,20 @@ interface RowProps {
 /**
  * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
  */
-export function Logs({ picture, plan, about }: { picture: Picture; plan: Plan; about?: Address | undefined }) {
+export function Logs({
+  picture,
+  plan,
+  focusedServer,
+}: {
+  picture: Picture
+  plan: Plan
+  focusedServer?: Address | undefined
+}) {
   const { servers } = picture
-  const { x, cell, top, pitch } = plan
+  const { x, cell, top, rowHeight } = plan
   const indices = indicesAround(
     plan,
-    servers.find(({ name }) => name === about)?.log.length ?? Math.max(...servers.map(({ log }) => log.length)),
+    servers.find(({ name }) => name === focusedServer)?.log.length ?? Math.max(...servers.map(({ log }) => log.length)),
   )
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
   return (
@@ -36,12 +44,12 @@ export function Logs({ picture, plan, about }: { picture: Picture; plan: Plan; a
       {servers.map((seen, row) => {
         const counted = x.counts === undefined ? undefined : countOf(seen, picture)
         return (
-          <g key={seen.name} transform={`translate(0 ${top + (row + 0.5) * pitch})`} data-log={seen.name}>
-            <Head seen={seen} plan={plan} />
-            <Entries seen={seen} plan={plan} indices={indices} />
+          <g key={seen.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={seen.name}>
+            <Head server={seen} plan={plan} />
+            <Entries server={seen} plan={plan} indices={indices} />
             {counted && (
               <g transform={`translate(${x.counts} 0)`} data-count>
-                <text className={styles.strong} y={-2} fontSize={seen.configuration.old || pitch < 40 ? 13 : 22}>
+                <text className={styles.strong} y={-2} fontSize={seen.configuration.old || rowHeight < 40 ? 13 : 22}>
                   {counted.count}
                 </text>
                 <text y={15}>{counted.of}</text>
@@ -54,28 +62,32 @@ export function Logs({ picture, plan, about }: { picture: Picture; plan: Plan; a
   )
 }
 
-function Head({ seen, plan: { x, pitch, isNarrow } }: Omit<RowProps, 'indices'>) {
+function Head({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indices'>) {
   const room = x.logs - x.heads - 2
-  const term = `${isNarrow && seen.s.currentTerm > 9 ? 't' : 'term '}${seen.s.currentTerm}`
-  const hasRole = pitch >= 30
+  const term = `${isNarrow && server.s.currentTerm > 9 ? 't' : 'term '}${server.s.currentTerm}`
+  const hasRole = rowHeight >= 30
   return (
     <g transform={`translate(${x.heads} 0)`}>
       <text y={hasRole ? -3 : 4.5}>
-        <tspan className={styles.strong}>{fitText(seen.name, room - textWidth(term, 13), 13)}</tspan> {term}
+        <tspan className={styles.strong}>{fitText(server.name, room - textWidth(term, 13), 13)}</tspan> {term}
       </text>
       {hasRole && (
         <text
           y={12}
-          className={seen.isUp ? (seen.s.role === 'follower' ? styles.quiet : styles.strong) : styles.failed}
+          className={server.isUp ? (server.s.role === 'follower' ? styles.quiet : styles.strong) : styles.failed}
         >
-          {fitText(standingWords(seen), room, 13)}
+          {fitText(standingWords(server), room, 13)}
         </text>
       )}
     </g>
   )
 }
 
-function Entries({ seen: { s, log, kept, deleted, committedBefore }, plan: { x, cell }, indices }: RowProps) {
+function Entries({
+  server: { s, log, unchangedCount, deleted, committedBefore },
+  plan: { x, cell },
+  indices,
+}: RowProps) {
   const hidden = (indices[0] as number) - 1
   const endOf = (index: number) => x.logs + Math.max(0, Math.min(indices.length, index - hidden)) * cell.width
   const gap = cell.width < 24 ? 2 : 4
@@ -101,7 +113,7 @@ function Entries({ seen: { s, log, kept, deleted, committedBefore }, plan: { x, 
       {indices
         .filter((index) => index > saved)
         .map((index) => {
-          const [entry, gone] = [log[index - 1], deleted[index - 1 - kept]]
+          const [entry, gone] = [log[index - 1], deleted[index - 1 - unchangedCount]]
           // A new entry shares its cell with the entry that it has just replaced.
           const box = {
             x: endOf(index - 1),
@@ -119,7 +131,7 @@ function Entries({ seen: { s, log, kept, deleted, committedBefore }, plan: { x, 
                   y={gone ? -1 : y}
                   entry={entry}
                   is={index <= s.commitIndex ? 'committed' : 'open'}
-                  isNew={index > kept}
+                  isNew={index > unchangedCount}
                 />
               )}
             </g>

@@ -23,13 +23,13 @@ export function Nodes({
       {servers.map((seen) => (
         <ServerMark
           key={seen.name}
-          seen={seen}
-          seat={plan.seats.get(seen.name) as Seat}
+          server={seen}
+          box={plan.nodes.get(seen.name) as Seat}
           isChosen={seen.name === chosen}
         />
       ))}
       {config.clients.map((name) => {
-        const { x, y, width, radius } = plan.seats.get(name) as Seat
+        const { x, y, width, radius } = plan.nodes.get(name) as Seat
         const last = requests.findLast(({ client }) => client === name)
         const isUp = frame.status(name) === 'up'
         const room = width - 18 - textWidth(name, 13)
@@ -74,25 +74,25 @@ export function TimerArc({ radius, part }: { radius: number; part: number }) {
   )
 }
 
-function ServerMark({ seen, seat, isChosen }: { seen: Seen; seat: Seat; isChosen: boolean }) {
-  const { name, s, isUp, left } = seen
-  const { radius } = seat
-  const role = displayedRole(seen)
+function ServerMark({ server, box, isChosen }: { server: Seen; box: Seat; isChosen: boolean }) {
+  const { name, s, isUp, timeLeft } = server
+  const { radius } = box
+  const role = displayedRole(server)
   // The name stays at the same height whether or not there is a second line below it.
   const hasTwoLines = radius >= 28
-  const below = hasTwoLines && (role === 'leader' ? 'leads' : left && `${left.ms} ms`)
+  const below = hasTwoLines && (role === 'leader' ? 'leads' : timeLeft && `${timeLeft.ms} ms`)
   const size = radius > 20 && name.length < 4 ? 17 : 13
   const corner = radius * 0.74
   return (
     <g
       className={styles.node}
-      transform={`translate(${pair(seat)})`}
+      transform={`translate(${pair(box)})`}
       textAnchor="middle"
       data-node={name}
       data-role={role}
     >
       {isChosen && <circle className={styles.halo} r={radius + 7} />}
-      {left && <TimerArc radius={radius + 2} part={left.part} />}
+      {timeLeft && <TimerArc radius={radius + 2} part={timeLeft.part} />}
       <circle className={styles.body} r={radius - 2} />
       <text className={styles.strong} fontSize={size} y={hasTwoLines ? -3 : size * 0.35}>
         {fitText(name, 2 * radius, size)}
@@ -104,12 +104,12 @@ function ServerMark({ seen, seat, isChosen }: { seen: Seen; seat: Seat; isChosen
           d={`M${corner} ${-corner}${s.isPaused ? 'm0 -8v11m6 0v-11' : 'm-3 -7l10 10m0 -10l-10 10'}`}
         />
       )}
-      {isCampaigning(seen) &&
-        votersOf(seen.configuration).map((voter, i, { length }) => (
+      {isCampaigning(server) &&
+        votersOf(server.configuration).map((voter, i, { length }) => (
           <circle
             key={voter}
             className={s.votes.includes(voter) ? styles.vote : styles.noVote}
-            cx={10 * i - Math.min(5 * (length - 1), seat.x)}
+            cx={10 * i - Math.min(5 * (length - 1), box.x)}
             cy={radius + 12}
             r={3.5}
           />

@@ -17,9 +17,9 @@ import { FILES, type Stories, storiesOf } from './runs.ts'
 import { sentenceOf } from './words.ts'
 
 /** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
-export function Figure8Page({ rest, keep }: PageProps) {
-  const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
-  useAddressFaults(rest, readAddress)
+export function Figure8Page({ urlState, saveUrlState }: PageProps) {
+  const [place, change] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
+  useAddressFaults(urlState, readAddress)
   const goTo = (part: Part) => () => change((old) => ({ ...old, part }))
   const [back, forward] = [-1, 1].map((by) => PARTS[PARTS.indexOf(place.part) + by]).map((part) => part && goTo(part))
   useStepKeys({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
@@ -70,7 +70,7 @@ export function Figure8Page({ rest, keep }: PageProps) {
           />
         </div>
       }
-      rail={<Rail story={story} part={place.part} />}
+      sidebar={<Rail story={story} part={place.part} />}
     />
   )
 }
@@ -85,7 +85,7 @@ function useStories(): Stories | undefined {
       if (failed)
         useNotices
           .getState()
-          .show({ kind: 'error', ofPlace: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
+          .show({ kind: 'error', clearsOnNavigation: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
       else setStories(storiesOf(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
     })
     return () => {

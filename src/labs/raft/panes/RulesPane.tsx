@@ -24,11 +24,11 @@ export function RulesPane() {
     holds: formIn(shownScenario(opened), rule.line) === 'own',
   }))
   const askWithout = (gone: string, property: string) => {
-    const { ask, close } = useCanBreak.getState()
+    const { startCheck, close } = useCanBreak.getState()
     close()
     // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
     for (const { line, text, holds } of rules) if (holds === (line === gone)) setForm(line, text, holds ? 'out' : 'own')
-    ask(property)
+    startCheck(property)
   }
   return (
     <section className={styles.pane} aria-label="Safety rules">

@@ -21,7 +21,7 @@ export function StatePane() {
   const name = selected ?? (config.servers[0] as string)
   const seen = servers.find((one) => one.name === name)
   const focus = focusOf(frame)
-  const step = focus.done
+  const step = focus.lastStep
   const now = frame.state(name)
   const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [
     Server,
@@ -47,7 +47,7 @@ export function StatePane() {
         tone={toneOf(name)}
         title={seen ? `${roleWords(seen)}, term ${seen.s.currentTerm}` : 'client'}
         actions={nodeActions(name, picture).slice(0, 2)}
-        narrow={<RaftActions picture={picture} />}
+        smallScreenActions={<RaftActions picture={picture} />}
       >
         {seen === undefined ? (
           <>

@@ -13,7 +13,7 @@ export interface Seen {
   /** The whole log, including the entries that the snapshot has replaced. */
   readonly log: readonly Entry[]
   /** The number of leading entries that the last step did not change. The entries in `deleted` used to follow them. */
-  readonly kept: number
+  readonly unchangedCount: number
   readonly deleted: readonly Entry[]
   readonly committedBefore: number
   readonly configuration: Configuration
@@ -22,7 +22,7 @@ export interface Seen {
    * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
    * longest possible timeout, so the server with the shortest arc times out first.
    */
-  readonly left: { readonly ms: number; readonly part: number } | undefined
+  readonly timeLeft: { readonly ms: number; readonly part: number } | undefined
 }
 
 /** A server's role, or the reason why it does not participate. */
@@ -55,12 +55,12 @@ export function pictureOf(frame: Frame<RaftState>, config: RaftConfig): Picture 
       s,
       isUp,
       log,
-      kept,
+      unchangedCount: kept,
       deleted: old.slice(kept),
       committedBefore: before.commitIndex,
       configuration,
       isMember: votersOf(configuration).includes(name),
-      left: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
+      timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
     }
   })
   return { frame, config, servers }

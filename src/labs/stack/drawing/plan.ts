@@ -25,7 +25,7 @@ export interface Row {
   readonly height: number
   /** The y coordinate below the cells along which messages travel. */
   readonly street: number
-  readonly seats: readonly Seat[]
+  readonly nodeBoxes: readonly Seat[]
 }
 
 export interface Plan {
@@ -33,7 +33,7 @@ export interface Plan {
    * The position of the masters and clients: to the left and right of their row, in a line above it, or hidden if
    * neither fits.
    */
-  readonly seating: 'beside' | 'above' | 'none'
+  readonly masterPlacement: 'beside' | 'above' | 'none'
   readonly width: number
   /** The left edge of the first column. `right` is the right edge of the last column. */
   readonly left: number
@@ -77,7 +77,7 @@ export function planOf(config: StackConfig, width: number, room: number): Plan {
       layer,
       {
         ...row,
-        seats:
+        nodeBoxes:
           seating === 'none'
             ? []
             : (seating === 'above' ? seatsAbove : seatsBeside)(row, clientsOf(layer, config), width),
@@ -85,7 +85,7 @@ export function planOf(config: StackConfig, width: number, room: number): Plan {
     ]
   })
   return {
-    seating,
+    masterPlacement: seating,
     width,
     left,
     right,
@@ -97,7 +97,7 @@ export function planOf(config: StackConfig, width: number, room: number): Plan {
 const seatWidth = (node: Address) => Math.min(SPACES.beside.right - ALLEY, textWidth(String(node), 13) + 14)
 
 function seatsBeside(
-  { layer, head, street, height }: Omit<Row, 'seats'>,
+  { layer, head, street, height }: Omit<Row, 'nodeBoxes'>,
   clients: readonly string[],
   width: number,
 ): Seat[] {
@@ -112,7 +112,7 @@ function seatsBeside(
   ]
 }
 
-function seatsAbove({ layer, head }: Omit<Row, 'seats'>, clients: readonly string[], width: number): Seat[] {
+function seatsAbove({ layer, head }: Omit<Row, 'nodeBoxes'>, clients: readonly string[], width: number): Seat[] {
   let x = width + 4
   return [MASTERS[layer] ?? [], clients]
     .flat()

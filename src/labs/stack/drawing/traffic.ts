@@ -24,8 +24,8 @@ const OVERHANG = 38
  */
 function driveway({ config }: Picture, plan: Plan, node: Address, row: Row, street: number, aside: number): Point[] {
   const machine = machineOf(node, config)
-  const seat = row.seats.find((one) => one.node === node)
-  const box = machine ? cellOf(plan, row.layer, machine) : plan.seating === 'above' && seat
+  const seat = row.nodeBoxes.find((one) => one.node === node)
+  const box = machine ? cellOf(plan, row.layer, machine) : plan.masterPlacement === 'above' && seat
   if (box) {
     const x = middleOf(box) + aside
     return [
@@ -102,7 +102,7 @@ export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): Draw
       const width = (label.length * CAPSULE.character + CAPSULE.padding) * CAPSULE_ZOOM
       const [out, into] = drivewaysOf(picture, plan, record)
       const [start, end] = [out.at(-1), into[0]] as [Point, Point]
-      const hasWords = plan.seating === 'beside' && !isQuiet && parked.length < MOST_WORDED
+      const hasWords = plan.masterPlacement === 'beside' && !isQuiet && parked.length < MOST_WORDED
       const place = hasWords ? parkingFor(width + (look.tone === 'lost' ? 16 : 0), start, end, plan, parked) : undefined
       if (place) parked.push(place)
       const behind = [...out, place ?? { x: start.x + 0.7 * (end.x - start.x), y: start.y }]

@@ -18,10 +18,10 @@ export interface CellProps {
 export const taskPlaces = ({ cell, extent, machine }: CellProps): Rect[] =>
   tilesIn(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
 export const blockPlaces = ({ cell, extent, machine }: CellProps): Rect[] =>
-  tilesIn(cell, Math.max(extent.blocks, machine.blocks.length + machine.coming.length), 1)
+  tilesIn(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
 
-const isLit = ({ picture: { chain }, machine }: CellProps, task: string) =>
-  chain?.machine === machine.name && chain.task === task
+const isLit = ({ picture: { currentTask }, machine }: CellProps, task: string) =>
+  currentTask?.machine === machine.name && currentTask.task === task
 
 export function Tasks(props: CellProps) {
   const places = taskPlaces(props)
@@ -45,7 +45,7 @@ const BARS = [
 export function Rooms(props: CellProps) {
   const {
     cell,
-    machine: { isUp, rooms, offered },
+    machine: { isUp, mesosTasks, offered },
     picture: { config },
   } = props
   const bars = BARS.slice(0, cell.width < 66 ? 1 : 2)
@@ -59,13 +59,13 @@ export function Rooms(props: CellProps) {
       y: bar.y + height * (1 - (below + amount) / all),
       height: (height * amount) / all,
     })
-    const used = (count: number) => total(rooms.slice(0, count), (one) => one[kind])
-    const onOffer = Math.min(offered[kind], all - used(rooms.length))
+    const used = (count: number) => total(mesosTasks.slice(0, count), (one) => one[kind])
+    const onOffer = Math.min(offered[kind], all - used(mesosTasks.length))
     return (
       <g key={kind}>
         <rect className={isUp ? styles.bar : styles.lostBar} {...bar} rx={3} />
         {isUp &&
-          rooms.map(({ framework, task, [kind]: amount }, k) => (
+          mesosTasks.map(({ framework, task, [kind]: amount }, k) => (
             <Tile
               key={`${framework} ${task}`}
               box={part(used(k), amount)}
@@ -75,9 +75,14 @@ export function Rooms(props: CellProps) {
             />
           ))}
         {isUp && onOffer > 0 && (
-          <Tile box={part(used(rooms.length), onOffer)} round={3} tone="offered" wordings={[String(offered[kind])]} />
+          <Tile
+            box={part(used(mesosTasks.length), onOffer)}
+            round={3}
+            tone="offered"
+            wordings={[String(offered[kind])]}
+          />
         )}
-        {(height < cell.height || (isUp && rooms.length === 0 && onOffer === 0 && height > 18)) && (
+        {(height < cell.height || (isUp && mesosTasks.length === 0 && onOffer === 0 && height > 18)) && (
           <text x={middleOf(bar)} y={cell.y + cell.height - (height < cell.height ? 2 : 5)} textAnchor="middle">
             {unit}
           </text>
@@ -89,18 +94,18 @@ export function Rooms(props: CellProps) {
 
 export function Blocks(props: CellProps) {
   const {
-    machine: { name, isUp, blocks, coming, before, inherited },
-    picture: { chain },
+    machine: { name, isUp, blocks, incomingBlocks, before, inherited },
+    picture: { currentTask },
   } = props
   const places = blockPlaces(props)
   const toneOf = (id: string): Tone => {
     if (!isUp) return 'lost'
-    if (coming.includes(id)) return 'due'
+    if (incomingBlocks.includes(id)) return 'due'
     if (!before.blocks.includes(id)) return 'new'
-    if (id === chain?.block) return name === chain.machine ? 'read' : 'held'
+    if (id === currentTask?.block) return name === currentTask.machine ? 'read' : 'held'
     return inherited.blocks.includes(id) ? 'again' : 'plain'
   }
-  return [...blocks, ...coming].map((id, i) => (
+  return [...blocks, ...incomingBlocks].map((id, i) => (
     <Tile key={id} box={places[i] as Rect} tone={toneOf(id)} wordings={[id.replace('blk_', '')]} />
   ))
 }
@@ -116,7 +121,7 @@ export function Words({ cell, machine: { name, isUp, words, before, inherited },
     if (!isUp) return 'lost'
     if (count === undefined) return 'due'
     if (!before.words.has(word)) return 'new'
-    if (request?.heard.includes(name)) return 'read'
+    if (request?.responders.includes(name)) return 'read'
     return inherited.words.includes(word) ? 'again' : 'held'
   }
   const others = [...words.keys()].filter((one) => one !== word)
@@ -125,7 +130,7 @@ export function Words({ cell, machine: { name, isUp, words, before, inherited },
   )
   return (
     <>
-      {(count !== undefined || request?.homes.includes(name)) && (
+      {(count !== undefined || request?.replicas.includes(name)) && (
         <Tile
           box={box}
           round={5}

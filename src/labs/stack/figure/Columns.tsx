@@ -40,7 +40,7 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
           </g>
         )
       })}
-      {plan.seating === 'above' &&
+      {plan.masterPlacement === 'above' &&
         LAYERS.map((layer) => (
           <rect
             key={layer}
@@ -84,12 +84,12 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
 
 /** Draws an arrow from a block, through the machine's Mesos resources, to the map task that reads the block. */
 function Reading({ picture, plan, extent }: Props) {
-  const { chain, machines } = picture
-  const machine = machines.find(({ name }) => name === chain?.machine)
-  if (!machine?.isUp || chain?.block === undefined || plan.seating !== 'beside') return null
+  const { currentTask, machines } = picture
+  const machine = machines.find(({ name }) => name === currentTask?.machine)
+  if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
   const inRow = (layer: Layer) => ({ picture, machine, extent, cell: cellOf(plan, layer, machine.name) })
-  const block = blockPlaces(inRow('hdfs'))[machine.blocks.indexOf(chain.block)]
-  const task = taskPlaces(inRow('mapreduce'))[machine.tasks.findLastIndex((one) => one.task === chain.task)]
+  const block = blockPlaces(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
+  const task = taskPlaces(inRow('mapreduce'))[machine.tasks.findLastIndex((one) => one.task === currentTask.task)]
   if (block === undefined || task === undefined) return null
   const { cell } = inRow('mesos')
   const [from, through, to] = [block, cell, task].map(middleOf)
@@ -97,7 +97,7 @@ function Reading({ picture, plan, extent }: Props) {
   return (
     <path
       className={styles.reading}
-      data-reading={chain.block}
+      data-reading={currentTask.block}
       d={`M${from} ${block.y}V${plan.rows.hdfs.y}C${from} ${low} ${through} ${low} ${through} ${cell.y + cell.height}V${cell.y}C${through} ${high} ${to} ${high + 4} ${to} ${high - 8}V${task.y + task.height + 3}m-5 6l5 -6l5 6`}
     />
   )

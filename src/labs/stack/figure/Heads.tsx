@@ -12,16 +12,16 @@ import styles from './figure.module.css'
 /**
  * Shows the names of the layers. Each name opens that layer in its own lab, except in embedded and side-by-side runs.
  */
-export function Heads({ plan: { rows, seating }, corner, zoom }: { plan: Plan; corner: Point; zoom: number }) {
+export function Heads({ plan: { rows, masterPlacement }, corner, zoom }: { plan: Plan; corner: Point; zoom: number }) {
   const leadsOn = use(OnSide) === undefined && !isEmbedded
   return LAYERS.map((layer) => {
     const { head, height } = rows[layer]
-    const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[seating]
+    const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]
     const style = {
       left: corner.x,
       top: corner.y + top * zoom,
       height: 24 * zoom,
-      fontSize: { beside: 16, above: 14, none: 13 }[seating] * zoom,
+      fontSize: { beside: 16, above: 14, none: 13 }[masterPlacement] * zoom,
     }
     const words = `Open the ${TITLES[layer]} layer in its own lab`
     return leadsOn ? (

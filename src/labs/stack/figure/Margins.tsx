@@ -25,18 +25,21 @@ const DOES: Readonly<Record<Layer, string>> = {
 export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Plan; chosen: Address | undefined }) {
   const { frame, active, request } = picture
   const costs = costsOf(picture)
-  const isBeside = plan.seating === 'beside'
+  const isBeside = plan.masterPlacement === 'beside'
   return (
     <>
       {LAYERS.map((layer, i) => {
-        const { head, height, seats } = plan.rows[layer]
-        const { isBlind, noticed, when } = costs[i] ?? {}
+        const { head, height, nodeBoxes } = plan.rows[layer]
+        const { isUndetected, detectionStep, when } = costs[i] ?? {}
         return (
-          <g key={layer} data-row={layer} data-unnoticed={isBlind || undefined}>
+          <g key={layer} data-row={layer} data-unnoticed={isUndetected || undefined}>
             {isBeside && i > 0 && <path className={styles.rule} d={`M0 ${head}H${plan.left - ALLEY}`} />}
             {isBeside && height > 36 && (
-              <text y={head + Math.min(40, height - 3)} className={isBlind ? styles.failed : noticed && styles.mended}>
-                {isBlind ? 'crash undetected' : noticed ? `detected in ${when}` : DOES[layer]}
+              <text
+                y={head + Math.min(40, height - 3)}
+                className={isUndetected ? styles.failed : detectionStep && styles.mended}
+              >
+                {isUndetected ? 'crash undetected' : detectionStep ? `detected in ${when}` : DOES[layer]}
               </text>
             )}
             {isBeside && height > 46 && !MASTERS[layer] && (
@@ -44,7 +47,7 @@ export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Pla
                 no master
               </text>
             )}
-            {seats.map(({ node, ...box }) => (
+            {nodeBoxes.map(({ node, ...box }) => (
               <g
                 key={node}
                 className={styles.seat}
@@ -62,7 +65,7 @@ export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Pla
           </g>
         )
       })}
-      {request && plan.seating !== 'none' && <Asked request={request} plan={plan} />}
+      {request && plan.masterPlacement !== 'none' && <Asked request={request} plan={plan} />}
     </>
   )
 }
@@ -70,7 +73,7 @@ export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Pla
 function Asked({
   request,
   plan: {
-    seating,
+    masterPlacement,
     right,
     width,
     rows: { chord, quorum },
@@ -81,7 +84,7 @@ function Asked({
 }) {
   const word = fitText(request.word, 46, 13)
   const [call, answer, hash] = [callWords({ ...request, word }), answerWords(request), `hash: ${ringId(request.word)}`]
-  if (seating === 'above')
+  if (masterPlacement === 'above')
     return (
       <g className={styles.asked} textAnchor="end" data-request>
         <text x={width} y={chord.head + 16}>

@@ -17,7 +17,7 @@ export function RingNode({ cell, machine: { name, isUp, ring, before }, picture:
   return (
     <g
       className={styles.tile}
-      data-is={!isUp ? 'lost' : isChanged ? 'new' : request?.homes[0] === name ? 'held' : 'node'}
+      data-is={!isUp ? 'lost' : isChanged ? 'new' : request?.replicas[0] === name ? 'held' : 'node'}
     >
       <ellipse {...place} />
       <text x={place.cx} y={place.cy + 4.7}>

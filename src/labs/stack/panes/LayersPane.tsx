@@ -21,8 +21,8 @@ export function LayersPane() {
   if (picture === undefined) return null
   const { failure, frame, config, active } = picture
   const costs = costsOf(picture)
-  const back = taken(failure?.back, frame.cursor)
-  const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...costs.map(({ blind_s }) => blind_s))
+  const back = taken(failure?.recoveryStep, frame.cursor)
+  const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...costs.map(({ undetected_s }) => undetected_s))
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: where it is higher than the rail, the keyboard must scroll it
     <section className={styles.layers} aria-label="Status of each layer" tabIndex={0}>
@@ -34,7 +34,7 @@ export function LayersPane() {
       <table>
         <caption>
           {failure
-            ? `${failure.machine} ${back ? `recovered after ${secondsSince(failure.died, back.time_us)}` : `crashed ${secondsSince(failure.died, frame.now_us)} ago`}. Time to detect the crash:`
+            ? `${failure.machine} ${back ? `recovered after ${secondsSince(failure.crashStep, back.time_us)}` : `crashed ${secondsSince(failure.crashStep, frame.now_us)} ago`}. Time to detect the crash:`
             : 'Status of each layer'}
         </caption>
         <tbody>
@@ -65,7 +65,7 @@ function Standings({ picture }: { picture: Picture }) {
 }
 
 function CostRow({
-  cost: { layer, noticed, when, why, blind_s, isBlind, lost, mended, whole },
+  cost: { layer, detectionStep, when, why, undetected_s, isUndetected, lost, repair, recoveryTime },
   span_s,
   isActive,
 }: {
@@ -78,32 +78,32 @@ function CostRow({
     <tr data-cost={layer} aria-current={isActive}>
       <th scope="row">
         {TITLES[layer]}
-        {noticed ? (
+        {detectionStep ? (
           <button
             type="button"
             className={styles.when}
-            title={`Go to step ${numberOf(noticed.index)}, where this layer detects the crash`}
-            onClick={() => usePlayer.getState().seek(noticed.index)}
+            title={`Go to step ${numberOf(detectionStep.index)}, where this layer detects the crash`}
+            onClick={() => usePlayer.getState().seek(detectionStep.index)}
           >
             {when}
           </button>
         ) : (
-          <span className={`${styles.when} ${isBlind ? styles.lost : ''}`}>{when}</span>
+          <span className={`${styles.when} ${isUndetected ? styles.lost : ''}`}>{when}</span>
         )}
       </th>
       <td>
         <div className={styles.time}>
           <span className={styles.track}>
-            <span style={{ width: `${(100 * blind_s) / span_s}%` }} />
+            <span style={{ width: `${(100 * undetected_s) / span_s}%` }} />
           </span>
-          {whole && `recovered in ${whole}`}
+          {recoveryTime && `recovered in ${recoveryTime}`}
         </div>
         <p>{why}</p>
         <p>
           Lost: {lost ? <b className={styles.lost}>{lost}</b> : 'nothing'}
-          {mended && (
+          {repair && (
             <>
-              ; <b className={styles.mended}>{mended}</b>
+              ; <b className={styles.mended}>{repair}</b>
             </>
           )}
         </p>

@@ -32,10 +32,10 @@ export function StatePane() {
     <Inspector
       address={node}
       tone={machine?.isUp === false ? 'down' : 'plain'}
-      words={TITLES[layer]}
+      statusText={TITLES[layer]}
       actions={nodeActions(node, picture).slice(0, 1)}
-      narrow={<StackActions picture={picture} />}
-      below={!machine && <p>{standings({ ...picture, chain: undefined })[layer].join(', ')}.</p>}
+      smallScreenActions={<StackActions picture={picture} />}
+      below={!machine && <p>{standings({ ...picture, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&
         LAYERS.filter((one) => nodeOf(one, machine.name) === node).map((one) => {

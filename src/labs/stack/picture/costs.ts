@@ -14,16 +14,16 @@ type Failure = NonNullable<Picture['failure']>
 /** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
 export interface Cost {
   readonly layer: Layer
-  readonly noticed: Step<unknown> | undefined
+  readonly detectionStep: Step<unknown> | undefined
   /** The time for which the layer has considered the crashed machine alive, in seconds. */
-  readonly blind_s: number
-  readonly isBlind: boolean
+  readonly undetected_s: number
+  readonly isUndetected: boolean
   readonly when: string
   readonly why: string
   readonly lost: string | undefined
-  readonly mended: string | undefined
+  readonly repair: string | undefined
   /** The time until the layer's property held again, if the layer lost something. */
-  readonly whole: string | undefined
+  readonly recoveryTime: string | undefined
 }
 
 const secondsBetween = (died: Step<unknown>, time_us: number) => (time_us - died.time_us) / 1e6
@@ -33,27 +33,27 @@ export const secondsSince = (died: Step<unknown>, time_us: number): string =>
 export function costsOf(picture: Picture): Cost[] {
   const { frame, failure } = picture
   if (failure === undefined) return []
-  const { died, machine } = failure
-  const back = taken(failure.back, frame.cursor)
+  const { crashStep, machine } = failure
+  const back = taken(failure.recoveryStep, frame.cursor)
   const [why, lost, mended] = [reasons(picture, failure), losses(picture, failure), repairs(picture, failure)]
   return LAYERS.map((layer) => {
-    const step = taken(failure.noticed.get(layer), frame.cursor)
-    const noticed = step === died ? undefined : step
+    const step = taken(failure.detectionSteps.get(layer), frame.cursor)
+    const noticed = step === crashStep ? undefined : step
     const end = step ?? back
-    const whole = lost[layer] ? wholeAt(frame, layer, died.index + 1) : undefined
+    const whole = lost[layer] ? wholeAt(frame, layer, crashStep.index + 1) : undefined
     const unconcerned = step
       ? `Was not using ${machine}`
       : `${machine} recovered ${layer === 'mapreduce' && mended[layer] ? 'quickly, but lost its tasks' : 'before the crash was detected'}`
     return {
       layer,
-      noticed,
-      blind_s: secondsBetween(died, end?.time_us ?? frame.now_us),
-      isBlind: end === undefined,
-      when: noticed ? secondsSince(died, noticed.time_us) : end ? 'never' : 'not yet',
+      detectionStep: noticed,
+      undetected_s: secondsBetween(crashStep, end?.time_us ?? frame.now_us),
+      isUndetected: end === undefined,
+      when: noticed ? secondsSince(crashStep, noticed.time_us) : end ? 'never' : 'not yet',
       why: end && !noticed ? unconcerned : why[layer],
       lost: lost[layer] || undefined,
-      mended: mended[layer] || (back && whole && countsOn(frame, layer, machine) ? 'machine recovered' : undefined),
-      whole: whole && secondsSince(died, whole.time_us),
+      repair: mended[layer] || (back && whole && countsOn(frame, layer, machine) ? 'machine recovered' : undefined),
+      recoveryTime: whole && secondsSince(crashStep, whole.time_us),
     }
   })
 }
@@ -66,8 +66,8 @@ function wholeAt({ recording, cursor }: Frame<unknown>, layer: Layer, start: num
   return undefined
 }
 
-function reasons({ frame, config: { parts } }: Picture, { noticed }: Failure): Record<Layer, string> {
-  const step = taken(noticed.get('mapreduce'), frame.cursor)
+function reasons({ frame, config: { parts } }: Picture, { detectionSteps }: Failure): Record<Layer, string> {
+  const step = taken(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
   const waiting = isRunning(jobIn(frame))
     ? `Needs a Mesos report or ${pings} timeout`
@@ -102,7 +102,7 @@ function losses({ config: { machines } }: Picture, { lost, world }: Failure): Re
 }
 
 function repairs({ frame, config }: Picture, failure: Failure): Record<Layer, string | false> {
-  const { machine, died, noticed, back, world } = failure
+  const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
   const tasksAt = (moment: Frame<unknown>) => {
     const { job } = jobIn(moment).master
     return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
@@ -112,10 +112,10 @@ function repairs({ frame, config }: Picture, failure: Failure): Record<Layer, st
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
   const goesWithout = (layer: Layer) =>
-    !taken(back, frame.cursor) && taken(noticed.get(layer), frame.cursor) !== undefined
+    !taken(recoveryStep, frame.cursor) && taken(detectionSteps.get(layer), frame.cursor) !== undefined
   const copied = (layer: Layer, what: 'blocks' | 'words') => {
     // Replicas that are copied after the layer has recovered belong to a different crash.
-    const end = wholeAt(frame, layer, died.index + 1)
+    const end = wholeAt(frame, layer, crashStep.index + 1)
     const { machines } = pictureOf(end ? new Frame(frame.recording, end.index) : frame, config, failure)
     const count = total(machines, ({ inherited }) => inherited[what].length)
     return count > 0 && `${count} re-replicated`

@@ -20,11 +20,11 @@ export interface Holdings {
   readonly name: string
   readonly isUp: boolean
   readonly tasks: readonly HeldTask[]
-  readonly rooms: readonly RunningTask[]
+  readonly mesosTasks: readonly RunningTask[]
   readonly offered: Resources
   readonly blocks: readonly string[]
   /** The blocks that the namenode has scheduled to be copied to this machine. */
-  readonly coming: readonly string[]
+  readonly incomingBlocks: readonly string[]
   readonly ring: ChordState
   readonly words: ReadonlyMap<string, string>
 }
@@ -33,7 +33,7 @@ export interface Holdings {
 export const taskName = (id: string): string => id.replace(/\.\d+$/, '')
 
 export function holdingsOf(world: World<unknown>, name: string): Holdings {
-  const { maps, reduces, blocks } = world.state(MAPREDUCE.outer(name)) as WorkerState
+  const { maps, reduces, blocks } = world.state(MAPREDUCE.toGlobal(name)) as WorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
   const lives = isUp(world, name)
   return {
@@ -49,13 +49,15 @@ export function holdingsOf(world: World<unknown>, name: string): Holdings {
         is: isDone ? 'done' : isLost ? 'lost' : attempt > 0 ? 'again' : 'running',
       }
     }),
-    rooms: (world.state(MESOS.outer(name)) as AgentState).tasks,
-    offered: (world.state(MESOS.outer(MASTER)) as MasterState).agents[name]?.offered ?? {
+    mesosTasks: (world.state(MESOS.toGlobal(name)) as AgentState).tasks,
+    offered: (world.state(MESOS.toGlobal(MASTER)) as MasterState).agents[name]?.offered ?? {
       cpus: 0,
       mem_gb: 0,
     },
     blocks: Object.keys(blocks),
-    coming: lacking.filter(({ block, copy }) => copy?.to === name && !(block in blocks)).map(({ block }) => block),
+    incomingBlocks: lacking
+      .filter(({ block, copy }) => copy?.to === name && !(block in blocks))
+      .map(({ block }) => block),
     ring: world.state(ringId(name)) as ChordState,
     words: new Map(Object.entries(replicaOn(world, name).copies).map(([word, { value }]) => [word, value])),
   }

@@ -20,7 +20,7 @@ export interface Picture {
   readonly machines: readonly Machine[]
   /** The layer and machine on which the last step happened. */
   readonly active: { readonly layer: Layer | undefined; readonly machine: string | undefined }
-  readonly chain: Chain | undefined
+  readonly currentTask: Chain | undefined
   readonly request: Request | undefined
   /** The crash that is being described, with the world at the time of the crash. */
   readonly failure: (Outage & { readonly world: Frame<unknown>; readonly lost: Holdings }) | undefined
@@ -29,7 +29,7 @@ export interface Picture {
 export function pictureOf(frame: Frame<unknown>, config: StackConfig, outage?: Outage): Picture {
   const { recording, cursor, last } = frame
   const previous = new Frame(recording, Math.max(0, cursor - 1))
-  const world = new Frame(recording, outage?.died.index ?? 0)
+  const world = new Frame(recording, outage?.crashStep.index ?? 0)
   const failure = outage && { ...outage, world, lost: holdingsOf(world, outage.machine) }
   const chain = chainOf(frame, config)
   const machines = machinesOf(config).map((name) => {
@@ -47,7 +47,7 @@ export function pictureOf(frame: Frame<unknown>, config: StackConfig, outage?: O
     frame,
     config,
     machines,
-    chain,
+    currentTask: chain,
     failure,
     active: {
       // A crash or a recovery affects all layers of a machine at once.

@@ -15,8 +15,8 @@ export const TITLES: Readonly<Record<Layer, string>> = {
 }
 
 export const MASTERS: Readonly<Partial<Record<Layer, Address>>> = {
-  mapreduce: MAPREDUCE.outer(MASTER),
-  mesos: MESOS.outer(MASTER),
+  mapreduce: MAPREDUCE.toGlobal(MASTER),
+  mesos: MESOS.toGlobal(MASTER),
   hdfs: NAMENODE,
 }
 
@@ -31,7 +31,7 @@ export const machineOf = (node: Address | null | undefined, config: StackConfig)
 export const nodeOf = (layer: Layer, machine: string): Address =>
   layer === 'chord'
     ? ringId(machine)
-    : { mapreduce: MAPREDUCE, mesos: MESOS, hdfs: MAPREDUCE, quorum: QUORUM }[layer].outer(machine)
+    : { mapreduce: MAPREDUCE, mesos: MESOS, hdfs: MAPREDUCE, quorum: QUORUM }[layer].toGlobal(machine)
 
 const OF_HDFS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'allocate',
@@ -58,7 +58,7 @@ const OF_HDFS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
 /** Workers and the client belong to both MapReduce and HDFS, so the message or timer determines the layer. */
 export function layerOf(node: Address, input?: unknown): Layer {
   if (typeof node === 'number') return 'chord'
-  if (QUORUM.inner(node) !== undefined) return 'quorum'
-  if (MAPREDUCE.inner(node) === undefined) return 'mesos'
+  if (QUORUM.toLocal(node) !== undefined) return 'quorum'
+  if (MAPREDUCE.toLocal(node) === undefined) return 'mesos'
   return node === NAMENODE || OF_HDFS.has(Object(input).kind) ? 'hdfs' : 'mapreduce'
 }

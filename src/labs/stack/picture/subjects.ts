@@ -49,9 +49,9 @@ export interface Request {
   readonly verb: 'put' | 'get'
   readonly word: string
   /** The machines that should currently store the word, starting with its owner. */
-  readonly homes: readonly string[]
+  readonly replicas: readonly string[]
   /** The replicas that acknowledged or responded in time. `need` is the quorum size. */
-  readonly heard: readonly string[]
+  readonly responders: readonly string[]
   readonly need: number
   readonly answer: string | undefined
 }
@@ -65,13 +65,13 @@ export function requestOf(frame: Frame<unknown>, { parts: { quorum } }: StackCon
   const about = (verb: Request['verb'], word: string) => ({
     verb,
     word,
-    homes: homesOf(liveRing(frame), word, quorum.n),
+    replicas: homesOf(liveRing(frame), word, quorum.n),
     need: verb === 'put' ? quorum.w : quorum.r,
   })
   const { part, body } = Object(frame.last?.input)
   const touched = part === 'quorum' ? operationIn(frame.operations, body.operation ?? 0) : undefined
   if (touched === undefined && errand !== undefined && lookupTimer !== null)
-    return { ...about(errand.value === null ? 'get' : 'put', errand.word), heard: [], answer: undefined }
+    return { ...about(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
   const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE)
   if (operation === undefined) return undefined
   const asked = operation.description as Asked
@@ -79,7 +79,7 @@ export function requestOf(frame: Frame<unknown>, { parts: { quorum } }: StackCon
   const soFar = result ?? operations.find(({ id }) => id === operation.id) ?? { acks: [] }
   return {
     ...about(asked.do, asked.key),
-    heard: 'acks' in soFar ? soFar.acks : soFar.answers.map(({ from }) => from),
+    responders: 'acks' in soFar ? soFar.acks : soFar.answers.map(({ from }) => from),
     answer: result?.status === 'ok' && 'copy' in result ? valueText(result.copy) : result?.status,
   }
 }

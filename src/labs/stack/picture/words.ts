@@ -10,21 +10,21 @@ export const total = <T>(things: readonly T[], amount: (one: T) => number): numb
   Number(things.reduce((sum, one) => sum + amount(one), 0).toFixed(3))
 
 export const callWords = ({ verb, word }: Request): string => `${verb}("${word}")`
-export const answerWords = ({ answer, heard, need }: Request): string =>
-  answer === undefined ? `${heard.length} of ${need}` : `→ ${answer}`
+export const answerWords = ({ answer, responders, need }: Request): string =>
+  answer === undefined ? `${responders.length} of ${need}` : `→ ${answer}`
 
 /** Describes the data that one layer has on a machine. */
 export function cellWords(
   layer: Layer,
-  { name, tasks, rooms, offered, blocks, coming, ring, words }: Holdings,
+  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: Holdings,
 ): string {
   const things = {
     mapreduce: tasks.map(({ task, is }) => `${task} ${is}`),
     mesos: [
-      ...rooms.map(({ task, cpus }) => `${cpus} CPU for ${task}`),
+      ...mesosTasks.map(({ task, cpus }) => `${cpus} CPU for ${task}`),
       ...(offered.cpus > 0 ? [`${offered.cpus} CPU offered`] : []),
     ],
-    hdfs: [...blocks, ...coming.map((id) => `${id} (in transfer)`)],
+    hdfs: [...blocks, ...incomingBlocks.map((id) => `${id} (in transfer)`)],
     chord: [`${ringId(name)}`, `predecessor ${ring.predecessor ?? 'nil'}`, `successor ${ring.successor ?? 'nil'}`],
     quorum: [...words].map(([word, count]) => `${word}: ${count}`),
   }
@@ -42,7 +42,7 @@ export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
   } = jobIn(frame)
   const live = machines.filter(({ isUp }) => isUp)
   const copies = live.flatMap(({ blocks }) => blocks)
-  const rooms = live.flatMap((one) => one.rooms)
+  const rooms = live.flatMap((one) => one.mesosTasks)
   const { n, w, r } = config.parts.quorum
   return {
     mapreduce: job
@@ -64,14 +64,14 @@ export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
     chord: request
       ? [
           `“${request.word}” hashes to ${ringId(request.word)}`,
-          `so its replicas are on ${request.homes.join(', ') || 'no machine'}`,
+          `so its replicas are on ${request.replicas.join(', ') || 'no machine'}`,
         ]
       : [`A ring of ${counted(live.length, 'node')}`, 'the columns are in ring order'],
     quorum: request
       ? [
           `${callWords(request)} ${answerWords(request)}`,
-          request.heard.length > 0
-            ? `replies from ${request.heard.join(', ')}; quorum is ${request.need} of ${n}`
+          request.responders.length > 0
+            ? `replies from ${request.responders.join(', ')}; quorum is ${request.need} of ${n}`
             : `${counted(wordsPut(frame).size, 'word')} written so far`,
         ]
       : ['No counts yet', `N = ${n}, W = ${w}, R = ${r}`],
@@ -79,9 +79,9 @@ export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
   }
 }
 
-function chainWords({ chain, machines }: Picture): Partial<Record<Layer, Lines>> {
-  if (chain === undefined) return {}
-  const { task, machine, block } = chain
+function chainWords({ currentTask, machines }: Picture): Partial<Record<Layer, Lines>> {
+  if (currentTask === undefined) return {}
+  const { task, machine, block } = currentTask
   const own = machines.find(({ name }) => name === machine) as Holdings
   const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
   const isLocal = hosts.includes(machine)

@@ -32,7 +32,7 @@ export const LENSES: readonly Lens[] = LAYERS.map((id): Lens => {
     hasBars: id === 'mapreduce',
     all: () => LENSES,
     project: projector(id),
-    actionsAt: (node, whole) => actionsAt(PARTS[lab].outer(node), whole),
+    actionsAt: (node, whole) => actionsAt(PARTS[lab].toGlobal(node), whole),
   }
 })
 

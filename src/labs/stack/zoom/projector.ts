@@ -36,17 +36,17 @@ export function projector(layer: Layer): (whole: Opened) => Opened {
   const protocol: AnyProtocol = {
     ...(stack as AnyProtocol),
     label: (message) => lab.label(message),
-    eventWords: (event) =>
-      isElsewhere(event) ? 'event in another layer' : (handoverWords(event) ?? lab.eventWords?.(event)),
+    describeEvent: (event) =>
+      isElsewhere(event) ? 'event in another layer' : (handoverWords(event) ?? lab.describeEvent?.(event)),
     stuck: () => [],
   }
   const projectionOf = once((whole: Recording<unknown>) => new Projection(whole, share, stack))
   const recordingOf = (whole: Recording<unknown>) => projectionOf(whole).recording()
-  const frameOf = once(({ recording, cursor, foretells }: Frame<unknown>) =>
-    recordingOf(recording as Recording<unknown>).frame(cursor, foretells),
+  const frameOf = once(({ recording, cursor, revealsFuture }: Frame<unknown>) =>
+    recordingOf(recording as Recording<unknown>).frame(cursor, revealsFuture),
   )
   const scenarioOf = once((whole: Scenario) => layerScenario(whole, layer))
-  const treeOf = once((whole: BranchTree) => whole.seenAs(scenarioOf))
+  const treeOf = once((whole: BranchTree) => whole.mapScenarios(scenarioOf))
   const listingOf = once((whole: Scenario) => [
     ...new Set([...partListing(whole, name), ...(name === 'mapreduce' ? HDFS_LISTING : [])]),
   ])

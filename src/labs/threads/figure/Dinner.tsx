@@ -11,7 +11,7 @@ const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
 
 /** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
 export function Dinner({ picture, table, chosen }: { picture: Picture; table: Table; chosen?: unknown }) {
-  const { survey, used } = picture
+  const { survey, lastAccess } = picture
   const { radius, seats } = table
   const names = survey.code.threads
   const top = radius - SEAT - 6
@@ -45,7 +45,7 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
               r={15 * scale}
             />
             <g
-              className={`${styles.fork} ${holder == null ? '' : styles.held} ${used?.on === fork ? styles.touched : ''}`}
+              className={`${styles.fork} ${holder == null ? '' : styles.held} ${lastAccess?.on === fork ? styles.touched : ''}`}
               data-shared={fork}
             >
               <path

@@ -26,12 +26,12 @@ export function Machine({
   room: Box
   chosen?: unknown
 }) {
-  const { survey, actor, used } = picture
+  const { survey, actor, lastAccess } = picture
   const { deadlocked, race } = survey
   const at = (name: string) => plan.nodes.get(name) as Spot
   const cell = (name: string) => plan.cells.get(name) as Spot
   const band = plan.nodes.get(MEMORY)
-  const isTold = (name: string, on: string) => name === actor && on === used?.on
+  const isTold = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
     <>
       {band && <rect className={styles.ground} transform={`translate(${pair(band)})`} {...around(band)} rx={12} />}
@@ -65,7 +65,7 @@ export function Machine({
       {[...plan.cells].map(([name, spot]) => {
         const kind = survey.code.shared[name]?.kind as string
         const words = cellWords(survey, name)
-        const isChanged = used?.on === name && used.op !== 'read' && !used.answer.waits
+        const isChanged = lastAccess?.on === name && lastAccess.op !== 'read' && !lastAccess.answer.waits
         const isRaced = race?.on === name
         return (
           <g
@@ -92,10 +92,14 @@ export function Machine({
           </g>
         )
       })}
-      {actor && used && (
+      {actor && lastAccess && (
         <Use
-          way={used.op === 'read' ? wayBetween(cell(used.on), at(actor)) : wayBetween(at(actor), cell(used.on))}
-          used={used}
+          way={
+            lastAccess.op === 'read'
+              ? wayBetween(cell(lastAccess.on), at(actor))
+              : wayBetween(at(actor), cell(lastAccess.on))
+          }
+          used={lastAccess}
         />
       )}
     </>
@@ -134,7 +138,7 @@ function Tie({ way, look, words }: { way: Curve; look: string | undefined; words
   )
 }
 
-function Use({ way, used: { op, value = 0, answer } }: { way: Curve; used: NonNullable<Picture['used']> }) {
+function Use({ way, used: { op, value = 0, answer } }: { way: Curve; used: NonNullable<Picture['lastAccess']> }) {
   const words =
     op === 'read' || op === 'write'
       ? `${op} ${answer.value}`

@@ -48,7 +48,7 @@ function Counted({ opened }: { opened: Opened }) {
 function Results({ all, opened: { scenario, recording, frame, cursor } }: { all: AllOrders; opened: Opened }) {
   const turns = turnsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
-  const whole = frame.foretells ? turns.map(({ name }) => name).join() : undefined
+  const whole = frame.revealsFuture ? turns.map(({ name }) => name).join() : undefined
   return (
     <>
       <h2>

@@ -22,7 +22,7 @@ function searchOf(key: string, scenario: Scenario): ReturnType<typeof ordersOf> 
   if (latest?.key === key) return latest.search
   const search = ordersOf(scenario)
   latest = { key, search }
-  if (search.goOn(AT_ONCE)) known.set(key, search.all(MOST_LISTED))
+  if (search.search(AT_ONCE)) known.set(key, search.all(MOST_LISTED))
   return search
 }
 
@@ -43,7 +43,7 @@ export function useOrders(scenario: Scenario): {
     if (search === undefined || all !== undefined || search.states > MOST_STATES) return
     const timer = setTimeout(() => {
       for (const end = performance.now() + SLICE_ms; performance.now() < end && !known.has(key); )
-        if (search.goOn(10)) known.set(key, search.all(MOST_LISTED))
+        if (search.search(10)) known.set(key, search.all(MOST_LISTED))
       next()
     })
     return () => clearTimeout(timer)

@@ -13,9 +13,9 @@ import { Sources } from './Sources.tsx'
 import { sentenceOf } from './words.ts'
 
 /** The data deluge (S1). Shows when one machine can no longer store the data, or read it within a day. */
-export function DelugePage({ rest, keep }: PageProps) {
-  const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
-  useAddressFaults(rest, readAddress)
+export function DelugePage({ urlState, saveUrlState }: PageProps) {
+  const [place, change] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
+  useAddressFaults(urlState, readAddress)
   const picture = useMemo(() => pictureOf(place), [place])
   const set = (to: Partial<Place>) => change((old) => ({ ...old, ...to }))
   return (
@@ -23,12 +23,12 @@ export function DelugePage({ rest, keep }: PageProps) {
       title="Data growth"
       sentence={sentenceOf(place)}
       figure={({ height }) => (
-        <Chart picture={picture} height={height} choice={{ x: place.year, choose: (year) => set({ year }) }} />
+        <Chart chart={picture} height={height} choice={{ x: place.year, choose: (year) => set({ year }) }} />
       )}
-      table={<ChartTable picture={picture} />}
+      table={<ChartTable chart={picture} />}
       tools={<Segments label="Chart" options={FIGURES} value={place.show} onChange={(show) => set({ show })} />}
-      rail={<DelugeRail place={place} onChange={set} />}
-      foot={<Sources />}
+      sidebar={<DelugeRail place={place} onChange={set} />}
+      footer={<Sources />}
     />
   )
 }

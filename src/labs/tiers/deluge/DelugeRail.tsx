@@ -15,7 +15,7 @@ export function DelugeRail({ place, onChange }: { place: Place; onChange(to: Par
   const slider = (name: ValueName, letter: string, words: string, text: (value: number) => string) => (
     <Slider
       letter={letter}
-      words={words}
+      description={words}
       min={0}
       max={STOPS[name].length - 1}
       value={STOPS[name].indexOf(place[name])}
@@ -29,7 +29,7 @@ export function DelugeRail({ place, onChange }: { place: Place; onChange(to: Par
         {slider('year', 't', 'Year', String)}
         {slider('machines', 'n', 'Machines', numberText)}
       </Section>
-      <Section title={`Projection for ${year}`} isProjected>
+      <Section title={`Projection for ${year}`} showInPresenterMode>
         <Figures
           rows={[
             ['Data size', bytesText(now.data_bytes)],

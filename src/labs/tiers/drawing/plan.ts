@@ -20,8 +20,8 @@ export interface Plan {
   /** Whether the figure is too narrow for the cache bars as well. */
   readonly isTiny: boolean
   /** Whether the rows are tall enough for text. */
-  readonly isWorded: boolean
-  readonly seats: ReadonlyMap<Address, Seat>
+  readonly hasRowLabels: boolean
+  readonly nodeBoxes: ReadonlyMap<Address, Seat>
   readonly pitch: number
   /** The y coordinate of the line between the tiers. */
   readonly border: number
@@ -83,8 +83,8 @@ export function planOf(config: TiersConfig, width: number, height: number): Plan
     height,
     isNarrow,
     isTiny,
-    isWorded: pitch >= 16,
-    seats,
+    hasRowLabels: pitch >= 16,
+    nodeBoxes: seats,
     pitch,
     border,
     rowOf,

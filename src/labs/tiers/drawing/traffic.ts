@@ -13,7 +13,7 @@ const MOST = 24
 
 /** Returns the path of a message. A reply follows its request's path in reverse. */
 export function wayBetween(plan: Plan, from: Address, to: Address): Bends {
-  const [a, b] = [plan.seats.get(from) as Seat, plan.seats.get(to) as Seat]
+  const [a, b] = [plan.nodeBoxes.get(from) as Seat, plan.nodeBoxes.get(to) as Seat]
   return {
     corners: (a.depth - b.depth || a.x - b.x) < 0 ? inwards(plan, a, b) : inwards(plan, b, a).reverse(),
   }
@@ -69,7 +69,7 @@ export function capsuleMarks(
   place: (point: Point) => Point,
   zoom: number,
 ): DrawnMessage<Bends>[] {
-  const nodes = [...plan.seats.values()].flatMap(({ x, y, width, height }) => {
+  const nodes = [...plan.nodeBoxes.values()].flatMap(({ x, y, width, height }) => {
     const radius = Math.min(width, height) / 2
     return [-1, 1].map((side) => ({ at: { x: x + side * (width / 2 - radius), y }, radius }))
   })

@@ -13,7 +13,7 @@ const WIDTH = 44
  */
 export function Caches({ picture: { frame, config, waits, load }, plan }: { picture: Picture; plan: Plan }) {
   const height = Math.min(16, plan.pitch * 0.6) / config.replicas
-  const hasWords = plan.isWorded && !plan.isNarrow
+  const hasWords = plan.hasRowLabels && !plan.isNarrow
   return load.map((asked, i) => {
     const found = hasWords ? waits.findLast((wait) => wait.shard === i + 1 && wait.found)?.found : undefined
     return (

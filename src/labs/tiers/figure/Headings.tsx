@@ -4,7 +4,7 @@ import styles from './figure.module.css'
 
 /** Draws the labels of the columns and the two tiers. */
 export function Headings({
-  plan: { x, border, seats, isNarrow, isTiny, isWorded },
+  plan: { x, border, nodeBoxes, isNarrow, isTiny, hasRowLabels },
   shards,
 }: {
   plan: Plan
@@ -15,18 +15,18 @@ export function Headings({
       <g className={styles.heading} transform="translate(0 12)">
         <text>Users</text>
         {!isNarrow && (
-          <text x={seats.get(BALANCER)?.x} textAnchor="middle">
+          <text x={nodeBoxes.get(BALANCER)?.x} textAnchor="middle">
             Balancer
           </text>
         )}
-        <text x={seats.get(WEBS[0])?.x} textAnchor="middle">
+        <text x={nodeBoxes.get(WEBS[0])?.x} textAnchor="middle">
           {isNarrow ? 'Web' : 'Web servers'}
         </text>
         <text x={x.caches - 7} textAnchor="end">
-          {isWorded ? 'Shards' : `${shards} shards`}
+          {hasRowLabels ? 'Shards' : `${shards} shards`}
         </text>
         {!isTiny && <text x={x.caches + 4}>Caches</text>}
-        {!isNarrow && isWorded && (
+        {!isNarrow && hasRowLabels && (
           <text x={x.shaft - 8} textAnchor="end">
             Reads
           </text>

@@ -32,15 +32,15 @@ export function Nodes({
     <>
       <path className={styles.rule} d={ways(WIRES)} />
       <path
-        className={plan.isWorded ? styles.way : styles.rule}
+        className={plan.hasRowLabels ? styles.way : styles.rule}
         d={ways(sent.filter(({ endStep }) => endStep <= frame.cursor))}
       />
-      {[...plan.seats].map(([name, seat]) => {
+      {[...plan.nodeBoxes].map(([name, seat]) => {
         const { width, height, depth } = seat
         const rx = depth === 1 || depth === 4 ? 8 : height / 2
         const isDown = frame.status(name) !== 'up'
         const doing = plan.isNarrow ? undefined : doingOf(frame.state(name))
-        const isThin = depth === 3 && !plan.isWorded
+        const isThin = depth === 3 && !plan.hasRowLabels
         return (
           <g
             key={name}

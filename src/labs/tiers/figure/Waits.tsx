@@ -40,12 +40,12 @@ export function Waits({
           row.every(({ outcome }) => outcome !== 'waiting') && row.some(({ outcome }) => outcome === 'answered')
         return (
           <g key={shard} transform={`translate(0 ${plan.rowOf(shard)})`}>
-            {row.map(({ asked, from_ms, to_ms, outcome, isAgain }, i) => (
+            {row.map(({ target, from_ms, to_ms, outcome, isRetry }, i) => (
               <rect
                 key={i}
                 className={
                   styles[
-                    outcome === 'unused' ? outcome : isAgain ? 'again' : to_ms === latest_ms ? 'longest' : 'answered'
+                    outcome === 'unused' ? outcome : isRetry ? 'again' : to_ms === latest_ms ? 'longest' : 'answered'
                   ]
                 }
                 x={xOf(from_ms)}
@@ -53,11 +53,11 @@ export function Waits({
                 width={Math.max(2, xOf(to_ms) - xOf(from_ms))}
                 height={Math.max(1.2, height - 1.5)}
                 rx={2}
-                data-wait={asked}
+                data-wait={target}
                 data-outcome={outcome}
               />
             ))}
-            {isOver && plan.isWorded && (
+            {isOver && plan.hasRowLabels && (
               <text className={styles.clear} x={xOf(end_ms) + 8} y={4}>
                 {Math.round(end_ms)}
               </text>

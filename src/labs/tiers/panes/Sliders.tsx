@@ -63,7 +63,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
           <Slider
             key={name}
             letter={letter}
-            words={words}
+            description={words}
             min={0}
             max={values.length - 1}
             value={values.indexOf(value)}

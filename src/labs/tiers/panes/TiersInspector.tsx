@@ -13,14 +13,14 @@ export function TiersInspector() {
   if (cloud === undefined) return null
   const state = cloud.frame.state(name)
   const narrow = <TiersActions config={cloud.config} />
-  if (state === undefined) return <EmptyInspector hint="Select a node to see its state." narrow={narrow} />
+  if (state === undefined) return <EmptyInspector hint="Select a node to see its state." smallScreenActions={narrow} />
   return (
     <Inspector
       address={name}
       tone={toneOf(name)}
       title={TITLES[state.role]}
       actions={nodeActions(name, cloud.frame)}
-      narrow={narrow}
+      smallScreenActions={narrow}
     >
       {fieldsOf(state, cloud.config).map(({ id, label, value }) => (
         <Field key={id} title={label} name={id} wraps>

@@ -11,13 +11,13 @@ import { grouped } from './grouped.ts'
 /** The period during which a web server waits for one reply. Times are measured from the user's request. */
 export interface Wait {
   readonly shard: number
-  readonly asked: Address
+  readonly target: Address
   readonly from_ms: number
   /** The end of the wait: when the reply arrived, when the server responded without it, or the current time. */
   readonly to_ms: number
   readonly outcome: 'answered' | 'waiting' | 'unused'
   /** Whether this is a hedged request or a retry after a timeout. */
-  readonly isAgain: boolean
+  readonly isRetry: boolean
   /** The result at the replica. `old` is a cache hit on a version that the database had already replaced. */
   readonly found: 'hit' | 'old' | 'miss' | 'put' | 'lost' | undefined
 }
@@ -76,11 +76,11 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
     const end_us = (answer && frame.recording.step(answer.endStep)?.time_us) ?? reply?.sentAt_us ?? frame.now_us
     return {
       shard,
-      asked: question.to,
+      target: question.to,
       from_ms: (question.sentAt_us - start_us) / 1000,
       to_ms: (end_us - start_us) / 1000,
       outcome: answer ? 'answered' : reply ? 'unused' : 'waiting',
-      isAgain: question.sentStep !== questions[0]?.sentStep,
+      isRetry: question.sentStep !== questions[0]?.sentStep,
       found: question.lost && question.endStep <= frame.cursor ? 'lost' : deeds[0] && foundBy(frame, deeds[0]),
     }
   })

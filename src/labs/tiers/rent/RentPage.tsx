@@ -23,9 +23,9 @@ const TITLES = {
 } satisfies Record<string, Partial<Record<LoadName, string>>>
 
 /** Utility computing (K1). Compares owning enough machines for the peak with renting machines as needed. */
-export function RentPage({ rest, keep }: PageProps) {
-  const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
-  useAddressFaults(rest, readAddress)
+export function RentPage({ urlState, saveUrlState }: PageProps) {
+  const [place, change] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
+  useAddressFaults(urlState, readAddress)
   const presenting = useView((view) => view.presenting)
   const set = (to: Partial<Place>) => change((old) => ({ ...old, ...to }))
   const choose = (name: LoadName) => set({ load: LOADS[name], owned: 'peak' })
@@ -41,7 +41,7 @@ export function RentPage({ rest, keep }: PageProps) {
   }
   const figure = (room: Size) => {
     if (show === 'layers') return <Layers />
-    if (show === 'even') return <Chart picture={breakEvenPicture(place, costs)} height={room.height} />
+    if (show === 'even') return <Chart chart={breakEvenPicture(place, costs)} height={room.height} />
     return (
       <LoadFigure
         key={span}
@@ -83,8 +83,8 @@ export function RentPage({ rest, keep }: PageProps) {
           </Button>
         </>
       }
-      rail={show !== 'layers' && <RentRail plan={place} costs={costs} onChange={set} />}
-      foot={!presenting && <Layers />}
+      sidebar={show !== 'layers' && <RentRail plan={place} costs={costs} onChange={set} />}
+      footer={!presenting && <Layers />}
     />
   )
 }

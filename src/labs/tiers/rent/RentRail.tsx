@@ -16,7 +16,7 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
       <Section title="Machines and example prices">
         <Slider
           letter="n"
-          words="Owned"
+          description="Owned"
           min={0}
           max={MOST_MACHINES}
           value={owned}
@@ -24,7 +24,7 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
         />
         <Slider
           letter="o"
-          words="Own, per hour"
+          description="Own, per hour"
           max={DEAREST_ct}
           value={own_ct}
           text={moneyText(own_ct)}
@@ -32,14 +32,14 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
         />
         <Slider
           letter="r"
-          words="Rent, per hour"
+          description="Rent, per hour"
           max={DEAREST_ct}
           value={rent_ct}
           text={moneyText(rent_ct)}
           onChange={(to) => onChange({ rent_ct: to })}
         />
       </Section>
-      <Section title={`Cost per ${spanOf(plan.load).name}`} isProjected>
+      <Section title={`Cost per ${spanOf(plan.load).name}`} showInPresenterMode>
         <Bills costs={costs} />
         <Figures
           rows={[
@@ -52,7 +52,7 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
         <p>
           Break-even: o / r = {shareText(costs.breakEven)}. {usageText(costs)}
         </p>
-        <Chart picture={breakEvenPicture(plan, costs)} height={230} small />
+        <Chart chart={breakEvenPicture(plan, costs)} height={230} small />
       </Section>
     </>
   )

@@ -30,9 +30,9 @@ const pathOf = (scenario: Scenario) =>
   )
 
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
-export function SlowestPage({ rest, keep }: PageProps) {
-  const [chosenFanOut, setFanOut] = useAddressState(rest, keep, readFanOut, formatFanOut)
-  useAddressFaults(rest, readAddress)
+export function SlowestPage({ urlState, saveUrlState }: PageProps) {
+  const [chosenFanOut, setFanOut] = useAddressState(urlState, saveUrlState, readFanOut, formatFanOut)
+  useAddressFaults(urlState, readAddress)
   // Deferred, so that simulating the sample does not block the slider.
   const fanOut = useDeferredValue(chosenFanOut)
   const requests = useMemo(() => sampleRequests(fanOut), [fanOut])
@@ -58,7 +58,7 @@ export function SlowestPage({ rest, keep }: PageProps) {
           <div className={styles.slider} data-key-object>
             <Slider
               letter="k"
-              words="servers per request"
+              description="servers per request"
               min={0}
               max={FAN_OUTS.length - 1}
               value={FAN_OUTS.indexOf(chosenFanOut)}
@@ -80,7 +80,7 @@ export function SlowestPage({ rest, keep }: PageProps) {
           </a>
         </>
       }
-      rail={<SlowestSidebar fanOut={fanOut} requests={requests} />}
+      sidebar={<SlowestSidebar fanOut={fanOut} requests={requests} />}
     />
   )
 }

@@ -11,7 +11,7 @@ export function SlowestSidebar({ fanOut, requests }: { fanOut: number; requests:
   const fastChance = 1 - SLOW_PROBABILITY
   return (
     <>
-      <Section title="Chance of a slow request" isProjected>
+      <Section title="Chance of a slow request" showInPresenterMode>
         <output className={styles.value} data-value="chance">
           {formatSlowChance(fanOut)}
         </output>
@@ -28,7 +28,7 @@ export function SlowestSidebar({ fanOut, requests }: { fanOut: number; requests:
         <p>The requests are a small random sample, so their share can differ from the exact chance.</p>
       </Section>
       <Section title="More servers make more requests slow">
-        <Chart picture={picture} height={190} small />
+        <Chart chart={picture} height={190} small />
         <p>This effect of rare slow replies is called tail latency.</p>
       </Section>
     </>

@@ -46,7 +46,7 @@ function Box({ part, place, onChoose }: { part: Part; place: Place; onChoose(): 
     >
       <Mark relation={relation} />
       <span>{part.name}</span>
-      {part.way && <Play className={styles.runs} size={10} fill="currentColor" aria-hidden="true" />}
+      {part.labLink && <Play className={styles.runs} size={10} fill="currentColor" aria-hidden="true" />}
     </button>
   )
 }

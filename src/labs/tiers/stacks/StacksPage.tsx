@@ -16,9 +16,9 @@ import { listText, needsText, sentenceOf } from './words.ts'
  * Big data stacks (S2). Shows each component's purpose, its dependencies, and the components that stop working without
  * it.
  */
-export function StacksPage({ rest, keep }: PageProps) {
-  const [place, change] = useAddressState(rest, keep, readPlace, formatPlace)
-  useAddressFaults(rest, readAddress)
+export function StacksPage({ urlState, saveUrlState }: PageProps) {
+  const [place, change] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
+  useAddressFaults(urlState, readAddress)
   const { part, without } = place
   const isGone = without.includes(part)
   const leaveOut = (parts: readonly Part[]) => change((old) => ({ ...old, without: parts }))
@@ -34,9 +34,9 @@ export function StacksPage({ rest, keep }: PageProps) {
             <Button onClick={() => leaveOut(isGone ? without.filter((one) => one !== part) : [...without, part])}>
               {isGone ? 'Restore component' : 'Remove component'}
             </Button>
-            {part.way && (
-              <a className={`${buttons.button} ${buttons.solid} ${styles.way}`} href={`#/${part.way.path}`}>
-                {part.way.words}
+            {part.labLink && (
+              <a className={`${buttons.button} ${buttons.solid} ${styles.way}`} href={`#/${part.labLink.path}`}>
+                {part.labLink.words}
               </a>
             )}
             <a className={`${buttons.button} ${styles.way}`} href="#/stack/stack-word-count/0">
@@ -51,7 +51,7 @@ export function StacksPage({ rest, keep }: PageProps) {
           <Legend />
         </>
       }
-      foot={
+      footer={
         <>
           <Section title={`${part.name} depends on`}>
             <p>{needsText(needsOf(part)) || 'No other component'}.</p>

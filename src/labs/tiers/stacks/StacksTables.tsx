@@ -24,7 +24,7 @@ export function StacksTables({ place }: { place: Place }) {
             <td>{needsText(needsOf(part))}</td>
             <td>{listText(counterpartsOf(part))}</td>
             <td>{relation && RELATIONS[relation]}</td>
-            <td>{part.way && <a href={`#/${part.way.path}`}>{part.way.words}</a>}</td>
+            <td>{part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>}</td>
           </tr>
         )
       })}

@@ -20,7 +20,7 @@ export interface Part {
   readonly needs?: readonly (readonly string[])[]
   readonly isThirdParty?: true
   /** A link to the lab that runs this component. */
-  readonly way?: { readonly words: string; readonly path: string }
+  readonly labLink?: { readonly words: string; readonly path: string }
 }
 
 type Box = Omit<Part, 'stack' | 'layer'>
@@ -43,7 +43,7 @@ const HDFS: Box = {
   name: 'HDFS',
   job: 'files',
   does: 'splits files into large blocks and replicates each block on several machines',
-  way: TO_HDFS,
+  labLink: TO_HDFS,
 }
 
 const ON_HADOOP = [['yarn'], ['hdfs']]
@@ -56,19 +56,19 @@ export const PARTS: readonly Part[] = [
     name: 'Processing',
     does: 'turns a query or program into tasks that run on many machines',
     needs: [['resources'], ['storage']],
-    way: TO_MAPREDUCE,
+    labLink: TO_MAPREDUCE,
   }),
   ...within('generic', 'resources', {
     id: 'resources',
     name: 'Resource management',
     does: 'decides which framework’s tasks run on which machines, and when',
-    way: TO_MESOS,
+    labLink: TO_MESOS,
   }),
   ...within('generic', 'storage', {
     id: 'storage',
     name: 'Storage',
     does: 'distributes the data over many machines and keeps it available when some of them fail',
-    way: TO_HDFS,
+    labLink: TO_HDFS,
   }),
   ...within(
     'hadoop',
@@ -93,7 +93,7 @@ export const PARTS: readonly Part[] = [
       job: 'engine',
       does: 'runs map and reduce tasks, and writes the result of every job to disk',
       needs: ON_HADOOP,
-      way: TO_MAPREDUCE,
+      labLink: TO_MAPREDUCE,
     },
     {
       id: 'storm',
@@ -192,7 +192,7 @@ export const PARTS: readonly Part[] = [
       name: 'Mesos',
       job: 'resources',
       does: 'offers free resources to frameworks, and each framework decides which tasks to run',
-      way: TO_MESOS,
+      labLink: TO_MESOS,
     },
     { ...YARN, id: 'bdas-yarn', isThirdParty: true },
   ),

@@ -26,7 +26,7 @@ export interface Interpreter {
   /** Returns the remaining fuel. */
   fuel(): number
   /** The limit that made a call into `context` throw this error; undefined if the error has another cause. */
-  limitBehind(error: unknown): SandboxLimit | undefined
+  exceededLimit(error: unknown): SandboxLimit | undefined
   /** The JavaScript stack at the moment when a limit was exceeded; empty if it cannot be read. */
   stackAtLimit(): string
 }
@@ -102,7 +102,7 @@ export async function loadInterpreter(prelude: string): Promise<Interpreter> {
       meters.fuel.value += BigInt(amount)
     },
     fuel: () => Number(meters.fuel.value),
-    limitBehind(error) {
+    exceededLimit(error) {
       if (isOutOfMemory) return 'memory'
       if (meters.fuel.value < 0n) return 'work'
       return meters.frames.value < 0 || isHostStackOverflow(error) ? 'nesting' : undefined

@@ -153,7 +153,7 @@ function runTask(interpreter: Interpreter, { name, source, batches, characters, 
       throw new FunctionError({ kind: 'functionThrew', name, line: null, message: MALFORMED_RESULTS })
     })
   } catch (error) {
-    const limit = interpreter.limitBehind(error)
+    const limit = interpreter.exceededLimit(error)
     if (limit === undefined) throw error
     if (limit === 'work' && fuelGranted >= trialFuel) throw new TrialExceeded()
     const stack = interpreter.stackAtLimit()

@@ -63,7 +63,7 @@ export function onPrimary(
   append.failed = null
   const [first, ...others] = replicas as [string, ...string[]]
   ctx.send(first, { kind: 'push', writer, data, route: [ctx.self, ...replicas], at: 1 })
-  wait(append, settings.wait(data.length, replicas.length), ctx)
+  wait(append, settings.replyTimeout(data.length, replicas.length), ctx)
   ctx.explain?.({
     line: 'append.push',
     value: `${data.length} B`,
@@ -91,7 +91,7 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
   const primary = replicas[0] as string
   ctx.send(primary, { kind: 'append', writer, record, block: block as string, stamp })
   // Allow three hops, because the primary may have to request a lease and must wait for the secondaries.
-  wait(append, settings.wait(0, 3), ctx)
+  wait(append, settings.replyTimeout(0, 3), ctx)
   ctx.explain?.({
     line: 'append.order',
     value: `${block}`,
@@ -169,7 +169,7 @@ const giveUp = (append: FileAppend, ctx: MapReduceContext) => fail(append, { kin
 function ask(append: FileAppend, settings: Settings, ctx: MapReduceContext): void {
   const { writer, file, isFull, block, failed, stamp } = append
   ctx.send(NAMENODE, { kind: 'findPrimary', writer, file, full: isFull ? block : null, failed, stamp })
-  wait(append, settings.wait(0), ctx)
+  wait(append, settings.replyTimeout(0), ctx)
   ctx.explain?.({
     line: 'append.locate',
     value: file,

@@ -215,7 +215,7 @@ export function watchMoves(n: NamenodeState, settings: Settings, ctx: MapReduceC
   for (const move of b.moves) {
     const { phase, bytes, tick, from, to } = move
     const isDead = n.datanodes[from]?.alive !== true || n.datanodes[to]?.alive !== true
-    const isLate = n.tick - tick > Math.ceil(settings.wait(bytes, MOVES) / settings.heartbeat_us)
+    const isLate = n.tick - tick > Math.ceil(settings.replyTimeout(bytes, MOVES) / settings.heartbeat_us)
     if ((phase === 'copying' && (isDead || isLate)) || (phase === 'waiting' && isDead)) move.phase = 'failed'
   }
   goOn(n, b, ctx)

@@ -39,7 +39,7 @@ function forward(d: Datanode, message: Received<'write'>, settings: Settings, ct
   const { writer, block, data, route, at } = message
   const next = route[at + 1] as string
   const hops = route.length - 1 - at
-  const timer = ctx.setTimer({ kind: 'noRelay', block }, settings.wait(data.length, hops), 'foreground')
+  const timer = ctx.setTimer({ kind: 'noRelay', block }, settings.replyTimeout(data.length, hops), 'foreground')
   d.relays[block] = { writer, route: [...route], at, timer }
   ctx.send(next, { ...message, route: [...route], at: at + 1 })
   ctx.explain?.({
@@ -80,7 +80,7 @@ export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx
   })
   // The block is gone if its file was deleted meanwhile. The writer learns that when it asks for a new pipeline.
   const stored = d.blocks[block]
-  if (!settings.hdfsAlone || stored === undefined)
+  if (!settings.isHdfsOnly || stored === undefined)
     return acknowledge(block, writer, [ctx.self as string], next, route, at, ctx)
   // Continue the pipeline without the failed datanode. The namenode replaces the missing replica later.
   const survivors = [...route.slice(0, at + 1), ...route.slice(at + 2)]

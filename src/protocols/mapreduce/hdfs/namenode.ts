@@ -78,7 +78,7 @@ function allocate(
   settings: Settings,
   ctx: MapReduceContext,
 ): void {
-  const { blockBytes, hdfsAlone } = settings
+  const { blockBytes, isHdfsOnly } = settings
   const { writer, file, index, excluded, bytes = blockBytes } = message
   const refusal = isUserWriter(writer) ? refusalOf(n, message) : undefined
   if (refusal !== undefined) return refuse(writer, refusal, 'allocate.refuse', from, ctx)
@@ -90,7 +90,7 @@ function allocate(
     if (isUserWriter(writer)) grantWriteLease(open, from, ctx)
   }
   if (settings.keepsBlocks || open.lease !== undefined)
-    open.until = n.tick + leaseTicks(settings, settings.wait(bytes, n.replication + 1))
+    open.until = n.tick + leaseTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
   // A repeated request gets the same block, but possibly different datanodes.
   let block = open.blocks[index]
   if (block === undefined) {
@@ -101,7 +101,7 @@ function allocate(
   const pipeline = places.map(({ datanode }) => datanode)
   if (open.lease !== undefined) notePipeline(open.lease, index, bytes, pipeline)
   // Omit the placement reasons in a job, where the narration focuses on other things.
-  const targets = hdfsAlone
+  const targets = isHdfsOnly
     ? places.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
     : pipeline
   const placement =

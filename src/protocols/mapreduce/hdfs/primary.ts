@@ -161,7 +161,7 @@ function order(
     ...(secondaries.length > 0 ? { sends: say`tells ${listed(secondaries)} to do the same` } : {}),
   })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
-  ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.wait(0), 'foreground')
+  ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.replyTimeout(0), 'foreground')
 }
 
 interface Place {

@@ -154,7 +154,7 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   const timer = { kind: 'noRead', reader } as const
   if (read.phase === 'locate') {
     ctx.send(NAMENODE, { kind: 'locate', reader, file, index })
-    read.timer = ctx.setTimer(timer, settings.wait(0), 'foreground')
+    read.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
     ctx.explain?.({
       line: 'read.locate',
       value: `${nthBlock(index)}`,
@@ -165,7 +165,7 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   const [from, to] = rangeInBlock(read, settings)
   const datanode = read.locations[0] as string
   ctx.send(datanode, { kind: 'read', reader, block: block as string, from, to })
-  read.timer = ctx.setTimer(timer, settings.wait(to - from), 'foreground')
+  read.timer = ctx.setTimer(timer, settings.replyTimeout(to - from), 'foreground')
   ctx.explain?.({
     line: 'read.remote',
     value: `bytes ${from}–${to - 1}`,

@@ -60,7 +60,7 @@ export function findLacking(n: NamenodeState, settings: Settings): void {
       const isInOneRack = racks.size > 1 && new Set(live.map((name) => n.datanodes[name]?.rack)).size === 1
       if (live.length >= wanted && !(wanted > 1 && isInOneRack)) continue
       const copy = copies.get(info.id) ?? null
-      const patience = Math.ceil(settings.wait(info.bytes) / settings.heartbeat_us)
+      const patience = Math.ceil(settings.replyTimeout(info.bytes) / settings.heartbeat_us)
       const isUnderWay =
         copy !== null &&
         n.tick - copy.tick <= patience &&

@@ -234,7 +234,7 @@ function askToDelete(
   ctx: MapReduceContext,
 ): void {
   ctx.send(NAMENODE, { kind: 'delete', user, file })
-  const timer = ctx.setTimer({ kind: 'noDelete', user }, settings.wait(0), 'foreground')
+  const timer = ctx.setTimer({ kind: 'noDelete', user }, settings.replyTimeout(0), 'foreground')
   u.deletes ??= {}
   u.deletes[user] = { file, tries, timer }
   ctx.explain?.({ sends: say`asks the ${node(NAMENODE)} to ${call(`delete ${file}`)}` })

@@ -110,7 +110,7 @@ export function onNoWrite(write: FileWrite, settings: Settings, ctx: MapReduceCo
   write.tries++
   const asked = write.phase === 'send' ? (write.pipeline[0] as string) : NAMENODE
   ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for ${asObject(asked)}` })
-  if (settings.hdfsAlone && write.phase === 'send' && write.pipeline.length > 1) {
+  if (settings.isHdfsOnly && write.phase === 'send' && write.pipeline.length > 1) {
     // Continue with the remaining datanodes. The namenode replaces the missing replica later.
     write.pipeline.shift()
     return ask(write, settings, ctx)
@@ -143,7 +143,7 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     const first = pipeline[0] as string
     const route = [ctx.self, ...pipeline]
     ctx.send(first, { kind: 'write', writer, file, index, block: block as string, data, route, at: 1 })
-    write.timer = ctx.setTimer(timer, settings.wait(data.length, pipeline.length), 'foreground')
+    write.timer = ctx.setTimer(timer, settings.replyTimeout(data.length, pipeline.length), 'foreground')
     const words = call(`${block}: ${data.length} B`)
     const target = first === ctx.self ? say`its local datanode` : node(first)
     ctx.explain?.({
@@ -156,7 +156,7 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     })
     return
   }
-  write.timer = ctx.setTimer(timer, settings.wait(0), 'foreground')
+  write.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
   if (write.phase === 'allocate') {
     const bytes = isUserWriter(writer) ? { bytes: blockData(write, settings).length } : {}
     ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes })

@@ -43,9 +43,9 @@ export interface AllocationModule {
    * Returns the sort key; the smallest key gets the next offer. `rank` is the framework's 0-based index in the
    * scenario's list.
    */
-  figure(allocated: Resources, weight: number, rank: number, total: Resources): number
+  sortKey(allocated: Resources, weight: number, rank: number, total: Resources): number
   /** Formats a sort key for display: "20%". */
-  words(figure: number): string
+  formatSortKey(figure: number): string
 }
 
 const shareOf = (part: Resources, total: Resources, kind: Kind) =>
@@ -58,24 +58,24 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
     title: 'dominant share',
     line: 'f = lowest dominant share (DRF)',
     criterion: 'the lowest dominant share',
-    figure: (allocated, weight, _rank, total) => comparable(dominantShare(allocated, total).dominant / weight),
-    words: percent,
+    sortKey: (allocated, weight, _rank, total) => comparable(dominantShare(allocated, total).dominant / weight),
+    formatSortKey: percent,
   },
   /** Fair sharing of CPUs only. Memory is ignored. */
   fair: {
     title: 'CPU share',
     line: 'f = lowest CPU share',
     criterion: 'the lowest CPU share',
-    figure: (allocated, weight, _rank, total) => comparable(shareOf(allocated, total, 'cpus') / weight),
-    words: percent,
+    sortKey: (allocated, weight, _rank, total) => comparable(shareOf(allocated, total, 'cpus') / weight),
+    formatSortKey: percent,
   },
   /** A fixed order, given by the scenario's list of frameworks. */
   priority: {
     title: 'strict priority',
     line: 'f = highest priority',
     criterion: 'the highest priority',
-    figure: (_allocated, _weight, rank) => rank,
-    words: (figure) => `rank ${figure + 1}`,
+    sortKey: (_allocated, _weight, rank) => rank,
+    formatSortKey: (figure) => `rank ${figure + 1}`,
   },
 }
 

@@ -34,7 +34,7 @@ export interface Round {
   readonly free: Resources
   readonly quotas: Readonly<Record<string, Quota>>
   /** Returns why a framework must not be offered these resources, or undefined if it may be. */
-  readonly refuses: (framework: string, part: Part) => 'suppressed' | 'filtered' | undefined
+  readonly skipReason: (framework: string, part: Part) => 'suppressed' | 'filtered' | undefined
 }
 
 /**
@@ -62,7 +62,7 @@ function giveGuarantees(
   const { sorter, quotas } = round
   for (const part of left) {
     // The order is computed once, before this agent's resources are allocated.
-    for (const [role, members] of sorter.turnByRole()) {
+    for (const [role, members] of sorter.orderByRole()) {
       const quota = quotaOf(quotas, role.name)
       for (const framework of members) {
         const missing = unmet(quota, role.allocated)
@@ -75,7 +75,7 @@ function giveGuarantees(
           return wanted + Math.max(0, amountOf(spare, kind))
         })
         const amount = least(part, beyond, leftOfLimit(quota, role.allocated))
-        if (round.refuses(framework, { agent: part.agent, ...amount }) !== undefined) continue
+        if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
         give(round, framework, part, amount, state, grants)
       }
     }
@@ -95,12 +95,12 @@ function giveInTurn(round: Round, part: Mutable, state: { free: Resources }, gra
   for (const framework of hasQuotas ? [...sorter.order()] : sorter.order()) {
     let amount: Resources = part
     if (hasQuotas) {
-      const role = sorter.holderOf(framework)
+      const role = sorter.topLevelRoleOf(framework)
       const spare = each((kind) => Math.max(0, amountOf(state.free, kind) - amountOf(promised(round), kind)))
       amount = least(part, spare, leftOfLimit(quotaOf(quotas, role.name), role.allocated))
     }
     // Filters are checked against the amount that would be offered, which a quota may have reduced.
-    if (round.refuses(framework, { agent: part.agent, ...amount }) !== undefined) continue
+    if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
     give(round, framework, part, amount, state, grants)
     if (!usable(part)) return
   }
@@ -108,7 +108,7 @@ function giveInTurn(round: Round, part: Mutable, state: { free: Resources }, gra
 
 /** Returns the resources that must stay free for unmet guarantees, including those of roles that have no framework. */
 function promised({ sorter, quotas }: Round): Resources {
-  const held = new Map(sorter.holders.map(({ name, allocated }) => [name, allocated]))
+  const held = new Map(sorter.topLevelRoles.map(({ name, allocated }) => [name, allocated]))
   return Object.entries(quotas)
     .map(([role, quota]) => unmet(quota, held.get(role) ?? NOTHING))
     .reduce(plus, NOTHING)
@@ -132,16 +132,16 @@ function give(
   state.free = minus(state.free, given)
 }
 
-function firstGrant({ sorter, refuses, quotas }: Round, framework: string, part: Part): Grant {
-  const standings = sorter.standings()
+function firstGrant({ sorter, skipReason, quotas }: Round, framework: string, part: Part): Grant {
+  const standings = sorter.shares()
   const place = standings.findIndex((one) => one.framework === framework)
   const isFull = (one: string) => {
-    const { name, allocated } = sorter.holderOf(one)
+    const { name, allocated } = sorter.topLevelRoleOf(one)
     return !usable(least(part, leftOfLimit(quotaOf(quotas, name), allocated)))
   }
   const passed = standings.slice(0, place).map((one) => ({
     framework: one.framework,
-    because: refuses(one.framework, part) ?? (isFull(one.framework) ? ('quota' as const) : ('kept' as const)),
+    because: skipReason(one.framework, part) ?? (isFull(one.framework) ? ('quota' as const) : ('kept' as const)),
   }))
   const next = standings[place + 1]
   const precedence = next && sorter.precedence(framework, next.framework)

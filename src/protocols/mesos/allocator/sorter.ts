@@ -56,9 +56,9 @@ export class Sorter {
   readonly #total: Resources
   readonly #root: Client
   readonly #frameworks = new Map<string, Client>()
-  readonly holders: readonly Holder[]
+  readonly topLevelRoles: readonly Holder[]
   /** The top-level role of each framework, by framework name. */
-  readonly #holderOf = new Map<string, Holder>()
+  readonly #topLevelRoleOf = new Map<string, Holder>()
   /** Number of sibling comparisons so far, as a measure of the sorting cost. */
   comparisons = 0
 
@@ -78,7 +78,7 @@ export class Sorter {
       const holder = holders.get(claim.topRole) ?? { name: claim.topRole, allocated: NOTHING }
       holders.set(claim.topRole, holder)
       holder.allocated = plus(holder.allocated, claim.allocated)
-      this.#holderOf.set(claim.framework, holder)
+      this.#topLevelRoleOf.set(claim.framework, holder)
       const role = roles.get(claim.role) as Client
       // If a role has subroles, its own frameworks go into a virtual subrole "." that competes with the other subroles.
       const hasRoles = role.children.some(({ isFramework }) => !isFramework)
@@ -91,22 +91,22 @@ export class Sorter {
         one.allocations += claim.allocations
       }
     }
-    this.holders = [...holders.values()]
+    this.topLevelRoles = [...holders.values()]
     this.#sort(this.#root)
   }
 
   /** Returns the top-level roles with their frameworks, both in allocation order. */
-  turnByRole(): Map<Holder, string[]> {
+  orderByRole(): Map<Holder, string[]> {
     const turn = new Map<Holder, string[]>()
     for (const framework of this.order()) {
-      const holder = this.holderOf(framework)
+      const holder = this.topLevelRoleOf(framework)
       turn.set(holder, [...(turn.get(holder) ?? []), framework])
     }
     return turn
   }
 
-  holderOf(framework: string): Holder {
-    return this.#holderOf.get(framework) as Holder
+  topLevelRoleOf(framework: string): Holder {
+    return this.#topLevelRoleOf.get(framework) as Holder
   }
 
   /**
@@ -122,24 +122,24 @@ export class Sorter {
 
   /** Adds resources to a framework and its roles, which moves them back in the allocation order. */
   charge(framework: string, resources: Resources): void {
-    const holder = this.holderOf(framework)
+    const holder = this.topLevelRoleOf(framework)
     holder.allocated = plus(holder.allocated, resources)
     let own = this.#frameworks.get(framework) as Client
     while (own.parent !== undefined) {
       const { children } = own.parent
       own.allocated = plus(own.allocated, resources)
       own.allocations++
-      own.figure = this.#figureOf(own)
+      own.figure = this.#sortKeyOf(own)
       this.#reinsert(children, own)
       own = own.parent
     }
   }
 
   /** Returns the current shares of all frameworks, in allocation order. */
-  standings(from: Client = this.#root, roles: readonly Candidate[] = []): Standing[] {
+  shares(from: Client = this.#root, roles: readonly Candidate[] = []): Standing[] {
     return from.children.flatMap((child) => {
       const { name, allocated, figure, weight, allocations } = child
-      if (!child.isFramework) return this.standings(child, [...roles, { name, figure, weight, allocations }])
+      if (!child.isFramework) return this.shares(child, [...roles, { name, figure, weight, allocations }])
       const { dominant, resource } = dominantShare(allocated, this.#total)
       return { framework: name, allocated, dominant, resource, figure, weight, allocations, roles }
     })
@@ -150,7 +150,7 @@ export class Sorter {
    * differ.
    */
   precedence(first: string, second: string): Precedence {
-    const [a, b] = [this.#lineOf(first), this.#lineOf(second)]
+    const [a, b] = [this.#pathTo(first), this.#pathTo(second)]
     const level = a.findIndex((one, i) => one !== b[i])
     const [x, y] = [a[level] as Client, b[level] as Client]
     const by = x.figure !== y.figure ? 'figure' : x.allocations !== y.allocations ? 'allocations' : 'name'
@@ -158,7 +158,7 @@ export class Sorter {
   }
 
   /** Returns the path from the root of the tree down to the framework. */
-  #lineOf(framework: string): Client[] {
+  #pathTo(framework: string): Client[] {
     const line: Client[] = []
     for (let own = this.#frameworks.get(framework); own !== undefined; own = own.parent) line.unshift(own)
     return line
@@ -175,14 +175,14 @@ export class Sorter {
     return own
   }
 
-  #figureOf(one: Client): number {
-    return this.#module.figure(one.allocated, one.weight, one.rank, this.#total)
+  #sortKeyOf(one: Client): number {
+    return this.#module.sortKey(one.allocated, one.weight, one.rank, this.#total)
   }
 
   #sort(from: Client): void {
     for (const child of from.children) {
       this.#sort(child)
-      child.figure = this.#figureOf(child)
+      child.figure = this.#sortKeyOf(child)
     }
     from.children.sort((a, b) => this.#compare(a, b))
   }

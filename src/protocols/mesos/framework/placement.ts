@@ -54,7 +54,7 @@ export function plan(planner: Planner, parts: readonly Part[]): Plan {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }
       const task = tasks[name] as Task
       if (task.prefers.length > 0 && !takesAny) {
-        if (offer.holds(task)) waiting.push(name)
+        if (offer.canFit(task)) waiting.push(name)
         continue
       }
       const agent = offer.take(task, 'any')
@@ -81,7 +81,7 @@ class Room {
   readonly #agents: readonly string[]
   readonly #left: Map<string, Resources>
   /** Index of the agent at which the next round-robin search starts. */
-  #turn = 0
+  #nextIndex = 0
 
   constructor(parts: readonly Part[]) {
     this.#agents = parts.map(({ agent }) => agent)
@@ -98,11 +98,11 @@ class Room {
     const left = minus(this.#left.get(agent) as Resources, task)
     if (left.cpus > 0 && left.mem_gb > 0) this.#left.set(agent, left)
     else this.#left.delete(agent)
-    this.#turn = this.#agents.indexOf(agent) + 1
+    this.#nextIndex = this.#agents.indexOf(agent) + 1
     return agent
   }
 
-  holds(task: Task): boolean {
+  canFit(task: Task): boolean {
     return this.#next(task) !== undefined
   }
 
@@ -110,7 +110,7 @@ class Room {
     if (this.#left.size === 0) return undefined
     const { length } = this.#agents
     for (let i = 0; i < length; i++) {
-      const agent = this.#agents[(this.#turn + i) % length] as string
+      const agent = this.#agents[(this.#nextIndex + i) % length] as string
       if (this.#fits(task, agent)) return agent
     }
     return undefined

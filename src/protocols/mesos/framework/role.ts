@@ -19,7 +19,9 @@ const RETRY_us = fromSeconds(1)
  * Creates the role of a framework's scheduler, which answers the master's offers with tasks (CS162 slides 57 to 61). In
  * two-level scheduling, the frameworks decide which task runs on which agent.
  */
-export const frameworkRole = ({ requeues }: Lines): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
+export const frameworkRole = ({
+  requeuesLostTasks,
+}: Lines): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(f, command, ctx) {
     f.instructed = command.do !== 'start'
     switch (command.do) {
@@ -69,7 +71,7 @@ export const frameworkRole = ({ requeues }: Lines): Role<FrameworkState, MesosMe
       case 'conflict':
         return conflicted(f, message, ctx)
       case 'statusUpdate':
-        return updated(f, message, requeues, ctx)
+        return updated(f, message, requeuesLostTasks, ctx)
     }
   },
 

@@ -177,7 +177,7 @@ export function statusUpdate(
   agent: string,
   session: number,
   update: Update,
-  { frees }: Lines,
+  { freesEndedTasks }: Lines,
   ctx: MesosContext,
   isRepeated = false,
 ): void {
@@ -211,7 +211,7 @@ export function statusUpdate(
     return
   }
   const name = taskWords(booked)
-  if (frees) unbook(m, agent, booked)
+  if (freesEndedTasks) unbook(m, agent, booked)
   ctx.explain?.({ line: 'status.ended', value: state, outcome: true })
   ctx.explain?.({
     line: 'status.free',

@@ -37,7 +37,7 @@ export function allocate(m: MasterState, ctx: MesosContext, only?: string): bool
     agents,
     free: sum(all),
     quotas: m.registry.quotas,
-    refuses: (framework, part) => whyRefused(m, framework, part),
+    skipReason: (framework, part) => whyRefused(m, framework, part),
   })
   const inOrder = new Map(all.map(({ agent }, i) => [agent, i]))
   const place = ({ agent }: Part) => inOrder.get(agent) as number
@@ -138,7 +138,7 @@ function weightOf(m: MasterState, role: string): number {
 
 /** Returns the shares of all active frameworks in allocation order, counting tasks but not open offers. */
 export function turnOf(m: MasterState): Standing[] {
-  return sorterOf(m, 'tasks').standings()
+  return sorterOf(m, 'tasks').shares()
 }
 
 /**
@@ -181,7 +181,7 @@ function explainOffer(
   const own = standings.find((one) => one.framework === framework) as Standing
   const all = words(sum(parts))
   if (isFirst) {
-    ctx.explain?.({ line: 'allocate.pick', value: `${framework}, ${module.words(own.figure)}` })
+    ctx.explain?.({ line: 'allocate.pick', value: `${framework}, ${module.formatSortKey(own.figure)}` })
     ctx.explain?.({
       line: 'allocate.offer',
       value: all,
@@ -202,8 +202,8 @@ function whyNext(module: AllocationModule, precedence: Precedence | undefined): 
   const { by, first, second } = precedence
   const isWeighted = module !== allocators.priority && (first.weight !== 1 || second.weight !== 1)
   if (by === 'figure')
-    return `, which has ${module.criterion}${isWeighted ? ' per unit of weight' : ''} (${module.words(first.figure)} vs. ${second.name}’s ${module.words(second.figure)})`
-  const tie = `, which ties with ${second.name} at ${module.words(first.figure)}`
+    return `, which has ${module.criterion}${isWeighted ? ' per unit of weight' : ''} (${module.formatSortKey(first.figure)} vs. ${second.name}’s ${module.formatSortKey(second.figure)})`
+  const tie = `, which ties with ${second.name} at ${module.formatSortKey(first.figure)}`
   return by === 'allocations' ? `${tie} but has had fewer offers` : `${tie} but comes first alphabetically`
 }
 

@@ -22,13 +22,13 @@ export function accept(
   m: MasterState,
   framework: string,
   answer: Answer<'accept'>,
-  { books }: Lines,
+  { recordsAllocations }: Lines,
   ctx: MesosContext,
 ): void {
   const open = openOffers(m, framework, answer.offers)
   if (open.length === 0) return tooLate(m, framework, answer, ctx)
   const pool = poolOf(open)
-  const launched = answer.launches.filter((launch) => launchOn(m, pool, launch, books, ctx))
+  const launched = answer.launches.filter((launch) => launchOn(m, pool, launch, recordsAllocations, ctx))
   const rest = [...pool.values()].filter((part) => !same(part, NOTHING))
   for (const part of rest) takeBack(m, framework, part)
   const refused = answer.launches.filter((launch) => !launched.includes(launch))
@@ -160,7 +160,7 @@ export function decline(
   m: MasterState,
   framework: string,
   answer: Answer<'decline'>,
-  { takesBack }: Lines,
+  { freesDeclined }: Lines,
   ctx: MesosContext,
 ): void {
   const refused: Part[] = []
@@ -177,7 +177,7 @@ export function decline(
     })
     return
   }
-  if (takesBack) for (const part of refused) takeBack(m, framework, part)
+  if (freesDeclined) for (const part of refused) takeBack(m, framework, part)
   addFilter(
     m,
     framework,

@@ -101,7 +101,7 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
       case 'failoverEnds':
         return failoverEnds(m, timer.framework, ctx)
       case 'offerTimeout':
-        return lines.rescinds ? offerTimesOut(m, timer.offer, ctx) : undefined
+        return lines.rescindsOffers ? offerTimesOut(m, timer.offer, ctx) : undefined
       case 'filterEnds':
         return lines.endsFilters ? filterEnds(m, timer.framework, timer.filter, ctx) : undefined
     }

@@ -22,11 +22,11 @@ export const can: Overlay<CanState> = {
   listing: canListing,
   properties: ['ZonesTile', 'NeighboursAgree'],
   router: { nextHop: canHop, waits: true, remembersDead: true },
-  readsCopies: false,
+  readsAnyReplica: false,
   parameters: ({ dimensions }) => ({ dimensions: `d = ${dimensions}` }),
-  empty: (rules) => ({ ...newPeer(rules), zones: NONE, neighbours: NONE }),
-  computed,
-  ask: (n, errand, ctx) => setOut(canForwarder, n, errand, ctx),
+  initialState: (rules) => ({ ...newPeer(rules), zones: NONE, neighbours: NONE }),
+  computeStates: computed,
+  startTask: (n, errand, ctx) => setOut(canForwarder, n, errand, ctx),
   join: askToJoin,
   repair: beginSurvey,
   receive(n, message, from, ctx) {
@@ -46,28 +46,28 @@ export const can: Overlay<CanState> = {
         return forward(canForwarder, n, message, from, ctx)
     }
   },
-  timedOut(n, waiting, ctx) {
+  onTimeout(n, waiting, ctx) {
     if (waiting.for === 'hop' || waiting.for === 'answer') queryTimedOut(canForwarder, n, waiting, ctx)
     else surveyTimedOut(n, waiting, ctx)
   },
   contacts: neighbourIds,
   tables: (n) => ({ zones: n.zones, neighbours: neighbourIds(n) }),
-  basis: (n) => n.zones,
-  truth(members, rules) {
+  groundTruthInput: (n) => n.zones,
+  groundTruth(members, rules) {
     const tree = ZoneTree.of(
       Array.from(members, ([id, { zones }]) => ({ id, zones })),
       rules.dimensions,
     )
     return {
-      ownerOf: (key) => ascending(tree.heldAt(pointOf(key, rules))?.holders ?? NONE)[0],
-      faultsAt(n, self) {
+      ownerOf: (key) => ascending(tree.findOwnedZone(pointOf(key, rules))?.holders ?? NONE)[0],
+      violationsAt(n, self) {
         const isUntiled = tree
-          .beside(n.zones)
+          .findAdjacent(n.zones)
           .some(
             ({ zone, holders }) =>
               holders.length === 0 || (holders.some((id) => id !== self) && anyOverlap(n.zones, [zone])),
           )
-        const knowsAll = neighbourIds(n).join() === tree.neighboursOf({ id: self, zones: n.zones }).join()
+        const knowsAll = neighbourIds(n).join() === tree.findNeighbors({ id: self, zones: n.zones }).join()
         const agrees =
           knowsAll && n.neighbours.every(({ id, zones }) => sameZones(zones, members.get(id)?.zones ?? NONE))
         return [isUntiled && 'ZonesTile', !agrees && 'NeighboursAgree']
@@ -81,12 +81,12 @@ function* computed(ids: readonly Id[], rules: Rules): Generator<readonly [Id, Ca
   const tree = ZoneTree.of([], rules.dimensions)
   const holdings = new Map<Id, Holding>()
   const give = (id: Id, zone: Zone) => {
-    tree.partAt(zone).holders.push(id)
+    tree.getOrCreateSubtree(zone).holders.push(id)
     holdings.set(id, { id, zones: Object.freeze([zone]) })
   }
   for (const id of ids) {
     const point = pointOf(id, rules)
-    const part = tree.heldAt(point)
+    const part = tree.findOwnedZone(point)
     if (part === undefined) give(id, tree.zone)
     else {
       const [given, kept] = halvesFor(part.zone, point)
@@ -100,7 +100,7 @@ function* computed(ids: readonly Id[], rules: Rules): Generator<readonly [Id, Ca
       id,
       zones: holding.zones,
       version: 0,
-      neighbours: tree.neighboursOf(holding).map((other) => holdings.get(other) as Holding),
+      neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as Holding),
     })
   }
   for (const { id, zones, neighbours } of views.values()) {

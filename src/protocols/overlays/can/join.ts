@@ -13,7 +13,7 @@ import type { CanState } from './state.ts'
 import { AXES, anyHolds, halvesFor, holds, pointOf, type Zone, zoneText } from './zones.ts'
 
 export const canForwarder: Forwarder<CanState> = {
-  decide: towardsPoint,
+  chooseNextHop: towardsPoint,
   deliver: (n, query, ctx) => (query.errand.do === 'join' ? split(n, query, ctx) : serve(n, query, ctx)),
 }
 

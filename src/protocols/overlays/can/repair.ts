@@ -110,7 +110,7 @@ const holdingsKnown = (n: CanState, ctx: PeerContext): Holding[] => [
 function widen(n: CanState, ctx: PeerContext): void {
   if (waitsFor(n, 'probe')) return
   const { asked, besides, hasRival, turns } = surveyOf(n)
-  const hole = ZoneTree.of(holdingsKnown(n, ctx), n.rules.dimensions).holeBeside(n.zones)
+  const hole = ZoneTree.of(holdingsKnown(n, ctx), n.rules.dimensions).findVacantArea(n.zones)
   if (hole.length > 0 && hasRival) {
     // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
     // because repairing a large area takes time.

@@ -26,16 +26,16 @@ export const kademlia: Overlay<KademliaState> = {
   listing: kademliaListing,
   properties: ['BucketsInRange', 'BucketsCover', 'NearestSubtreeKnown'],
   router: { nextHop: kademliaHop, waits: true, remembersDead: true },
-  readsCopies: true,
+  readsAnyReplica: true,
   parameters: ({ k, alpha }) => ({ k: `k = ${k}`, alpha: `α = ${alpha}` }),
-  empty: (rules) => ({
+  initialState: (rules) => ({
     ...newPeer(rules),
     buckets: Object.freeze(Array.from({ length: rules.bits }, () => NONE)),
     spares: Object.freeze({}),
   }),
-  *computed(ids, rules, random) {
+  *computeStates(ids, rules, random) {
     const sorted = ascending(ids)
-    const empty = kademlia.empty(rules)
+    const empty = kademlia.initialState(rules)
     for (const id of ids) {
       const subtree = nearestSubtreeOf(id, sorted, rules)
       const buckets = Object.freeze(
@@ -44,17 +44,17 @@ export const kademlia: Overlay<KademliaState> = {
       yield [id, { ...empty, isMember: true, buckets }]
     }
   },
-  ask(n, errand, ctx) {
+  startTask(n, errand, ctx) {
     ctx.explain?.({ says: say`${me(ctx)} runs ${call(errandLabel(errand))}` })
     beginSearch(n, errand, undefined, ctx)
   },
   join: kademliaJoins,
   repair: kademliaRepairs,
   receive: kademliaReceives,
-  timedOut: kademliaTimedOut,
+  onTimeout: kademliaTimedOut,
   contacts: (n) => n.buckets.flat(),
   tables: ({ buckets }) => ({ buckets }),
-  truth(members, rules) {
+  groundTruth(members, rules) {
     const { k, bits } = rules
     const sorted = ascending(members.keys())
     return {
@@ -73,7 +73,7 @@ export const kademlia: Overlay<KademliaState> = {
           range = { low: key - (key % size), size }
         return nearestOf(nodesIn(sorted, range), key, k)
       },
-      faultsAt: (n, self) => [
+      violationsAt: (n, self) => [
         hasBucketOutOfRange(n, self) && 'BucketsInRange',
         n.buckets.some(
           (bucket, i) => !bucket.some((id) => members.has(id)) && countIn(sorted, bucketRange(self, i)) > 0,

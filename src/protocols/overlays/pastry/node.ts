@@ -11,7 +11,7 @@ import { me, sought } from '../words.ts'
 import { leafRange, leavesAmong, type PastryHop, type PastryState, pastryContacts, pastryHop } from './routing.ts'
 
 export const pastryForwarder: Forwarder<PastryState> = {
-  decide(n, { errand, dead, path, origin }, ctx) {
+  chooseNextHop(n, { errand, dead, path, origin }, ctx) {
     const hop = pastryHop(n, idOf(ctx), errand.key, dead, path)
     if (ctx.explain !== undefined) explainHop(n, errand, hop, ctx)
     if (errand.do === 'join' && !hop.owner) {
@@ -61,18 +61,18 @@ function isNewLeaf(n: PastryState, self: Id, other: Id): boolean {
 
 export const pastryKeeper: Keeper<PastryState> = {
   contacts: pastryContacts,
-  hasRoomFor: (n, self, other) => isNewLeaf(n, self, other) || withEntry(n.table, self, other, 1, n.rules) !== n.table,
-  learn(n, self, other) {
+  canAdd: (n, self, other) => isNewLeaf(n, self, other) || withEntry(n.table, self, other, 1, n.rules) !== n.table,
+  add(n, self, other) {
     const { table, leaves } = n
     if (isNewLeaf(n, self, other)) n.leaves = leavesAmong(self, [...leaves, other], n.rules)
     n.table = withEntry(table, self, other, 1, n.rules)
     return n.table !== table || n.leaves !== leaves
   },
-  forget(n, other) {
+  remove(n, other) {
     n.leaves = Object.freeze(n.leaves.filter((id) => id !== other))
     n.table = withoutEntry(n.table, other)
   },
-  tendKeys(n, ctx) {
+  repairKeys(n, ctx) {
     moveKeys(pastryForwarder, n, (one) => !pastryHop(n, idOf(ctx), one, NONE, NONE).owner, ctx)
   },
 }
@@ -86,7 +86,7 @@ export function pastryReceives(n: PastryState, message: OverlayMessage, from: Id
       copyFrom(pastryKeeper, n, from, message.nodes, 'join.leaves', ctx)
       return announceArrival(pastryKeeper, n, ctx)
     case 'arrived':
-      if (meet(pastryKeeper, n, from, 'arrived.learn', ctx)) pastryKeeper.tendKeys(n, ctx)
+      if (meet(pastryKeeper, n, from, 'arrived.learn', ctx)) pastryKeeper.repairKeys(n, ctx)
       else ctx.announce?.({ routine: true })
       return
     case 'probe':

@@ -15,10 +15,10 @@ export const pastry: Overlay<PastryState> = {
   listing: pastryListing,
   properties: ['LeafSetsRight'],
   router: { nextHop: pastryHop, waits: true, remembersDead: true },
-  readsCopies: false,
+  readsAnyReplica: false,
   parameters: ({ digitBits, leaves }) => ({ digitBits: `b = ${digitBits}`, leaves: `leaf set of ${leaves}` }),
-  empty: (rules) => ({ ...newPeer(rules), table: NONE, leaves: NONE }),
-  *computed(ids, rules, random) {
+  initialState: (rules) => ({ ...newPeer(rules), table: NONE, leaves: NONE }),
+  *computeStates(ids, rules, random) {
     const sorted = ascending(ids)
     for (const id of ids) {
       yield [
@@ -32,21 +32,21 @@ export const pastry: Overlay<PastryState> = {
       ]
     }
   },
-  ask: (n, errand, ctx) => setOut(pastryForwarder, n, errand, ctx),
+  startTask: (n, errand, ctx) => setOut(pastryForwarder, n, errand, ctx),
   join: askToJoin,
   repair: (n, besides, ctx) => beginProbing(pastryKeeper, n, besides, ctx),
   receive: pastryReceives,
-  timedOut(n, waiting, ctx) {
+  onTimeout(n, waiting, ctx) {
     if (waiting.for === 'probe') probeTimedOut(pastryKeeper, n, waiting.to, ctx)
     else queryTimedOut(pastryForwarder, n, waiting, ctx)
   },
   contacts: pastryContacts,
   tables: ({ leaves, table }) => ({ leaves, table }),
-  truth(members, rules) {
+  groundTruth(members, rules) {
     const sorted = ascending(members.keys())
     return {
       ownerOf: (key) => (sorted.length === 0 ? undefined : closestTo(key, around(key, sorted, 1), rules.bits)),
-      faultsAt: (n, self) => [n.leaves.join() !== rightLeaves(self, sorted, rules).join() && 'LeafSetsRight'],
+      violationsAt: (n, self) => [n.leaves.join() !== rightLeaves(self, sorted, rules).join() && 'LeafSetsRight'],
     }
   },
 }

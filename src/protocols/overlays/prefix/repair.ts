@@ -30,12 +30,12 @@ interface Probing {
 /** The protocol-specific operations on the routing tables of a Pastry or Tapestry node. */
 export interface Keeper<S> {
   contacts(n: S): readonly Id[]
-  hasRoomFor(n: S, self: Id, other: Id): boolean
+  canAdd(n: S, self: Id, other: Id): boolean
   /** Adds a node to the tables where it fits. Returns whether it was added. */
-  learn(n: S, self: Id, other: Id): boolean
-  forget(n: S, other: Id): void
+  add(n: S, self: Id, other: Id): boolean
+  remove(n: S, other: Id): void
   /** The last step of a repair: hands over or republishes the stored keys. */
-  tendKeys(n: S, ctx: PeerContext): void
+  repairKeys(n: S, ctx: PeerContext): void
 }
 
 /** @param keys The pseudocode of the last line of `repair`, which handles the stored keys. */
@@ -111,7 +111,7 @@ export function probeAnswered<S extends PrefixPeer>(
   const isNews = meet(by, n, from, 'repair.learn', ctx)
   probe(
     n,
-    nodes.filter((id) => by.hasRoomFor(n, idOf(ctx), id)),
+    nodes.filter((id) => by.canAdd(n, idOf(ctx), id)),
     'repair.more',
     ctx,
   )
@@ -122,7 +122,7 @@ export function probeAnswered<S extends PrefixPeer>(
 export function probeTimedOut<S extends PrefixPeer>(by: Keeper<S>, n: S, silent: Id, ctx: PeerContext): void {
   const { asked, dead, hasGaps } = n.upkeep as Probing
   const forgets = by.contacts(n).includes(silent) && runs(n.rules, 'repair.forget')
-  if (forgets) by.forget(n, silent)
+  if (forgets) by.remove(n, silent)
   n.upkeep = Object.freeze({ asked, dead: [...dead, silent], hasGaps: hasGaps || forgets })
   ctx.explain?.({
     line: 'repair.forget',
@@ -142,13 +142,13 @@ function goOn<S extends PrefixPeer>(by: Keeper<S>, n: S, ctx: PeerContext): void
   }
   delete n.upkeep
   ctx.explain?.({ line: 'repair.keys' })
-  by.tendKeys(n, ctx)
+  by.repairKeys(n, ctx)
 }
 
 /** Adds a node that is known to be alive and narrates the result. Returns whether a table changed. */
 export function meet<S extends PrefixPeer>(by: Keeper<S>, n: S, other: Id, line: string, ctx: PeerContext): boolean {
   const { table } = n
-  const isNews = by.learn(n, idOf(ctx), other)
+  const isNews = by.add(n, idOf(ctx), other)
   const place = n.table === table ? 'its leaf set' : `table row ${sharedDigits(idOf(ctx), other, n.rules)}`
   ctx.explain?.({
     line,
@@ -169,7 +169,7 @@ export function copyFrom<S extends PrefixPeer>(
   line: string,
   ctx: PeerContext,
 ): void {
-  const taken = [from, ...nodes].filter((id) => by.learn(n, idOf(ctx), id))
+  const taken = [from, ...nodes].filter((id) => by.add(n, idOf(ctx), id))
   ctx.explain?.({
     line,
     value: nodesInShort(taken),

@@ -14,7 +14,7 @@ import { passPointers, takePointers, towardsObject } from './objects.ts'
 import type { TapestryState } from './routing.ts'
 
 export const tapestryForwarder: Forwarder<TapestryState> = {
-  decide: towardsObject,
+  chooseNextHop: towardsObject,
   deliver(n, query, ctx) {
     if (query.errand.do !== 'join') return serve(n, query, ctx)
     const { origin, request } = query
@@ -32,16 +32,16 @@ const tableWith = (n: TapestryState, self: Id, other: Id): PrefixTable =>
 
 export const tapestryKeeper: Keeper<TapestryState> = {
   contacts: (n) => n.table.flat(2),
-  hasRoomFor: (n, self, other) => tableWith(n, self, other) !== n.table,
-  learn(n, self, other) {
+  canAdd: (n, self, other) => tableWith(n, self, other) !== n.table,
+  add(n, self, other) {
     const { table } = n
     n.table = tableWith(n, self, other)
     return n.table !== table
   },
-  forget(n, other) {
+  remove(n, other) {
     n.table = withoutEntry(n.table, other)
   },
-  tendKeys(n, ctx) {
+  repairKeys(n, ctx) {
     const objects = storedKeys(n)
     for (const object of objects) setOut(tapestryForwarder, n, { do: 'republish', key: object }, inSilence(ctx))
     if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${keysInWords(objects)}` })

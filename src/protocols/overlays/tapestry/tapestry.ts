@@ -20,38 +20,38 @@ export const tapestry: Overlay<TapestryState> = {
   listing: tapestryListing,
   properties: ['NoFalseHoles', 'OneRoot'],
   router: { nextHop: tapestryHop, waits: true, remembersDead: true },
-  readsCopies: true,
+  readsAnyReplica: true,
   parameters: ({ digitBits, backups }) => ({
     digitBits: `b = ${digitBits}`,
     backups: `${backups} ${backups === 1 ? 'backup' : 'backups'} per entry`,
   }),
-  empty: (rules) => ({ ...newPeer(rules), table: NONE, pointers: Object.freeze({}) }),
-  *computed(ids, rules, random) {
+  initialState: (rules) => ({ ...newPeer(rules), table: NONE, pointers: Object.freeze({}) }),
+  *computeStates(ids, rules, random) {
     const sorted = ascending(ids)
     for (const id of ids)
       yield [
         id,
         {
-          ...tapestry.empty(rules),
+          ...tapestry.initialState(rules),
           isMember: true,
           table: computedTable(id, sorted, 1 + rules.backups, rules, random),
         },
       ]
   },
-  ask: tapestryIsAsked,
+  startTask: tapestryIsAsked,
   join: askToJoin,
   repair: (n, besides, ctx) => beginProbing(tapestryKeeper, n, besides, ctx),
   receive: tapestryReceives,
-  timedOut(n, waiting, ctx) {
+  onTimeout(n, waiting, ctx) {
     if (waiting.for === 'probe') probeTimedOut(tapestryKeeper, n, waiting.to, ctx)
     else if (waiting.for === 'multicast') multicastTimedOut(n, waiting.newcomer, waiting.to, ctx)
     else queryTimedOut(tapestryForwarder, n, waiting, ctx)
   },
   contacts: (n) => tapestryKeeper.contacts(n),
   tables: ({ table, pointers }) => ({ table, pointers }),
-  basis: (n) => n.keys,
+  groundTruthInput: (n) => n.keys,
   pointers: (n) => n.pointers,
-  truth(members, rules) {
+  groundTruth(members, rules) {
     const sorted = ascending(members.keys())
     const objects = [...members.values()].flatMap(storedKeys)
 
@@ -78,7 +78,7 @@ export const tapestry: Overlay<TapestryState> = {
     return {
       ownerOf: (key) => rootOf(key, sorted, rules),
       // A table with no missing entry routes exactly like the global rule, so only other tables can violate `OneRoot`.
-      faultsAt: (n, self) => (hasFalseHole(n, self) ? ['NoFalseHoles', leadsAstray(n, self) && 'OneRoot'] : []),
+      violationsAt: (n, self) => (hasFalseHole(n, self) ? ['NoFalseHoles', leadsAstray(n, self) && 'OneRoot'] : []),
     }
   },
 }

@@ -11,18 +11,18 @@ const CHAIRS = 2
 export const barber: Program = {
   title: 'Sleeping barber',
   variants: { bell: 'Bell (notify)', semaphores: 'Semaphores' },
-  threads: { called: 'customers', singular: 'customer', min: 1, usual: 3, max: 4 },
-  promise: {
+  threads: { noun: 'customers', singular: 'customer', min: 1, defaultCount: 3, max: 4 },
+  invariant: {
     name: 'AChairEach',
     label: 'Every customer has a chair',
     meaning: 'The number of waiting customers never exceeds the number of chairs.',
   },
   shared: ({ variant }) => ({
     ...(variant === 'bell'
-      ? { bell: { kind: 'condition', givenBy: 'customer' } }
-      : { guests: { kind: 'semaphore', givenBy: 'customer' }, m: { kind: 'lock' } }),
+      ? { bell: { kind: 'condition', signaledBy: 'customer' } }
+      : { guests: { kind: 'semaphore', signaledBy: 'customer' }, m: { kind: 'lock' } }),
     seated: { kind: 'variable' },
-    turn: { kind: 'semaphore', givenBy: 'barber' },
+    turn: { kind: 'semaphore', signaledBy: 'barber' },
     cuts: { kind: 'tally' },
   }),
   routines({ variant, threads, rounds }) {
@@ -70,7 +70,7 @@ export const barber: Program = {
           sit: {
             text: 'seated = seated + 1',
             access: adding('seated', 1),
-            wrong: (_, { value }) => value > CHAIRS && 'sharedChair',
+            violation: (_, { value }) => value > CHAIRS && 'sharedChair',
           },
           ring: hasBell ? calling('notify', 'bell') : calling('up', 'guests'),
           unlock: !hasBell && calling('unlock', 'm'),
@@ -79,6 +79,6 @@ export const barber: Program = {
       },
     ]
   },
-  undone: ({ seated }) => seated?.value !== 0 && OUTCOME_CODES.unservedCustomer,
+  leftoverWork: ({ seated }) => seated?.value !== 0 && OUTCOME_CODES.unservedCustomer,
   outcome: ({ cuts }, wrong) => wrong ?? haircutsCode(cuts?.value ?? 0),
 }

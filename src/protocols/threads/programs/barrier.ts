@@ -5,15 +5,15 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 export const barrier: Program = {
   title: 'Barrier',
   variants: { none: 'No barrier', barrier: 'Barrier' },
-  threads: { called: 'threads', min: 2, usual: 3, max: 4 },
-  promise: {
+  threads: { noun: 'threads', min: 2, defaultCount: 3, max: 4 },
+  invariant: {
     name: 'SameRound',
     label: 'Reads see the current round’s value',
     meaning: 'Every thread reads the value that its neighbor wrote in the same round.',
   },
   shared: ({ variant, threads }) => ({
     ...Object.fromEntries(numbered('part ', threads).map((name) => [name, { kind: 'variable' }])),
-    ...(variant === 'barrier' && { all: { kind: 'barrier', value: threads, givenBy: 'phase' } }),
+    ...(variant === 'barrier' && { all: { kind: 'barrier', value: threads, signaledBy: 'phase' } }),
   }),
   routines({ variant, threads, rounds }) {
     const meet = variant === 'barrier' && { ...calling('arrive', 'all'), text: 'barrier(all)' }
@@ -33,7 +33,7 @@ export const barrier: Program = {
             text: 'r = part[i+1]',
             access: ({ i }) => ({ op: 'read', on: `part ${(i % threads) + 1}` }),
             sets: (_, { value }) => ({ r: value }),
-            wrong: ({ round }, { value }) => value !== round + 1 && (value <= round ? 'earlyRead' : 'lateRead'),
+            violation: ({ round }, { value }) => value !== round + 1 && (value <= round ? 'earlyRead' : 'lateRead'),
           },
           again: rounds > 1 && meet,
         },

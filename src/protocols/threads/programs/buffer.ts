@@ -8,17 +8,17 @@ const SLOTS = 2
 export const buffer: Program = {
   title: 'Producer-consumer',
   variants: { lockFirst: 'lock() before down()', downFirst: 'down() before lock()' },
-  threads: { called: 'pairs', singular: 'pair', min: 1, usual: 1, max: 2 },
-  promise: {
+  threads: { noun: 'pairs', singular: 'pair', min: 1, defaultCount: 1, max: 2 },
+  invariant: {
     name: 'BufferInBounds',
     label: 'No overflow or underflow',
     meaning: 'No producer adds to a full buffer, and no consumer takes from an empty buffer.',
   },
   shared: () => ({
-    slots: { kind: 'semaphore', value: SLOTS, givenBy: 'consume' },
+    slots: { kind: 'semaphore', value: SLOTS, signaledBy: 'consume' },
     buffer: { kind: 'variable' },
     m: { kind: 'lock' },
-    items: { kind: 'semaphore', givenBy: 'produce' },
+    items: { kind: 'semaphore', signaledBy: 'produce' },
   }),
   routines({ variant, threads, rounds }) {
     const lock = calling('lock', 'm')
@@ -37,7 +37,7 @@ export const buffer: Program = {
             access: adding('buffer', 1),
             says: (_, { value }) =>
               say`adds an item to the buffer, so ${change(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
-            wrong: (_, { value }) => value > SLOTS && 'bufferOverflow',
+            violation: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
           unlock: calling('unlock', 'm'),
           up: calling('up', 'items'),
@@ -55,7 +55,7 @@ export const buffer: Program = {
             access: adding('buffer', -1),
             says: (_, { value }) =>
               say`takes an item from the buffer, so ${change(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
-            wrong: (_, { value }) => value < 0 && 'bufferUnderflow',
+            violation: (_, { value }) => value < 0 && 'bufferUnderflow',
           },
           unlock: calling('unlock', 'm'),
           up: calling('up', 'slots'),

@@ -8,8 +8,8 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 export const condition: Program = {
   title: 'Condition variable',
   variants: { if: 'Check with if', while: 'Check with while' },
-  threads: { called: 'consumers', singular: 'consumer', min: 1, usual: 2, max: 3 },
-  promise: {
+  threads: { noun: 'consumers', singular: 'consumer', min: 1, defaultCount: 2, max: 3 },
+  invariant: {
     name: 'TakesWhatIsThere',
     label: 'Item count is never negative',
     meaning: 'A consumer takes an item only if one is available.',
@@ -17,7 +17,7 @@ export const condition: Program = {
   shared: () => ({
     m: { kind: 'lock' },
     items: { kind: 'variable' },
-    filled: { kind: 'condition', lock: 'm', givenBy: 'give' },
+    filled: { kind: 'condition', lock: 'm', signaledBy: 'give' },
   }),
   routines: ({ variant, threads, rounds }) => [
     {
@@ -52,7 +52,7 @@ export const condition: Program = {
         take: {
           text: 'items = items − 1',
           access: adding('items', -1),
-          wrong: (_, { value }) => value < 0 && 'missingItem',
+          violation: (_, { value }) => value < 0 && 'missingItem',
         },
         unlock: calling('unlock', 'm'),
       },

@@ -6,8 +6,8 @@ import { counterCode } from '../releasedCodes.ts'
 export const counter: Program = {
   title: 'Shared counter',
   variants: { plain: 'No lock', lock: 'With a lock' },
-  threads: { called: 'threads', min: 2, usual: 2, max: 4 },
-  promise: {
+  threads: { noun: 'threads', min: 2, defaultCount: 2, max: 4 },
+  invariant: {
     name: 'NoLostUpdate',
     label: 'No update is lost',
     meaning: 'Every write increases the counter by 1, so no increment is overwritten.',
@@ -34,7 +34,7 @@ export const counter: Program = {
         write: {
           text: 'counter = r',
           access: ({ locals: { r = 0 } }) => ({ op: 'write', on: 'counter', value: r }),
-          wrong: (_, { before, value }) => value <= before && 'lostUpdate',
+          violation: (_, { before, value }) => value <= before && 'lostUpdate',
         },
         unlock: variant === 'lock' && calling('unlock', 'm'),
       },

@@ -8,8 +8,8 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 export const master: Program = {
   title: 'Master-worker',
   variants: { arrival: 'Store in reply order', sender: 'Store by worker' },
-  threads: { called: 'workers', min: 2, usual: 3, max: 4 },
-  promise: {
+  threads: { noun: 'workers', min: 2, defaultCount: 3, max: 4 },
+  invariant: {
     name: 'ResultsInPlace',
     label: 'Results are in the right slots',
     meaning: 'The master stores each result in the slot of the worker that computed it.',
@@ -29,7 +29,7 @@ export const master: Program = {
         sets: (_, got) => ({ [`r${place(got)}`]: got.value }),
         says: (_, got) =>
           say`receives the result ${got.value} from ${node(got.from as string)} and ${change(`stores it in r${place(got)}`)}`,
-        wrong: (_, got) => got.value !== (place(got) + 1) ** 2 && 'misplacedResult',
+        violation: (_, got) => got.value !== (place(got) + 1) ** 2 && 'misplacedResult',
       }
     }
     return [
@@ -53,7 +53,7 @@ export const master: Program = {
           answer: {
             text: 'send(M, result(x · x))',
             send: ({ locals: { x = 0 } }) => ({ to: 'M', name: 'result', value: x * x }),
-            canGo: true,
+            canDisable: true,
           },
         },
       },

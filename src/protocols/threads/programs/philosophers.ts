@@ -6,8 +6,8 @@ import { OUTCOME_CODES } from '../releasedCodes.ts'
 export const philosophers: Program = {
   title: 'Dining philosophers',
   variants: { left: 'Left fork first', oneRight: 'Lock ordering', polite: 'Release and retry' },
-  threads: { called: 'philosophers', min: 2, usual: 5, max: 7 },
-  lockWord: 'fork',
+  threads: { noun: 'philosophers', min: 2, defaultCount: 5, max: 7 },
+  lockNoun: 'fork',
   shared: ({ threads }) => Object.fromEntries(numbered('fork ', threads).map((name) => [name, { kind: 'lock' }])),
   routines({ variant, threads, rounds }) {
     const left = { text: 'fork[i]', of: ({ i }: Own) => `fork ${i}` }
@@ -30,8 +30,8 @@ export const philosophers: Program = {
         goto: 'first',
       },
       eat: { text: 'eat', says: () => say`holds both forks and ${change('eats')}` },
-      putSecond: { text: `unlock(${second.text})`, access: using('unlock', second), canGo: true },
-      putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canGo: true },
+      putSecond: { text: `unlock(${second.text})`, access: using('unlock', second), canDisable: true },
+      putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canDisable: true },
     })
     const names = numbered('P', threads)
     const usual = {

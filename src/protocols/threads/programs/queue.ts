@@ -8,8 +8,8 @@ const JOBS = 3
 export const queue: Program = {
   title: 'Work queue',
   variants: { plain: 'No lock', lock: 'With a lock' },
-  threads: { called: 'workers', min: 2, usual: 2, max: 4 },
-  promise: {
+  threads: { noun: 'workers', min: 2, defaultCount: 2, max: 4 },
+  invariant: {
     name: 'EachJobOnce',
     label: 'No job is done twice',
     meaning: 'Each job in the queue is taken by only one worker.',
@@ -43,7 +43,7 @@ export const queue: Program = {
           text: 'do job j; repeat',
           access: ({ locals: { j } }) => ({ op: 'add', on: `job ${j}`, value: 1 }),
           says: ({ locals: { j } }) => say`${change(`does job ${j}`)}`,
-          wrong: (_, { value }) => value > 1 && 'duplicateJob',
+          violation: (_, { value }) => value > 1 && 'duplicateJob',
         },
       },
     },

@@ -8,14 +8,14 @@ const PLACES = 2
 export const semaphore: Program = {
   title: 'Semaphore',
   variants: { variable: 'Plain variable', semaphore: 'Semaphore' },
-  threads: { called: 'threads', min: 3, usual: 3, max: 5 },
-  promise: {
+  threads: { noun: 'threads', min: 3, defaultCount: 3, max: 5 },
+  invariant: {
     name: 'AtMostTwoInside',
     label: 'At most two in the critical section',
     meaning: 'No more than two threads are in the critical section at the same time.',
   },
   shared: ({ variant }) => ({
-    free: { kind: variant === 'variable' ? 'variable' : 'semaphore', value: PLACES, givenBy: 'visit' },
+    free: { kind: variant === 'variable' ? 'variable' : 'semaphore', value: PLACES, signaledBy: 'visit' },
     inside: { kind: 'tally' },
   }),
   routines({ variant, threads, rounds }) {
@@ -40,7 +40,7 @@ export const semaphore: Program = {
             access: adding('inside', 1),
             says: (_, { value }) =>
               say`enters the critical section, which now contains ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
-            wrong: (_, { value }) => value > PLACES && 'tooManyInside',
+            violation: (_, { value }) => value > PLACES && 'tooManyInside',
           },
           leave: {
             text: 'leave critical section',

@@ -71,16 +71,16 @@ const BOTH: typeof ONE_BY_ONE = {
 export const smokers: Program = {
   title: 'Cigarette smokers',
   variants: { oneByOne: 'Take one at a time', both: 'Take both at once' },
-  threads: { called: 'smokers', min: 3, usual: 3, max: 3 },
+  threads: { noun: 'smokers', min: 3, defaultCount: 3, max: 3 },
   shared: ({ variant }) => ({
     ...(variant === 'both'
       ? {
           m: { kind: 'lock' },
           table: { kind: 'variable' },
-          laid: { kind: 'condition', lock: 'm', givenBy: 'agent' },
+          laid: { kind: 'condition', lock: 'm', signaledBy: 'agent' },
         }
-      : Object.fromEntries(THINGS.map((thing) => [thing, { kind: 'semaphore', givenBy: 'agent' }]))),
-    smoked: { kind: 'semaphore', givenBy: 'smoker' },
+      : Object.fromEntries(THINGS.map((thing) => [thing, { kind: 'semaphore', signaledBy: 'agent' }]))),
+    smoked: { kind: 'semaphore', signaledBy: 'smoker' },
   }),
   routines({ variant, rounds }) {
     const { agent, smoker } = variant === 'both' ? BOTH : ONE_BY_ONE

@@ -38,9 +38,9 @@ describe('a search that stops early', () => {
   test('cannot be continued on the page once its memory is used up', () => {
     const asked = { scenario: writeBack, step: 0, property: 'Linearizable', bounds: { memory: 0.2 } }
     const search = new Search(protocolOf('quorum'), asked)
-    const { states } = search.goOn(Number.POSITIVE_INFINITY)
-    search.widen()
-    expect(search.goOn(Number.POSITIVE_INFINITY)).toMatchObject({
+    const { states } = search.runFor(Number.POSITIVE_INFINITY)
+    search.raiseBounds()
+    expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({
       outcome: 'bounded',
       limit: 'memory',
       states,
@@ -52,8 +52,8 @@ test('a search can pause between the transitions of one state, and reaches the s
   const question = () => questionOf(chordScenario([]))
   const explorer = new Explorer(question())
   let pauses = 0
-  while (explorer.goOn(() => true).outcome === 'unfinished') pauses++
-  expect(explorer.goOn()).toEqual(new Explorer(question()).goOn())
+  while (explorer.search(() => true).outcome === 'unfinished') pauses++
+  expect(explorer.search()).toEqual(new Explorer(question()).search())
   // The only state has a transition for each of the 8 nodes.
   expect(explorer.progress.states).toBe(1)
   expect(pauses).toBeGreaterThanOrEqual(8)

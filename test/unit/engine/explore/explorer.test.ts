@@ -15,7 +15,7 @@ function afterActions(actions, { nodes, protocol = relay, ...more } = {}) {
 const word = (to, text = to, hops = 0) => ({ do: 'say', node: 'A', to, word: text, hops, at_ms: 0 })
 /** A protocol whose property always holds, so the search visits every state. */
 const harmless = { ...relay, suite: { ...relay.suite, judge: () => ({ holds: true }) } }
-const explored = (question) => new Explorer(question).goOn()
+const explored = (question) => new Explorer(question).search()
 
 describe('known state counts', () => {
   const nodes = ['A', 'B', 'C', 'D', 'E', 'F']

@@ -15,11 +15,11 @@ function all(futures) {
 test('four messages have 24 delivery orders, and in half of them no replica that answers the get has the put', () => {
   const futures = new Futures(quorum, publicScenario('quorum-new-then-old'), 12)
   const found = all(futures)
-  expect([futures.travellers.length, futures.others, futures.total]).toEqual([4, 0, 24])
+  expect([futures.messages.length, futures.others, futures.total]).toEqual([4, 0, 24])
   const old = found.filter(({ milestones }) => milestones.some(({ id }) => id === 'getOk()'))
   expect([found.length, old.length]).toEqual([24, 12])
   // Bob's read arrives before or after the put, so it finds either no value or the new value.
-  const read = futures.travellers.find(({ kind }) => kind === 'read')
+  const read = futures.messages.find(({ kind }) => kind === 'read')
   const finds = (future) => future.finds[future.order.indexOf(read.id)]
   expect(new Set(old.map(finds))).toMatchInlineSnapshot(`
     Set {
@@ -46,14 +46,14 @@ test('with too many messages, only the earliest are reordered, and the rest are 
     at_ms: 0,
   }))
   const futures = new Futures(relay, relayScenario(actions), actions.length)
-  expect(futures.travellers.map(({ label }) => label)).toEqual(['a', 'b', 'c', 'd', 'e'])
-  expect([futures.travellers.length, futures.others, futures.total]).toEqual([MOST_TRAVELLERS, 2, 120])
+  expect(futures.messages.map(({ label }) => label)).toEqual(['a', 'b', 'c', 'd', 'e'])
+  expect([futures.messages.length, futures.others, futures.total]).toEqual([MOST_TRAVELLERS, 2, 120])
   expect(futures.next().milestones).toHaveLength(7)
 })
 
 test('heartbeats are not reordered if enough other messages are in flight', () => {
   const futures = new Futures(mapreduce, publicScenario('mapreduce-hello-world'), 25)
-  expect(futures.travellers.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
+  expect(futures.messages.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
   const busy = new Futures(mapreduce, publicScenario('mapreduce-text-file'), 147)
-  expect(busy.travellers.some(({ kind }) => kind === 'heartbeat' || kind === 'pong')).toBe(false)
+  expect(busy.messages.some(({ kind }) => kind === 'heartbeat' || kind === 'pong')).toBe(false)
 })

@@ -140,7 +140,7 @@ describe('PBS: one sample for the whole curve', () => {
         const first = reads.sort((a, b) => a.answered - b.answered).slice(0, r)
         if (first.some(({ hasIt }) => hasIt)) fresh++
       }
-      expect(freshAfter_ms.share(t_ms)).toBeCloseTo(fresh / trials, 12)
+      expect(freshAfter_ms.fractionAtMost(t_ms)).toBeCloseTo(fresh / trials, 12)
     }
   })
 

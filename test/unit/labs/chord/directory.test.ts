@@ -218,7 +218,7 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
       actions: questions.map((question) => ({ do: 'lookup', ...question })),
     })
     const { operations } = chordResult(scenario)
-    const steps = questions.map(({ from, key }) => ask(built, from, key, built.ids).trail.length)
+    const steps = questions.map(({ from, key }) => ask(built, from, key, built.ids).path.length)
     expect(steps).toEqual(operations.map(({ hops }) => hops))
   })
 })

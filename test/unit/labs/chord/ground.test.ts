@@ -42,7 +42,7 @@ describe('a ring of 4,096 nodes', () => {
       .map(({ index }) => index)
       .filter((index) => !isSameGround(ground(index - 1), ground(index)))
     expect(changed).toEqual([crash])
-    expect(ground(crash).standings[indexOf(ground(crash), 852989) as number]).toBe('down')
+    expect(ground(crash).statuses[indexOf(ground(crash), 852989) as number]).toBe('down')
   })
 
   test('only the event, its route and the selected node’s fingers are drawn above the canvas', () => {

@@ -57,7 +57,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
     const look = { do: 'lookup', from: 80, key: 42, routing: 'finger' }
     const twice = lookups([look, look])
     expect(
-      twice.comparison(twice.recording.length)?.lookups.map(({ hops, again }) => [hops, again !== undefined]),
+      twice.comparison(twice.recording.length)?.lookups.map(({ hops, repeatNote }) => [hops, repeatNote !== undefined]),
     ).toEqual([
       [3, false],
       [3, true],
@@ -69,7 +69,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
       ]
     `)
     const after = lookups([look, { do: 'fail', node: 20 }, look])
-    expect(after.comparison(after.recording.length)?.lookups[1]?.again).toContain('20')
+    expect(after.comparison(after.recording.length)?.lookups[1]?.repeatNote).toContain('20')
     expect(after.texts(after.recording.length)?.[1]).toMatchInlineSnapshot(
       `"Fingers again, after node 20 crashed: 0 hops so far"`,
     )

@@ -12,7 +12,7 @@ import { useSession } from '../../../../src/store/session.ts'
 import { publicNames, publicScenario, read, recordedChord } from '../../../support/scenarios.ts'
 
 const opened = () => useSession.getState().opened
-const recorded = () => vi.waitUntil(() => opened().recording.complete && !opened().recordingOn, { timeout: 20_000 })
+const recorded = () => vi.waitUntil(() => opened().recording.complete && !opened().isRecording, { timeout: 20_000 })
 
 async function openAtEnd(name: string) {
   await useSession.getState().open(publicScenario(name), { builtIn: name })

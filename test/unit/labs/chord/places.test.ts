@@ -34,7 +34,9 @@ describe.each(names)('%s', (name) => {
       const after = cardPlaces(recording.frame(next), undefined, placesFor)
       // Positions are assigned afresh every LOOKED_BACK stops.
       const staying =
-        recording.placeOf(next) % LOOKED_BACK === 0 ? [] : before.filter((id) => id !== undefined && after.includes(id))
+        recording.timelinePositionOf(next) % LOOKED_BACK === 0
+          ? []
+          : before.filter((id) => id !== undefined && after.includes(id))
       stays += staying.length
       for (const id of staying) if (after.indexOf(id) !== before.indexOf(id)) moved.push({ id, cursor, next })
       cursor = next

@@ -54,7 +54,7 @@ describe('the URL state of an experiment', () => {
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         for (const rest of [text, `coin/${text}`, `coin/tosses=${text}`, `coin/${text}=1`]) {
           const { experiment, values } = askedBy(rest, all)
-          expect(askedBy(addressOf(experiment, values), all).wrong).toBeUndefined()
+          expect(askedBy(addressOf(experiment, values), all).error).toBeUndefined()
         }
       }),
       { numRuns },
@@ -72,8 +72,8 @@ describe('the URL state of an experiment', () => {
   test('an invalid value is reported and replaced by its default, and the other values are kept', () => {
     const asked = askedBy('coin/tosses=5000&seed=7&color=red', all)
     expect(asked.values).toEqual({ ...COIN_VALUES, seed: 7 })
-    expect(asked.wrong?.lines).toHaveLength(2)
-    expect(asked.wrong?.lines).toMatchInlineSnapshot(`
+    expect(asked.error?.lines).toHaveLength(2)
+    expect(asked.error?.lines).toMatchInlineSnapshot(`
       [
         "Color: is not a parameter of the experiment chord/coin. Use one of these parameters: tosses, side, fairCoin, seed.",
         "Tosses: must be a whole number from 1 to 1,000.",
@@ -82,13 +82,13 @@ describe('the URL state of an experiment', () => {
   })
 
   test('an unknown experiment is reported with the list of available experiments', () => {
-    const { experiment, wrong } = askedBy('dice/sides=6', all)
+    const { experiment, error } = askedBy('dice/sides=6', all)
     expect(experiment).toBe(coin)
-    expect(wrong).toEqual({
+    expect(error).toEqual({
       title: expect.stringContaining('dice'),
       lines: [expect.stringContaining('coin, other')],
     })
-    expect(wrong).toMatchInlineSnapshot(`
+    expect(error).toMatchInlineSnapshot(`
       {
         "lines": [
           "The available experiments are coin, other.",
@@ -136,7 +136,7 @@ describe('a published value', () => {
   })
 
   test('lists the parameters in which the run differs, ignoring the seed', () => {
-    expect(at({ tosses: 4, fairCoin: false, seed: 8 })[0]?.differs).toEqual(['fairCoin'])
+    expect(at({ tosses: 4, fairCoin: false, seed: 8 })[0]?.differingParameters).toEqual(['fairCoin'])
   })
 
   test('belongs only to its own metric if a sweep has several', () => {
@@ -235,7 +235,7 @@ describe('formatting', () => {
       entry: entry(1),
       title: 'Tosses',
       state,
-      unasked: false,
+      isAutomatic: false,
       share,
       startedAt_ms: 1000,
       why,

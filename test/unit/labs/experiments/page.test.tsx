@@ -34,7 +34,7 @@ const keep = vi.fn()
 function Page({ address }: { address: string }) {
   const [rest, setRest] = useState(address)
   keep.mockImplementation(setRest)
-  return <Workbench experiments={[coin, other]} rest={rest} keep={keep} />
+  return <Workbench experiments={[coin, other]} urlState={rest} saveUrlState={keep} />
 }
 const open = (address = '') => render(<Page address={address} />)
 const lastJob = () => jobs.at(-1) as (typeof jobs)[number]
@@ -96,7 +96,7 @@ describe('the form', () => {
     open('coin/tosses=0')
     expect(ui.field('tosses')).toHaveValue('10')
     const [{ title, lines }] = useNotices.getState().notices
-    expect({ title, lines }).toEqual(askedBy('coin/tosses=0', [coin]).wrong)
+    expect({ title, lines }).toEqual(askedBy('coin/tosses=0', [coin]).error)
     expect([title, ...lines]).toMatchInlineSnapshot(`
       [
         "This link has invalid parameter values",

@@ -65,8 +65,8 @@ describe('the layout', () => {
   test('no text is smaller than 13 pixels', () => {
     for (const size of SIZES) {
       for (const zoom of [0.72, 1, 1.45]) {
-        const { letters } = layOut(size, zoom, { maps: 4, reducers: 3 }, 'map')
-        expect(Math.min(letters.text, letters.mono)).toBeGreaterThanOrEqual(13)
+        const { fontSizes } = layOut(size, zoom, { maps: 4, reducers: 3 }, 'map')
+        expect(Math.min(fontSizes.text, fontSizes.mono)).toBeGreaterThanOrEqual(13)
       }
     }
   })
@@ -76,8 +76,8 @@ describe('the layout', () => {
       const size = { width: 900 * zoom, height: 372 * zoom }
       const at = (maps: number, reducers: number) => layOut(size, zoom, { maps, reducers }, 'map', { presenting: true })
       expect(at(4, 3).withPairs).toBe(true)
-      for (const { letters } of [at(4, 3), at(5, 2), at(8, 3), at(40, 3)])
-        expect(Math.min(...Object.values(letters))).toBeGreaterThanOrEqual(13 * zoom)
+      for (const { fontSizes } of [at(4, 3), at(5, 2), at(8, 3), at(40, 3)])
+        expect(Math.min(...Object.values(fontSizes))).toBeGreaterThanOrEqual(13 * zoom)
     }
   })
 

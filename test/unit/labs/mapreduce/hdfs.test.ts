@@ -55,11 +55,13 @@ for (const name of ['silent', 'rebalance', 'append'])
     const seating = seatingOf(recording, config)
     const places = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
-      const { picture, layout, layers } = drawingAt(recorded, cursor)
-      const { map, datanodes } = drawHdfs(recording.frame(cursor), picture, layout, layers, undefined, seating)
+      const { viewModel, layout, layers } = drawingAt(recorded, cursor)
+      const { map, datanodes } = drawHdfs(recording.frame(cursor), viewModel, layout, layers, undefined, seating)
       const marks = [
         ...map.files.flatMap(({ blocks }) => blocks.map(({ block, x, y }) => [block.id, `${x} ${y}`])),
-        ...datanodes.flatMap((one) => one.sheets.map(({ id, x, y }) => [`${id} ${one.picture.name}`, `${x} ${y}`])),
+        ...datanodes.flatMap((one) =>
+          one.blockShapes.map(({ id, x, y }) => [`${id} ${one.viewModel.name}`, `${x} ${y}`]),
+        ),
       ]
       for (const [block, at] of marks) if (!places.has(block)) places.set(block, at)
       expect(marks.filter(([block, at]) => places.get(block) !== at)).toEqual([])
@@ -73,11 +75,11 @@ describe('the view model of HDFS', () => {
     pictureAt(silent, cursor)
       .racks.flatMap(({ datanodes }) => datanodes)
       .find(({ name }) => name === datanode)
-      ?.blocks.map(({ id, standing }) => `${id} ${standing}`)
+      ?.blocks.map(({ id, status }) => `${id} ${status}`)
 
   test('a block lists its live replicas, its replicas on dead datanodes, and the replica being copied', () => {
     const { files, lacking, block } = pictureAt(silent, ordered)
-    expect(files[0]?.blocks[0]?.places.map(({ datanode, standing }) => `${datanode} ${standing}`)).toEqual([
+    expect(files[0]?.blocks[0]?.locations.map(({ datanode, status }) => `${datanode} ${status}`)).toEqual([
       'w1 dead',
       'w3 dead',
       'w4 live',
@@ -114,19 +116,19 @@ describe('the view model of HDFS', () => {
 
   test('the data that a user has read is shown', () => {
     const written = runOf('mapreduce-hdfs-write')
-    const { use } = pictureAt(written, written.recording.length)
-    expect(use).toMatchObject({ file: 'book.txt', isOver: true, text: 'book.tx 0000048\nbook.tx 0000064\n' })
-    expect(use.words).toMatchInlineSnapshot(`"has read book.txt"`)
+    const { lastRequest } = pictureAt(written, written.recording.length)
+    expect(lastRequest).toMatchObject({ file: 'book.txt', isOver: true, text: 'book.tx 0000048\nbook.tx 0000064\n' })
+    expect(lastRequest.words).toMatchInlineSnapshot(`"has read book.txt"`)
   })
 
   test('a finished append is shown at the client', () => {
     const appended = runOf('mapreduce-hdfs-append')
-    const { use } = pictureAt(
+    const { lastRequest } = pictureAt(
       appended,
       stepWhere(appended, ({ milestone }) => milestone?.kind === 'recordAppended'),
     )
-    expect(use).toMatchObject({ isOver: true, text: undefined })
-    expect(use.words).toMatchInlineSnapshot(`"has appended to log.txt"`)
+    expect(lastRequest).toMatchObject({ isOver: true, text: undefined })
+    expect(lastRequest.words).toMatchInlineSnapshot(`"has appended to log.txt"`)
   })
 
   test('the reasons for a replica’s placement match the namenode’s, and computing them changes no state', () => {

@@ -40,7 +40,7 @@ describe('word count in key steps', () => {
     expect(combined.filter(({ pair }) => pair)).toHaveLength(16)
     const groups = reduces.map((reduce) => {
       const { rows } = rowsOfReduce(reduce, layout, undefined)
-      const wide = rows[0].width / (layout.letters.mono * 0.6)
+      const wide = rows[0].width / (layout.fontSizes.mono * 0.6)
       return formatGroups(
         rows.map(({ row }) => row),
         wide,
@@ -105,9 +105,9 @@ describe('HDFS', () => {
   })
 
   test('a finished deletion is the client’s last operation', () => {
-    const { use } = atEnd(runOf('mapreduce-hdfs-silent'))
-    expect(use).toMatchObject({ user: 'client', file: 'log.txt', isOver: true })
-    expect(use.words).toMatchInlineSnapshot(`"has deleted log.txt"`)
+    const { lastRequest } = atEnd(runOf('mapreduce-hdfs-silent'))
+    expect(lastRequest).toMatchObject({ user: 'client', file: 'log.txt', isOver: true })
+    expect(lastRequest.words).toMatchInlineSnapshot(`"has deleted log.txt"`)
   })
 
   test('a tasktracker shows its task only while the task runs', () => {

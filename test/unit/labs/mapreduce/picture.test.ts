@@ -24,9 +24,9 @@ describe('the view model of a job', () => {
       { text: 'let it be\nlet it be', hosts: [] },
       { text: 'a rose by\nany other\nname', hosts: [] },
     ])
-    expect(maps.map(({ standing }) => standing)).toEqual(['planned', 'planned', 'planned', 'planned'])
+    expect(maps.map(({ status }) => status)).toEqual(['planned', 'planned', 'planned', 'planned'])
     expect(reduces.map(({ keys }) => keys)).toEqual(LETTER_RANGES)
-    expect(outputs.map(({ standing }) => standing)).toEqual(['none', 'none', 'none'])
+    expect(outputs.map(({ status }) => status)).toEqual(['none', 'none', 'none'])
   })
 
   test('a split shows the lines that its map task reads, including a line that crosses its end', () => {
@@ -211,7 +211,7 @@ describe('the view model of a job', () => {
     const both = run({ ...scenario, actions: [...scenario.actions, ...crashes] })
     const { outputs } = pictureAt(both, both.recording.length)
     // part-r-00000 was stored only on w1 and w2.
-    expect(outputs.map(({ standing }) => standing)).toEqual(['gone', 'stored', 'stored'])
+    expect(outputs.map(({ status }) => status)).toEqual(['gone', 'stored', 'stored'])
   })
 })
 
@@ -259,7 +259,7 @@ describe('the status of a worker', () => {
 
   test('says "crashed" at first, and "marked dead" after the master has noticed', () => {
     const [crashed, noticed] = ['w3 crashes', 'workerFailed(w3)'].map((id) => at(failing, markOf(failing, id), 'w3'))
-    expect([crashed.standing, noticed.standing]).toEqual(['failed', 'failed'])
+    expect([crashed.status, noticed.status]).toEqual(['failed', 'failed'])
     expect(noticed.text).not.toBe(crashed.text)
     expect([crashed.text, noticed.text]).toMatchInlineSnapshot(`
       [

@@ -112,15 +112,15 @@ describe('heartbeats', () => {
     const { node, from, time_us } = recording.step(first) as { node: string; from: string; time_us: number }
     expect(node).toBe('master')
     expect(at(first, from)).toEqual({ beats: [time_us], ago_us: 0 })
-    expect(at(first - 1, from).beats).toEqual([])
+    expect(at(first - 1, from).times).toEqual([])
   })
 
   test('a crashed worker has no recent heartbeats, and the age of its last heartbeat grows', () => {
     const end = recording.length
     const now = recording.frame(end).now_us
-    expect(at(end, 'w3').beats).toEqual([])
+    expect(at(end, 'w3').times).toEqual([])
     expect(at(end, 'w3').ago_us).toBeGreaterThan(config.timeout_s * 1e6)
-    expect(at(end, 'w1').beats.length).toBeGreaterThanOrEqual(4)
+    expect(at(end, 'w1').times.length).toBeGreaterThanOrEqual(4)
     expect(at(end, 'w1').ago_us).toBeLessThanOrEqual(heartbeat_us * 1.2)
     expect(now).toBeGreaterThan(0)
   })

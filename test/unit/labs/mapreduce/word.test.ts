@@ -103,7 +103,7 @@ describe('the counts along a word’s path', () => {
   test('R3: "rose" occurs 4 times in the text, leaves the map tasks as 3 and 1, and is one line of the output', () => {
     const journey = journeyIn(wordCount, 'rose')
     expect(countsOf(journey)).toEqual({ text: 4, map: 4, combine: 2, shuffle: 2, output: 1 })
-    expect(journey.map(({ places }) => numbersIn(places))).toEqual([
+    expect(journey.map(({ detail }) => numbersIn(detail))).toEqual([
       [0, 3],
       [0, 3],
       [3, 1],
@@ -124,7 +124,7 @@ describe('the counts along a word’s path', () => {
   test('R2: without a combiner, every pair is shuffled', () => {
     const journey = journeyIn(withConfig({ combiner: false }), 'rose')
     expect(countsOf(journey)).toMatchObject({ combine: 4, shuffle: 4 })
-    expect(numbersIn(journey[3].places)).toEqual([32])
+    expect(numbersIn(journey[3].detail)).toEqual([32])
     expect(textsOf(journey).slice(2, 4)).toMatchInlineSnapshot(`
       [
         "4 pairs on local disks: three in task 0, one in task 3",
@@ -139,7 +139,7 @@ describe('the counts along a word’s path', () => {
 
   test('Chinese words and words without case and punctuation are traced', () => {
     const input = { text: '漢字 是 漢字\n漢字' }
-    expect(journeyIn(withConfig({ input }), '漢字').at(-1).places).toContain('("漢字", 3)')
+    expect(journeyIn(withConfig({ input }), '漢字').at(-1).detail).toContain('("漢字", 3)')
     const plainly = withConfig({ input: { text: 'A rose.\nRose!' }, words: 'plain' })
     expect(countsOf(journeyIn(plainly, 'rose')).text).toBe(2)
   })
@@ -150,21 +150,21 @@ describe('a word’s path in the figure', () => {
   const threadAt = (cursor: number, word: string) => threadOf(pictureAt(wordCount, cursor), layout, word)
 
   test('goes from both map tasks to the reducer and its file, with line widths proportional to the counts', () => {
-    const { marks, places } = threadAt(wordCount.recording.length, 'rose')
-    const widthOf = (wanted: string) => marks.find(({ name }) => name === wanted)?.width ?? 0
-    expect(marks.map(({ name }) => name)).toEqual(['map 0', 'map 3', 'shuffle 0', 'shuffle 3', 'output'])
+    const { segments, boxKeys } = threadAt(wordCount.recording.length, 'rose')
+    const widthOf = (wanted: string) => segments.find(({ name }) => name === wanted)?.width ?? 0
+    expect(segments.map(({ name }) => name)).toEqual(['map 0', 'map 3', 'shuffle 0', 'shuffle 3', 'output'])
     expect(widthOf('shuffle 0')).toBeCloseTo(3 * widthOf('shuffle 3'))
     expect(widthOf('output')).toBeCloseTo(4 * widthOf('shuffle 3'))
-    expect([...places].sort()).toEqual(
+    expect([...boxKeys].sort()).toEqual(
       ['map 0', 'map 3', 'output 2', 'partition 0', 'partition 3', 'reduce 2', 'split 0', 'split 3'].sort(),
     )
   })
 
   test('highlights the word’s splits and its reducer before anything runs', () => {
-    const { marks, places } = threadAt(0, 'rose')
-    expect(marks).toEqual([])
-    expect(places).toContain('split 3')
-    expect(places).toContain('reduce 2')
+    const { segments, boxKeys } = threadAt(0, 'rose')
+    expect(segments).toEqual([])
+    expect(boxKeys).toContain('split 3')
+    expect(boxKeys).toContain('reduce 2')
   })
 
   test('the pairs of a map task are aligned with their input lines', () => {
@@ -194,7 +194,7 @@ test.each([
   const layout = layOut({ width: 360, height: 265 }, 1, { maps: 4, reducers: 3 }, part)
   const box = { x: 12, y: 116, width: 336, height: 27 }
   const words = wordsInLine(pictureAt(wordCount, cursor), 0, box, layout)
-  expect(layout.inLines).toBe(true)
+  expect(layout.usesTextRows).toBe(true)
   expect(words.map((word) => word.text).join(' ')).toBe(text)
 })
 
@@ -204,7 +204,7 @@ test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
     hasNodes: false,
   })
   const { maps } = pictureAt(wordCount, wordCount.recording.length)
-  expect(layout.letters.mono).toBeGreaterThanOrEqual(27)
+  expect(layout.fontSizes.mono).toBeGreaterThanOrEqual(27)
   expect(wordsOfMap(maps[0], layout).map(({ text }) => text)).toHaveLength(8)
 })
 

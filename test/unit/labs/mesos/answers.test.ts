@@ -99,7 +99,7 @@ test('a crashed framework shows no offer and does not ask for an answer', () => 
   const { marks } = drawn(run, run.length)
   expect(run.frame(run.length).state('Mine').offers).toHaveLength(1)
   expect(marks.tickets).toEqual([])
-  expect(marks.frameworks.map(({ standing }) => standing)).toEqual(['down'])
+  expect(marks.frameworks.map(({ status }) => status)).toEqual(['down'])
   expect(marks.frameworks[0].words).toBe(
     frameworkWords(run.frame(run.length).state('Mine'), [], marks.frameworks[0].identity),
   )

@@ -43,7 +43,7 @@ describe('the four runs at one point in time', () => {
         const { running, locked, idle, waits } = momentOf(outcome, now_us)
         expect(running + locked + idle).toBe(8)
         expect(idle).toBeGreaterThanOrEqual(0)
-        const come = outcome.tasks.filter(({ came_us, to_us }) => came_us <= now_us && now_us < to_us)
+        const come = outcome.tasks.filter(({ arrived_us, to_us }) => arrived_us <= now_us && now_us < to_us)
         expect(running + waits).toBe(come.length)
       }
     }

@@ -134,7 +134,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
 
   test('before registration, agents and frameworks are shown as joining and nothing is offered', () => {
     const { marks } = drawn(lecture, 6)
-    const standings = [...marks.agents, ...marks.frameworks].map(({ standing }) => standing)
+    const standings = [...marks.agents, ...marks.frameworks].map(({ status }) => status)
     expect(new Set(standings)).toEqual(new Set(['joining']))
     expect(marks.rows).toEqual([])
   })
@@ -306,7 +306,7 @@ test('a crashed agent’s tasks are drawn until the master marks the agent dead'
   const crashed = run.steps.find(({ after, node }) => node === 'S1' && after === undefined)
   const crashStep = crashed?.index ?? run.steps.find(({ kind }) => kind === 'crash')?.index ?? -1
   const [s1] = drawn(run, crashStep).marks.agents
-  expect(s1?.standing).toBe('down')
+  expect(s1?.status).toBe('down')
   expect(s1?.bars[0]?.segments.map(({ label }) => label)).toEqual(['H1'])
   expect(drawn(run, run.length).marks.agents[0]?.bars[0]?.segments).toEqual([])
 })
@@ -352,7 +352,7 @@ describe('no shapes overlap', () => {
   test('on a laptop, each of four agents has space for its capacity and tasks within its column', () => {
     const four = recordedMesos(mesosScenario({ agents: { count: 4, cpus: 4, mem_gb: 8 }, frameworks: [{ name: 'A' }] }))
     const { layout } = drawn(four, 0)
-    const starts = layout.agents.map(({ words }) => words?.x ?? Number.NaN)
+    const starts = layout.agents.map(({ textArea }) => textArea?.x ?? Number.NaN)
     const room = layout.agents.slice(1).map(({ frame }, i) => frame.x - (starts[i] as number))
     expect(Math.min(...room)).toBeGreaterThan(105)
   })

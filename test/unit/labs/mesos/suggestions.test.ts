@@ -9,7 +9,7 @@ import { publicScenario } from '../../../support/scenarios.ts'
 vi.stubGlobal('cancelAnimationFrame', () => {})
 
 const opened = () => useSession.getState().opened
-const recordingEnds = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 20_000 })
+const recordingEnds = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 20_000 })
 
 /** Presses the summary's button at the end of a scenario, and returns the result of the run that follows. */
 async function trySuggestion(name: string) {

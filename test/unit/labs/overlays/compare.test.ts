@@ -24,16 +24,18 @@ async function races(nodes, fail, count) {
 }
 
 async function expectColumnsToMatchTheirLabs(nodes, fail) {
-  for (const { trips, field } of await races(nodes, fail, 3))
-    for (const trip of trips) {
+  for (const { runs, networks } of await races(nodes, fail, 3))
+    for (const trip of runs) {
       const result = simulate(trip.name === 'chord' ? chord : overlays, read(scenarioOf(trip, fail)))
       const { owner, hops, timeouts = 0, ok } = result.operations[0]
       expect([trip.owner, trip.hops, trip.timeouts]).toEqual([owner, hops, timeouts])
       // The Chord lab checks answers against the ring's members, and there is no ring once a whole successor list is
       // dead.
       const hasNoRing = result.properties.AtLeastOneRing === 'violated'
-      expect(trip.isRight).toBe(hasNoRing ? owner === (field.live.find((id) => id >= trip.key) ?? field.live[0]) : ok)
-      expect(result.nodes.filter(({ alive }) => alive).map(({ id }) => id)).toEqual(field.live)
+      expect(trip.isCorrect).toBe(
+        hasNoRing ? owner === (networks.live.find((id) => id >= trip.key) ?? networks.live[0]) : ok,
+      )
+      expect(result.nodes.filter(({ alive }) => alive).map(({ id }) => id)).toEqual(networks.live)
     }
 }
 
@@ -45,10 +47,10 @@ test('with 64 nodes and a third of them failed, each column matches the run in i
 
 test('the default lookup: Pastry goes from node 46 to node 43, and the five overlays name two owners', async () => {
   const race = raceOf(await fieldOf(FIRST.nodes, FIRST.fail, NO_REST), FIRST)
-  const pastry = race.trips.find(({ name }) => name === 'pastry')
+  const pastry = race.runs.find(({ name }) => name === 'pastry')
   expect(legsAt(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
   expect(pastry).toMatchObject({ owner: 43, isRight: true, end: 3 })
-  expect(new Set(race.trips.map(({ owner }) => owner)).size).toBe(2)
+  expect(new Set(race.runs.map(({ owner }) => owner)).size).toBe(2)
   expect([0, race.end].map((step) => plain(sentenceAt(race, step)))).toMatchInlineSnapshot(`
     [
       "A distributed hash table (DHT) finds the node that stores a key. Node 8 looks up key 40 in five DHTs with the same 16 nodes.",
@@ -75,14 +77,14 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
 })
 
 test('without failures, no hop moves away from the key in Chord or CAN, and Kademlia queries α nodes at once', async () => {
-  for (const { trips } of await races(64, 0, 30)) {
-    for (const trip of trips.slice(0, 2)) {
+  for (const { runs } of await races(64, 0, 30)) {
+    for (const trip of runs.slice(0, 2)) {
       const distances = Array.from({ length: trip.end }, (_, step) => READINGS[trip.name].distance(trip, step))
       expect(distances).toEqual(distances.toSorted((a, b) => b - a))
-      expect([distances.at(-1), trip.legs.length]).toEqual([0, trip.hops])
+      expect([distances.at(-1), trip.queries.length]).toEqual([0, trip.hops])
     }
-    expect(legsAt(trips[4], 1)).toHaveLength(3)
-    expect(trips[4].end).toBeGreaterThan(trips[4].hops)
+    expect(legsAt(runs[4], 1)).toHaveLength(3)
+    expect(runs[4].end).toBeGreaterThan(runs[4].hops)
   }
 })
 
@@ -90,11 +92,11 @@ test.each([16, 256])(
   'when half of %d nodes fail, every hop is drawn at its step and comes from a table row that contains it',
   async (nodes) => {
     const sketchers = [ringSketch, zonesSketch, prefixSketch, prefixSketch, treeSketch]
-    for (const { trips } of await races(nodes, 50, 5))
-      for (const [i, trip] of trips.entries())
-        for (const leg of trip.legs) {
+    for (const { runs } of await races(nodes, 50, 5))
+      for (const [i, trip] of runs.entries())
+        for (const leg of trip.queries) {
           const sketch = sketchers[i](trip, leg.step, { width: 164, height: 200 }, nodes === 16)
-          if (!leg.isSilent) expect(sketch.arrows.map((arrow) => arrow.leg)).toContain(leg)
+          if (!leg.isUnanswered) expect(sketch.arrows.map((arrow) => arrow.leg)).toContain(leg)
           if (sketchers[i] === prefixSketch) expect(choiceOf(trip, leg).cells).toContain(leg.to)
           expect(JSON.stringify(sketch)).not.toMatch(/NaN|null/)
         }

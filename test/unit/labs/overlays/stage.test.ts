@@ -22,8 +22,8 @@ const builtIn = (name) => publicScenario(`overlays-${name}`)
 const pictureAt = (name, step) => pictureOf(recorded(overlays, builtIn(name)).frame(step))
 
 function rowsAt(name, step) {
-  const { quest, rules } = pictureAt(name, step)
-  return progressOf(quest, rules).rows
+  const { request, rules } = pictureAt(name, step)
+  return progressOf(request, rules).rows
 }
 
 const textsAt = (name, step) => rowsAt(name, step).map((row) => row.join(' ').trim())
@@ -33,7 +33,7 @@ const textsAt = (name, step) => rowsAt(name, step).map((row) => row.join(' ').tr
  * the next node.
  */
 function hopsAt(name, step) {
-  const { stations, errand } = pictureAt(name, step).quest
+  const { hops: stations, errand } = pictureAt(name, step).request
   return rowsAt(name, step).map(([node, digits, , next], i) => [
     node,
     digits,
@@ -143,7 +143,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
         expect(renderToStaticMarkup(ground) + messages.map(({ curve }) => wayPath(curve)).join()).not.toMatch(
           /NaN|Infinity|(width|height)="-/,
         )
-        expect(pointedAt(plan, plan.marks.get(picture.subject).at)).toBe(picture.subject)
+        expect(pointedAt(plan, plan.marks.get(picture.focusedNode).at)).toBe(picture.focusedNode)
       }
     },
   )

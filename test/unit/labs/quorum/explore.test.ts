@@ -97,8 +97,8 @@ describe('the URL state of the page', () => {
   })
 
   test('is validated: invalid values are reported, and the other values are used', () => {
-    const { choice, faults } = readChoice('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
-    expect(choice).toEqual({ ...START, n: 5 })
+    const { settings, faults } = readChoice('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
+    expect(settings).toEqual({ ...START, n: 5 })
     expect(faults).toHaveLength(6)
     expect(faults).toMatchInlineSnapshot(`
       [
@@ -111,10 +111,10 @@ describe('the URL state of the page', () => {
       ]
     `)
     for (const rest of ['n=', 'n=101', 'n=1e3', 'n=2.5', 'w=0', 'p=NaN', '%%%', '/'.repeat(5)]) {
-      expect(readChoice(rest).choice, rest).toEqual(START)
+      expect(readChoice(rest).settings, rest).toEqual(START)
       expect(readChoice(rest).faults, rest).toHaveLength(1)
     }
-    expect(readChoice('n=1').choice).toMatchObject({ n: 1, w: 1, r: 1 })
+    expect(readChoice('n=1').settings).toMatchObject({ n: 1, w: 1, r: 1 })
   })
 
   test('reducing N also reduces W, R and the number of lost replicas', () => {

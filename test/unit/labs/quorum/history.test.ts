@@ -63,7 +63,7 @@ describe('the verdict at a step', () => {
 
   test('an operation’s steps are numbered like the counter, which skips background events', () => {
     const { operations } = at(recordedName('quorum-new-then-old'))
-    const everySecondStep = { placeOf: (step) => step / 2, stopAt: (number) => 2 * number }
+    const everySecondStep = { timelinePositionOf: (step) => step / 2, stopAt: (number) => 2 * number }
     expect(
       intervalText(operations[1], 'ok', everySecondStep)
         .match(/[\d.]+/g)
@@ -105,7 +105,7 @@ describe('the history diagram', () => {
   test('a pending operation ends at the cursor, and pending and future operations show no result', () => {
     const recording = recordedName('quorum-new-then-old')
     const { marks, operations } = at(recording, 8)
-    expect(marks.operations.map(({ standing }) => standing)).toEqual(['pending', 'pending', 'future'])
+    expect(marks.operations.map(({ status }) => status)).toEqual(['pending', 'pending', 'future'])
     expect(marks.operations.map(({ label }) => label)).toEqual(operations.map(({ asked }) => asked))
     expect(marks.operations.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
@@ -130,7 +130,7 @@ describe('the history diagram', () => {
     const refuse = (node: string) => ({ do: 'refuse', node, count: 1 })
     const recording = recordedQuorum(quorumScenario([refuse('N1'), refuse('N3'), put('a'), get(['N4', 'N1'])]))
     const { marks, verdict } = at(recording)
-    expect(marks.operations.map(({ standing }) => standing)).toEqual(['unknown', 'ok'])
+    expect(marks.operations.map(({ status }) => status)).toEqual(['unknown', 'ok'])
     expect(marks.operations.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
         "put a failed",

@@ -17,7 +17,7 @@ beforeAll(() => {
 afterAll(() => vi.unstubAllGlobals())
 
 const opened = () => useSession.getState().opened
-const recorded = () => vi.waitFor(() => expect(opened().recordingOn).toBe(false), { timeout: 60_000 })
+const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 const fact = (path: string) => valueAt(factsOf(opened().protocol, opened().frame), path.split('.'))
 
 async function openAtEnd(name: string) {

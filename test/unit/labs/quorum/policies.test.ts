@@ -38,7 +38,7 @@ describe('versions and repair', () => {
       const repair = recording.messages.find(({ message }) => message.kind === 'repair')
       const capsule = marks.flatMap(({ messages }) => messages).find(({ id }) => id === repair.id)
       const way = marks
-        .flatMap(({ ways }) => ways)
+        .flatMap(({ pastMessages }) => pastMessages)
         .find(({ repairs, reply, label }) => repairs && reply === 'acked' && label.length > 1)
       expect([capsule.label, way.label]).toMatchSnapshot()
     },
@@ -49,7 +49,7 @@ describe('versions and repair', () => {
     for (const name of ['quorum-siblings', 'quorum-cap-views', 'quorum-write-back', 'quorum-sloppy']) {
       const { recording, draw } = run(name)
       for (let cursor = 0; cursor <= recording.length; cursor++) {
-        const words = draw(cursor).ways.filter(({ label }) => label.length > 1)
+        const words = draw(cursor).pastMessages.filter(({ label }) => label.length > 1)
         for (const [i, a] of words.entries()) {
           for (const b of words.slice(i + 1)) {
             pairs++
@@ -107,19 +107,19 @@ describe('a network partition (CS162 and CAP)', () => {
   const healed = 1 + recording.steps.findIndex(({ kind }) => kind === 'heal')
 
   test('each side has its own part of the stage, with the partition line between them', () => {
-    const { cuts, replicas, boxes } = draw(cutFrom)
-    expect(cuts).toHaveLength(1)
-    expect([cuts[0].left, cuts[0].right]).toMatchInlineSnapshot(`
+    const { partitionLines, replicas, boxes } = draw(cutFrom)
+    expect(partitionLines).toHaveLength(1)
+    expect([partitionLines[0].left, partitionLines[0].right]).toMatchInlineSnapshot(`
       [
         "Side A",
         "Side B",
       ]
     `)
-    const x = cuts[0]?.labelAt.x as number
+    const x = partitionLines[0]?.labelAt.x as number
     const left = [...replicas, ...boxes].filter(({ at }) => at.x < x).map(({ name }) => name)
     expect(left.sort()).toEqual(['N1', 'N2', 'N3', 'alice'])
-    expect(draw(cutFrom - 1).cuts).toEqual([])
-    expect(draw(healed).cuts).toEqual([])
+    expect(draw(cutFrom - 1).partitionLines).toEqual([])
+    expect(draw(healed).partitionLines).toEqual([])
   })
 
   test('for units in stock, bob’s request is rejected; for video views, bob reads a stale count', () => {
@@ -134,10 +134,10 @@ describe('a network partition (CS162 and CAP)', () => {
   })
 
   test('lost messages end at the partition line', () => {
-    const { cuts, ways } = draw(healed - 1)
-    const lost = ways.filter(({ tone }) => tone === 'lost')
+    const { partitionLines, pastMessages } = draw(healed - 1)
+    const lost = pastMessages.filter(({ tone }) => tone === 'lost')
     expect(lost.length).toBeGreaterThan(0)
-    for (const { labelAt } of lost) expect(labelAt.x).toBeCloseTo(cuts[0]?.labelAt.x as number)
+    for (const { labelAt } of lost) expect(labelAt.x).toBeCloseTo(partitionLines[0]?.labelAt.x as number)
   })
 
   test('a node that the partition does not list is isolated', () => {
@@ -151,7 +151,7 @@ describe('a network partition (CS162 and CAP)', () => {
 
   test('a line drawn across the row partitions it, but a very short line or a line beside the row does not', () => {
     const { layout } = drawnOn(scenario, recording.frame(0))
-    const x = ((layout.places.get('N3')?.x ?? 0) + (layout.places.get('N4')?.x ?? 0)) / 2
+    const x = ((layout.positions.get('N3')?.x ?? 0) + (layout.positions.get('N4')?.x ?? 0)) / 2
     const down = groupsBeside({ x, y: 60 }, { x: x + 4, y: 380 }, layout, [])
     expect(down?.map((names) => names.filter((name) => name.startsWith('N')))).toEqual([
       ['N1', 'N2', 'N3'],

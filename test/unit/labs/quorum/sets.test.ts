@@ -5,12 +5,12 @@ import { outlineOf, runsOf } from '../../../../src/labs/quorum/drawing/setOutlin
 
 const names = ['a', 'b', 'c', 'd', 'e']
 const layout = layOut(
-  { replicas: names, order: names, others: [], top: [], bottom: [], noted: false, sides: [], isCut: false },
+  { replicas: names, order: names, others: [], top: [], bottom: [], hasNotes: false, sides: [], isPartitioned: false },
   1008,
   390,
   1,
 )
-const row = [...layout.places.values()]
+const row = [...layout.positions.values()]
 
 /** Returns the corners of an outline, which are the control points of its path. */
 function corners(path: string): [number, number][] {

@@ -55,8 +55,8 @@ describe('the put and the get in the figure', () => {
       { kind: 'read', members: 3, needed: 3 },
     ])
     expect(marks.overlaps).toHaveLength(1)
-    const lost = marks.ways.filter(({ tone }) => tone === 'lost')
-    const acked = marks.ways.filter(({ reply, label }) => reply === 'acked' && label.length > 1)
+    const lost = marks.pastMessages.filter(({ tone }) => tone === 'lost')
+    const acked = marks.pastMessages.filter(({ reply, label }) => reply === 'acked' && label.length > 1)
     expect([lost.length, acked.length]).toEqual([2, 3])
     expect(marks.messages.map(({ label, tone }) => [label, tone])).toEqual([['v2', 'next']])
     expect(marks.boxes.map(({ name, outcome }) => [name, outcome !== ''])).toEqual([
@@ -106,9 +106,9 @@ describe('the put and the get in the figure', () => {
     const marks = drawn(first.scenario, first.frame).marks
     expect(marks.replicas.filter(({ refuses }) => refuses).map(({ name }) => name)).toEqual(['N3'])
     const last = at('quorum-put-k14', 8)
-    const { ways } = drawn(last.scenario, last.frame).marks
-    expect(ways.map(({ reply }) => reply)).toEqual(['acked', 'refused', 'acked'])
-    expect(ways.map(({ label }) => label)).toMatchInlineSnapshot(`
+    const { pastMessages } = drawn(last.scenario, last.frame).marks
+    expect(pastMessages.map(({ reply }) => reply)).toEqual(['acked', 'refused', 'acked'])
+    expect(pastMessages.map(({ label }) => label)).toMatchInlineSnapshot(`
       [
         "✓ acked",
         "✕ refused",
@@ -122,7 +122,7 @@ describe('the put and the get in the figure', () => {
     const recording = recordedQuorum(own)
     const before = recording.steps.findIndex(({ time_us }) => time_us >= 100_000)
     const labeled = (cursor: number) =>
-      drawn(own, recording.frame(cursor)).marks.ways.filter(({ label }) => label !== '')
+      drawn(own, recording.frame(cursor)).marks.pastMessages.filter(({ label }) => label !== '')
     expect(labeled(before).map(({ reply }) => reply)).toContain('acked')
     expect(new Set(labeled(recording.length).map(({ label }) => label))).toEqual(new Set(['V14']))
   })
@@ -201,7 +201,7 @@ describe('layout', () => {
               expect(place.y).toBeGreaterThan(0)
               expect(place.y).toBeLessThan(height)
             }
-            expect(layout.places.size).toBe(marks.replicas.length)
+            expect(layout.positions.size).toBe(marks.replicas.length)
           }
         }
       },
@@ -255,7 +255,7 @@ describe('layout', () => {
               const isClear = Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
               expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)
             }
-            for (const way of marks.ways.filter((one) => one.label.length > 1)) {
+            for (const way of marks.pastMessages.filter((one) => one.label.length > 1)) {
               const wide = way.label.length * 8.2
               const start = way.labelAt.x + (way.tone === 'lost' ? 13 : -wide / 2)
               const isBeside = start > labelAt.x + right || start + wide < labelAt.x + left
@@ -272,8 +272,8 @@ describe('layout', () => {
     const scenario = publicScenario(name)
     const recording = recordedQuorum(scenario)
     const places = Array.from({ length: recording.length + 1 }, (_, cursor) => {
-      const { places, boxes, radius } = drawn(scenario, recording.frame(cursor)).layout
-      return JSON.stringify([...places, ...boxes, radius])
+      const { positions, boxes, radius } = drawn(scenario, recording.frame(cursor)).layout
+      return JSON.stringify([...positions, ...boxes, radius])
     })
     expect(new Set(places).size).toBe(1)
   })
@@ -299,12 +299,12 @@ describe('layout', () => {
         others: [],
         top: ['writer'],
         bottom: ['reader'],
-        noted: false,
+        hasNotes: false,
         sides: [],
-        isCut: false,
+        isPartitioned: false,
       }
-      const { places, boxes, radius, below } = layOut(cast, width, height, 1)
-      const rows = [...new Set([...places.values()].map(({ y }) => y))]
+      const { positions, boxes, radius, below } = layOut(cast, width, height, 1)
+      const rows = [...new Set([...positions.values()].map(({ y }) => y))]
       const edges = (name: string) => {
         const { at, height: high } = boxes.get(name) as { at: { y: number }; height: number }
         return { top: at.y - high / 2, bottom: at.y + high / 2 }

@@ -59,7 +59,7 @@ describe('a stale get', () => {
 
   test('replicas that were updated later are not marked as missed: at step 29, N3 (which replied v1) and N4 hold v2', () => {
     const { marks } = at(scenario, 29)
-    expect(marks.replicas.map(({ name, standing, age, missed }) => [name, standing ?? age, missed])).toEqual([
+    expect(marks.replicas.map(({ name, readStatus, age, missed }) => [name, readStatus ?? age, missed])).toEqual([
       ['N1', 'old', false],
       ['N2', 'answeredLate', true],
       ['N3', 'updatedSince', false],

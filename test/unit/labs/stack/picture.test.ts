@@ -23,14 +23,14 @@ beforeAll(() => {
 
 const tasksIn = (text: string) => text.match(/\b[mr]\d+/g)
 const at = (step: number) =>
-  pictureOf(recording.frame(step), scenario.config, step < outage.died.index ? undefined : outage)
+  pictureOf(recording.frame(step), scenario.config, step < outage.crashStep.index ? undefined : outage)
 const marked = (mark: string) => at(recording.milestones.find(({ id }) => id === mark).step)
 
 test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
   const costs = costsOf(at(recording.length))
-  for (const { layer, noticed } of costs)
-    expect([-1, 0].map((by) => countsOn(recording.frame(noticed.index + by), layer, 'w3'))).toEqual([true, false])
-  expect(costs.toSorted((a, b) => a.blind_s - b.blind_s).map(({ layer }) => layer)).toEqual([
+  for (const { layer, detectionStep } of costs)
+    expect([-1, 0].map((by) => countsOn(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual([true, false])
+  expect(costs.toSorted((a, b) => a.undetected_s - b.undetected_s).map(({ layer }) => layer)).toEqual([
     'chord',
     'quorum',
     'mesos',
@@ -38,13 +38,13 @@ test('each layer detects the crash in the step in which it stops relying on the 
     'hdfs',
   ])
   const [job, , hdfs] = costs
-  expect([job.lost, job.mended].map(tasksIn)).toEqual([
+  expect([job.lost, job.repair].map(tasksIn)).toEqual([
     ['m0', 'm1'],
     ['m0', 'm1'],
   ])
-  expect(job.noticed.input.kind).toBe('lost')
-  expect([hdfs.lost, hdfs.mended].map(numbersIn)).toEqual([[3, 12], [3]])
-  expect([job.lost, job.mended, job.why, hdfs.lost, hdfs.mended]).toMatchInlineSnapshot(`
+  expect(job.detectionStep.input.kind).toBe('lost')
+  expect([hdfs.lost, hdfs.repair].map(numbersIn)).toEqual([[3, 12], [3]])
+  expect([job.lost, job.repair, job.why, hdfs.lost, hdfs.repair]).toMatchInlineSnapshot(`
     [
       "m0, m1",
       "restarted m0, m1",
@@ -67,8 +67,8 @@ test('the table reveals no event in advance, and later work does not change the 
       "not yet",
     ]
   `)
-  expect(costsOf(marked('mapsDone()'))[1].whole).toMatch(/^\d\.\d s$/)
-  expect(costsOf(marked('jobDone()'))[1].whole).toBe(costsOf(marked('mapsDone()'))[1].whole)
+  expect(costsOf(marked('mapsDone()'))[1].recoveryTime).toMatch(/^\d\.\d s$/)
+  expect(costsOf(marked('jobDone()'))[1].recoveryTime).toBe(costsOf(marked('mapsDone()'))[1].recoveryTime)
 })
 
 test('HDFS never detects a crash if the machine recovers quickly', () => {
@@ -100,14 +100,14 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
     ],
   })
   const [first, second] = outagesOf(twice).map((one) =>
-    costsOf(pictureOf(twice.frame(twice.length), scenario.config, one)).map(({ mended }) => mended),
+    costsOf(pictureOf(twice.frame(twice.length), scenario.config, one)).map(({ repair }) => repair),
   )
   expect([tasksIn(first[0]), first[2]]).toEqual([['m0', 'm1'], undefined])
   expect([second[0], second[2]]).toEqual([undefined, expect.stringMatching(/\d/)])
 })
 
 test('a task is traced down to its block, and a get to its result', () => {
-  expect(marked('rerunTask(m0)').chain).toEqual({ task: 'm0', machine: 'w1', block: 'blk_1' })
+  expect(marked('rerunTask(m0)').currentTask).toEqual({ task: 'm0', machine: 'w1', block: 'blk_1' })
   const [answer] = standings(marked('getOk(4)')).quorum
   expect(answer).toMatch(/rose\D+4/)
   expect(answer).toMatchInlineSnapshot(`"get("rose") → 4"`)

@@ -51,7 +51,7 @@ function whole(name: string): Opened {
     branch: 0,
     listing: [],
     recording,
-    recordingOn: false,
+    isRecording: false,
   }
   while (!recording.complete) {
     recorder.advance(37)
@@ -155,7 +155,7 @@ test('a node that receives a word is shown among the replicas of that word', { t
 
 test('a link keeps the layer at the start, at an event and in a branch', () => {
   const run = whole('stack-machine-dies')
-  const tree = run.tree.grow({ parent: 0, action: { do: 'crash', node: 'w1', at_step: 90 } })
+  const tree = run.tree.addBranch({ parent: 0, action: { do: 'crash', node: 'w1', at_step: 90 } })
   for (const place of [at(run, 0), run, { ...run, tree, branch: 1 }]) {
     const { cursor, branch } = place
     expect(parseLink(formatLink(place, 'hdfs') ?? '')).toMatchObject({

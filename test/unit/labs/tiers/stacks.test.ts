@@ -27,7 +27,7 @@ test('every part has a box, depends only on parts of its own stack, and links to
   for (const part of PARTS) {
     expect(cellsOf(part).wide, part.id).toBeGreaterThan(0)
     for (const id of part.needs?.flat() ?? []) expect(partOf(id)?.stack, id).toBe(part.stack)
-    if (part.way) expect(existsSync(`public/scenarios/${part.way.path.split('/')[1]}.json`), part.id).toBe(true)
+    if (part.labLink) expect(existsSync(`public/scenarios/${part.labLink.path.split('/')[1]}.json`), part.id).toBe(true)
   }
 })
 

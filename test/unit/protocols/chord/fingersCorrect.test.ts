@@ -84,7 +84,7 @@ describe('FingersCorrect', () => {
     // The check of a table begins with the node's successor.
     live.after = (id) => {
       checked.push(id)
-      return live.from(id + 1)
+      return live.atOrAfter(id + 1)
     }
     kernel.execute({ do: 'crash', node: 0 })
     live.delete(0)
@@ -99,7 +99,7 @@ describe('FingersCorrect', () => {
   })
 
   test('is the only property for which the model checker runs fix_fingers', () => {
-    const verbs = (property: string) => chord.exploring(afterJoin(1), property).may.map((action) => action.do)
+    const verbs = (property: string) => chord.modelCheckSpec(afterJoin(1), property).may.map((action) => action.do)
     expect(verbs('FingersCorrect')).toEqual(['stabilize', 'fixFingers'])
     expect(verbs('Ideal')).toEqual(['stabilize'])
   })

@@ -61,9 +61,9 @@ describe('an iterative lookup in which one node suggests several dead nodes (Sto
         const config = { nodes, successors: 6, mode: 'iterative', routing: routing as 'finger' } as const
         const kernel = await populated(config, seed)
         const ring = new Ring(kernel, seed)
-        await ring.crashSome(32, async () => {})
+        await ring.crashRandomNodes(32, async () => {})
         for (let i = 0; i < 8; i++) {
-          ring.ask(ring.someone(), ring.identifier())
+          ring.startLookup(ring.randomNode(), ring.randomIdentifier())
           // Allow a request, a reply, an acknowledgment and a timeout, twice for each node in the ring.
           for (let steps = 0; steps < 8 * 64 && !kernel.settled; steps++) kernel.step()
           expect([seed, i, kernel.settled]).toEqual([seed, i, true])

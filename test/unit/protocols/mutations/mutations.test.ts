@@ -25,7 +25,7 @@ describe.each(Object.keys(formats))('mutations of %s', (lab) => {
   const cases = CASES.filter(({ scenario }) => scenario.lab === lab)
 
   test('every line that can be disabled or replaced has a case', () => {
-    const offered = (formats[lab].bends ?? []).flatMap(({ line, canGo, instead = {} }) => [
+    const offered = (formats[lab].mutations ?? []).flatMap(({ line, canDisable: canGo, instead = {} }) => [
       ...(canGo ? [line] : []),
       ...Object.keys(instead).map((form) => `${line}=${form}`),
     ])

@@ -19,8 +19,10 @@ const latencyOf = (scenario) => resultOf(scenario).operations.at(-1).latency_ms
 const delays = (mutation: string, config, actions): MutationCase => ({
   mutation,
   scenario: tiersScenario(config, actions),
-  observe: (scenario) => ({ isLater: latencyOf(scenario) > latencyOf({ ...scenario, without: [] }) + 20 }),
-  mutated: { isLater: true },
+  observe: (scenario) => ({
+    isTimerAddedAfterRelease: latencyOf(scenario) > latencyOf({ ...scenario, without: [] }) + 20,
+  }),
+  mutated: { isTimerAddedAfterRelease: true },
 })
 
 export const tierCases: readonly MutationCase[] = [

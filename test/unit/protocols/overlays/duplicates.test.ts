@@ -72,7 +72,7 @@ test.each([0.3, 1])('a CAN lookup of 32 hops takes at most 4 steps per hop at du
 test('the figure does not show a node that discards a duplicate as the end of the path', () => {
   const { recording, discarded } = record(configOf('pastry'), SCRIPTS.lookup, { duplication: 1 })
   const { index, node } = discarded.find(({ input }) => input.kind === 'route')
-  expect(pictureOf(recording.frame(index)).quest.stations.at(-1)).toMatchObject({
+  expect(pictureOf(recording.frame(index)).request.hops.at(-1)).toMatchObject({
     id: 36,
     passed: { to: node },
   })

@@ -208,7 +208,9 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
       ...start.state(id),
       ...(id === 40 && { buckets: start.state(id).buckets.with(0, [1]) }),
     })
-    expect(overlays.suite.judge({ addresses: start.addresses, status: () => 'up', state }, 'BucketsInRange')).toEqual({
+    expect(
+      overlays.suite.checkProperty({ addresses: start.addresses, status: () => 'up', state }, 'BucketsInRange'),
+    ).toEqual({
       holds: false,
       where: [40],
     })

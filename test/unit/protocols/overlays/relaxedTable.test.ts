@@ -66,5 +66,5 @@ test('the figure counts every contact of a bucket that has grown beyond k', () =
   const box = { x: 0, y: 0, width: 900, height: 500 }
   const { bands, marks } = kademliaPlan(pictureOf(recording.frame(recording.length), 1), box, kademliaColumns(box))
   expect(bands).toMatchObject([{ bucket: 5, known: 4, live: 4 }])
-  expect([...marks.values()].filter(({ isStranger }) => isStranger)).toEqual([])
+  expect([...marks.values()].filter(({ isUnknown }) => isUnknown)).toEqual([])
 })

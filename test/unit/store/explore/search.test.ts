@@ -10,7 +10,7 @@ import { publicScenario, read } from '../../../support/scenarios.ts'
 /** Runs the model checker as the page does. */
 function found(scenario, property, { step = 0, bounds = {} } = {}) {
   const search = new Search(protocolOf(scenario.lab), { scenario, step, property, bounds })
-  return search.goOn(Number.POSITIVE_INFINITY)
+  return search.runFor(Number.POSITIVE_INFINITY)
 }
 
 const join50 = publicScenario('chord-join-50')
@@ -49,7 +49,7 @@ describe('a counterexample', () => {
     const { way } = found(scenario, property, { step })
     const protocol = protocolOf(scenario.lab)
     const recorder = BranchTree.of(protocol, scenario)
-      .grow({ parent: 0, ...way.origin })
+      .addBranch({ parent: 0, ...way.origin })
       .recorder(1)
     const end = way.steps.at(-1).step
     while (recorder.recording.length < end) recorder.advance(1)
@@ -76,9 +76,9 @@ test('a search that reached its bounds continues with the states that it has alr
 }, () => {
   const asked = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states: 4000 } }
   const search = new Search(protocolOf('quorum'), asked)
-  expect(search.goOn(Number.POSITIVE_INFINITY).outcome).toBe('bounded')
-  search.widen()
-  expect(search.goOn(Number.POSITIVE_INFINITY)).toMatchObject({
+  expect(search.runFor(Number.POSITIVE_INFINITY).outcome).toBe('bounded')
+  search.raiseBounds()
+  expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({
     ...found(newThenOld, 'Linearizable'),
     bounds: { values: { states: 16_000 } },
   })

@@ -18,6 +18,6 @@ test('the label of a line that ends early does not cover the other lines', () =>
     placed.map(({ curve }) => curve),
     room,
     0,
-  ).at(placed, { left: 0, right: 500, top: 0, bottom: 400 })
-  expect(labels.map(({ markX }) => markX > 500)).toEqual([true, true, true])
+  ).place(placed, { left: 0, right: 500, top: 0, bottom: 400 })
+  expect(labels.map(({ markerX }) => markerX > 500)).toEqual([true, true, true])
 })

@@ -27,7 +27,7 @@ export interface CardParts {
   /** Whether the word "datanode" fits above the name. */
   readonly hasRole: boolean
   /** The font size of the name. */
-  readonly letter: number
+  readonly fontSize: number
   /** Whether the card is so small that only the name and a block count fit. */
   readonly isTiny: boolean
   /** The position of the disk usage label, below the name. */
@@ -35,7 +35,7 @@ export interface CardParts {
   readonly disk: Box
   readonly daemons: Daemons | undefined
   /** The y coordinate of the heartbeat line. Undefined if the line is hidden or does not fit. */
-  readonly beatY: number | undefined
+  readonly heartbeatY: number | undefined
 }
 
 /** The width of the label "Linux file system", before zoom. */
@@ -79,12 +79,12 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
   return {
     id,
     hasRole,
-    letter,
+    fontSize: letter,
     isTiny,
     fill: hasFill ? { x: id.x + width / 2, y: id.y + height + 6 * zoom } : undefined,
     disk,
     daemons,
-    beatY: hasBeats ? card.y + card.height - 13 * zoom : undefined,
+    heartbeatY: hasBeats ? card.y + card.height - 13 * zoom : undefined,
   }
 }
 

@@ -20,39 +20,39 @@ export interface ClientLine {
  * Returns the lines that describe the latest file system request and the data that a read returned, truncated to fit
  * the card.
  */
-export function clientLines({ client, letters, zoom }: HdfsLayout, use: Use | undefined): ClientLine[] {
+export function clientLines({ client, fontSizes, zoom }: HdfsLayout, use: Use | undefined): ClientLine[] {
   const isLine = client.height < 30
   const inset = (client.width < 150 * zoom || isLine ? 9 : 14) * zoom
   const x = client.x + inset
   const width = client.width - 2 * inset
   const who = use === undefined || use.user === CLIENT ? '' : `${use.user} `
   const words = use === undefined ? 'no request yet' : `${who}${use.words}`
-  const title = { text: CLIENT, look: 'title', x, size: isLine ? letters.text : letters.title } as const
+  const title = { text: CLIENT, look: 'title', x, size: isLine ? fontSizes.text : fontSizes.title } as const
   if (isLine) {
-    const y = client.y + client.height / 2 + letters.text * 0.36
-    const [wordsX, textX] = [x + textWidth(CLIENT, letters.text) + 8, textWidth(words, letters.text) + 8]
-    const left = Math.floor((width - (wordsX - x) - textX) / (letters.small * 0.6))
+    const y = client.y + client.height / 2 + fontSizes.text * 0.36
+    const [wordsX, textX] = [x + textWidth(CLIENT, fontSizes.text) + 8, textWidth(words, fontSizes.text) + 8]
+    const left = Math.floor((width - (wordsX - x) - textX) / (fontSizes.small * 0.6))
     const text = use?.text?.replaceAll('\n', ' ').slice(0, Math.max(0, left)) ?? ''
     return [
       { ...title, y },
-      { text: words, look: 'plain', x: wordsX, y, size: letters.text },
-      { text, look: 'data', x: wordsX + textX, y, size: letters.small },
+      { text: words, look: 'plain', x: wordsX, y, size: fontSizes.text },
+      { text, look: 'data', x: wordsX + textX, y, size: fontSizes.small },
     ]
   }
-  const lead = letters.text * 1.28
+  const lead = fontSizes.text * 1.28
   const top = client.y + title.size + (client.height < 120 * zoom ? 4 : 8) * zoom
   const most = Math.floor((client.y + client.height - top - 5 * zoom) / lead)
-  const first = wrapText(words, width, letters.text * 0.52, Math.max(1, most))
+  const first = wrapText(words, width, fontSizes.text * 0.52, Math.max(1, most))
   const data =
     use?.text === undefined
       ? []
-      : wrapText(use.text.replaceAll(PADDING, ''), width, letters.small * 0.6, Math.max(1, most - first.length))
-  const detail = use === undefined ? [] : wrapText(use.detail, width, letters.small * 0.52)
+      : wrapText(use.text.replaceAll(PADDING, ''), width, fontSizes.small * 0.6, Math.max(1, most - first.length))
+  const detail = use === undefined ? [] : wrapText(use.detail, width, fontSizes.small * 0.52)
   const hasDetail = first.length + data.length + detail.length <= most
   const lines = [
-    ...first.map((text) => ({ text, look: use === undefined ? 'plain' : 'ink', size: letters.text }) as const),
-    ...(hasDetail ? detail : []).map((text) => ({ text, look: 'plain', size: letters.small }) as const),
-    ...data.map((text) => ({ text, look: 'data', size: letters.small }) as const),
+    ...first.map((text) => ({ text, look: use === undefined ? 'plain' : 'ink', size: fontSizes.text }) as const),
+    ...(hasDetail ? detail : []).map((text) => ({ text, look: 'plain', size: fontSizes.small }) as const),
+    ...data.map((text) => ({ text, look: 'data', size: fontSizes.small }) as const),
   ]
   return [
     { ...title, y: top },

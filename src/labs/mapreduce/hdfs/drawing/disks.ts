@@ -13,8 +13,8 @@ export interface SheetMark extends Box, DiskBlock {
 
 /** A datanode's card with the blocks on its disk. */
 export interface DatanodeMark extends CardPlace, CardParts {
-  readonly picture: DatanodePicture
-  readonly sheets: readonly SheetMark[]
+  readonly viewModel: DatanodePicture
+  readonly blockShapes: readonly SheetMark[]
   /** The empty slots beside the blocks. They are drawn only if there are few enough to count. */
   readonly free: readonly Box[]
   /** The number of blocks. Set only if there are too many to draw. */
@@ -47,8 +47,8 @@ export function placeDatanodes(
   layers: Layers,
   seating?: Seating,
 ): DatanodeMark[] {
-  const placesOn = ({ blocks, room }: DatanodePicture) =>
-    blocks.length + (room === undefined || room > MOST_FREE ? 0 : room)
+  const placesOn = ({ blocks, freeBlocks }: DatanodePicture) =>
+    blocks.length + (freeBlocks === undefined || freeBlocks > MOST_FREE ? 0 : freeBlocks)
   const seated = [...(seating?.disks.values() ?? [])].flatMap((seats) => [...seats])
   const most = Math.max(1, ...datanodes.map(placesOn), ...seated.map(([, seat]) => seat + 1))
   const [first] = cards
@@ -71,8 +71,8 @@ export function placeDatanodes(
     const card = cards[i] as CardPlace
     const parts = cardParts(card, longest, zoom, layers)
     const { blocks } = picture
-    const mark = { ...card, ...parts, picture }
-    if (grid === undefined) return { ...mark, sheets: [], free: [], count: blocks.length }
+    const mark = { ...card, ...parts, viewModel: picture }
+    if (grid === undefined) return { ...mark, blockShapes: [], free: [], count: blocks.length }
     const { columns, width, height, gap, label } = grid
     const lines = Math.ceil(most / columns)
     const top = parts.disk.y + (parts.disk.height - (lines * (height + gap) - gap) * zoom) / 2
@@ -87,7 +87,7 @@ export function placeDatanodes(
     const empty = Array.from({ length: most }, (_, k) => k).filter((k) => !seats.includes(k))
     return {
       ...mark,
-      sheets: blocks.map((block, k) => ({
+      blockShapes: blocks.map((block, k) => ({
         ...block,
         ...placeOf(seats[k] as number),
         label: label(block.id),

@@ -18,7 +18,7 @@ export interface QueueRow {
 
 /** Everything that the HDFS figure draws for one frame. */
 export interface HdfsDrawing {
-  readonly picture: HdfsPicture
+  readonly viewModel: HdfsPicture
   readonly layout: HdfsLayout
   readonly layers: Layers
   /** The highlighted block: the block that the user selected, or else the block in the current event. */
@@ -44,21 +44,24 @@ export function drawHdfs(
     seating,
   )
   return {
-    picture,
+    viewModel: picture,
     layout,
     layers,
     block,
-    map: (seating && seatFiles(layout, picture, seating)) ?? placeFiles(layout, picture.files, picture.wanted),
+    map: (seating && seatFiles(layout, picture, seating)) ?? placeFiles(layout, picture.files, picture.targetReplicas),
     queue: placeQueue(picture.lacking, layout),
     datanodes,
     messages: capsulesOf(frame, layout, datanodes, layers),
   }
 }
 
-function placeQueue(lacking: readonly Lacking[], { queue, letters, zoom, isLow }: HdfsLayout): HdfsDrawing['queue'] {
-  const rowHeight = isLow ? letters.text + 6 * zoom : 31 * zoom
-  const top = queue.y + letters.text + (isLow ? 9 : 22) * zoom
-  const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isLow ? 0 : 4 * zoom)) / rowHeight))
+function placeQueue(
+  lacking: readonly Lacking[],
+  { queue, fontSizes, zoom, isShort }: HdfsLayout,
+): HdfsDrawing['queue'] {
+  const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
+  const top = queue.y + fontSizes.text + (isShort ? 9 : 22) * zoom
+  const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))
   return {
     rows: lacking.slice(0, fits).map((lack, i) => ({ lack, y: top + i * rowHeight })),
     rowHeight,

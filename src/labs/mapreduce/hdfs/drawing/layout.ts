@@ -26,8 +26,8 @@ export interface HdfsLayout {
   readonly size: Size
   readonly zoom: number
   /** Whether the stage is short and needs tighter spacing. */
-  readonly isLow: boolean
-  readonly letters: { readonly title: number; readonly text: number; readonly small: number }
+  readonly isShort: boolean
+  readonly fontSizes: { readonly title: number; readonly text: number; readonly small: number }
   readonly client: Box
   readonly namenode: Box
   /** The two areas of the namenode's box: the block locations and the re-replication queue. */
@@ -66,8 +66,8 @@ export function layOut(
   return {
     size,
     zoom,
-    isLow,
-    letters: { title: isLow ? text : 17 * zoom, text, small: Math.max(13, 13 * zoom) },
+    isShort: isLow,
+    fontSizes: { title: isLow ? text : 17 * zoom, text, small: Math.max(13, 13 * zoom) },
     client,
     namenode,
     ...partsOf(namenode, zoom),

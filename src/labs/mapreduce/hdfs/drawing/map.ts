@@ -15,15 +15,15 @@ export interface CopyMark extends Box, CopyPlace {
 export interface MapBlock extends Box {
   readonly block: BlockPicture
   readonly label: string | undefined
-  readonly copies: readonly CopyMark[]
+  readonly replicas: readonly CopyMark[]
 }
 
 export interface MapFile extends Point {
   readonly file: FilePicture
   readonly name: string
   /** A caption such as "3 replicas" or "leased to w1", or the number of blocks if they are not drawn. */
-  readonly words: string
-  readonly wordsX: number
+  readonly caption: string
+  readonly captionX: number
   readonly blocks: readonly MapBlock[]
 }
 
@@ -42,17 +42,17 @@ export const insetOf = ({ map, zoom }: HdfsLayout) => (map.width < 320 * zoom ? 
  * block counts only.
  */
 export function placeFiles(layout: HdfsLayout, files: readonly FilePicture[], wanted: number): NamenodeMap {
-  const { map, zoom, letters } = layout
+  const { map, zoom, fontSizes } = layout
   const inset = insetOf(layout)
-  const head = letters.title * 1.25 + (layout.isLow ? 7 : 12) * zoom
+  const head = fontSizes.title * 1.25 + (layout.isShort ? 7 : 12) * zoom
   const area = {
     x: map.x + inset,
     y: map.y + head,
     width: map.width - 2 * inset,
-    height: map.height - head - (layout.isLow ? 2 : 6) * zoom,
+    height: map.height - head - (layout.isShort ? 2 : 6) * zoom,
   }
   // A surplus replica goes into the same row as the others if a second row does not fit.
-  const most = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ places }) => places.length)))
+  const most = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
   return (
     withCopies(area, files, wanted, Math.min(wanted, 3), layout) ??
     withCopies(area, files, wanted, most, layout) ??
@@ -65,14 +65,14 @@ export function placeFiles(layout: HdfsLayout, files: readonly FilePicture[], wa
 /** Lays out the current files in slots that stay fixed for the whole run. Returns undefined if a block has no slot. */
 export function seatFiles(
   layout: HdfsLayout,
-  { files, wanted }: HdfsPicture,
+  { files, targetReplicas }: HdfsPicture,
   seating: Seating,
 ): NamenodeMap | undefined {
   const openFile = (name: string) => files.find((file) => file.name === name && file.isOpen)
   const whole = placeFiles(
     layout,
     seating.files.map((file) => ({ ...file, ...openFile(file.name), blocks: file.blocks })),
-    wanted,
+    targetReplicas,
   )
   const marks: MapFile[] = []
   for (const file of files) {
@@ -80,11 +80,11 @@ export function seatFiles(
     const blocks = file.blocks.flatMap((block) => {
       const seat = mark?.blocks.find((one) => one.block.id === block.id)
       if (seat === undefined) return []
-      const copies = seat.copies.flatMap((box, k) => {
-        const place = block.places[k]
+      const copies = seat.replicas.flatMap((box, k) => {
+        const place = block.locations[k]
         return place === undefined ? [] : { ...box, ...place, label: place.datanode }
       })
-      return { ...seat, block, copies }
+      return { ...seat, block, replicas: copies }
     })
     if (mark === undefined || blocks.length < file.blocks.length) return undefined
     marks.push({ ...mark, file, blocks })
@@ -98,31 +98,33 @@ function withCopies(
   files: readonly FilePicture[],
   wanted: number,
   inRow: number,
-  { letters, zoom }: HdfsLayout,
+  { fontSizes, zoom }: HdfsLayout,
 ): NamenodeMap | undefined {
-  const names = files.flatMap(({ blocks }) => blocks.flatMap(({ places }) => places.map((place) => place.datanode)))
+  const names = files.flatMap(({ blocks }) =>
+    blocks.flatMap(({ locations }) => locations.map((place) => place.datanode)),
+  )
   const usual = Math.min(wanted, 3)
   // A row with more replicas than normal uses less padding, and reserves no width for the file's caption.
   const isTight = inRow > usual
   const padding = (isTight ? 4 : 9) * zoom
-  const chip = padding + Math.max(19 * zoom, ...names.map((name) => textWidth(name, letters.small)))
+  const chip = padding + Math.max(19 * zoom, ...names.map((name) => textWidth(name, fontSizes.small)))
   const chipHeight = 21 * zoom
   const perRow = Math.max(1, inRow)
   const sheet = { width: 56 * zoom, height: 28 * zoom }
   const widthOf = (blocks: readonly BlockPicture[]) =>
-    blocks.reduce((sum, { places }) => {
-      const chips = Math.min(perRow, Math.max(usual, places.length))
+    blocks.reduce((sum, { locations }) => {
+      const chips = Math.min(perRow, Math.max(usual, locations.length))
       return sum + Math.max(sheet.width, chips * (chip + 3 * zoom) - 3 * zoom) + 14 * zoom
     }, 0)
-  const title = letters.text + 8 * zoom
-  const most = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ places }) => places.length)))
+  const title = fontSizes.text + 8 * zoom
+  const most = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
   const lineHeight = title + sheet.height + Math.ceil(most / perRow) * (chipHeight + 3 * zoom) + 8 * zoom
   const marks: MapFile[] = []
   let [x, y] = [area.x, area.y]
   for (const file of files) {
     const width = Math.max(
       widthOf(file.blocks),
-      textWidth(isTight ? file.name : `${file.name} ${wordsOf(file, wanted)}`, letters.text) + 26 * zoom,
+      textWidth(isTight ? file.name : `${file.name} ${wordsOf(file, wanted)}`, fontSizes.text) + 26 * zoom,
     )
     if (x > area.x && x + width - 14 * zoom > area.x + area.width) {
       x = area.x
@@ -131,7 +133,7 @@ function withCopies(
     if (x + width - 14 * zoom > area.x + area.width || y + lineHeight - 8 * zoom > area.y + area.height)
       return undefined
     marks.push({
-      ...fileWords(file, { x, y: y + letters.text }, width - 14 * zoom, letters.text, wordsOf(file, wanted)),
+      ...fileWords(file, { x, y: y + fontSizes.text }, width - 14 * zoom, fontSizes.text, wordsOf(file, wanted)),
       blocks: file.blocks.map((block, i): MapBlock => {
         const at = { x: x + widthOf(file.blocks.slice(0, i)), y: y + title }
         return {
@@ -139,7 +141,7 @@ function withCopies(
           ...sheet,
           block,
           label: block.id,
-          copies: block.places.map((place, k) => ({
+          replicas: block.locations.map((place, k) => ({
             ...place,
             label: place.datanode,
             x: at.x + (k % perRow) * (chip + 3 * zoom),
@@ -166,14 +168,14 @@ function inColumns(
   area: Box,
   files: readonly FilePicture[],
   places: number,
-  { letters, zoom }: HdfsLayout,
+  { fontSizes, zoom }: HdfsLayout,
 ): NamenodeMap | undefined {
   const [height, sheet, gap] = [20 * zoom, 26 * zoom, 2 * zoom]
   const lines = Math.min(Math.max(4, Math.ceil(files.length / 2)), Math.floor((area.height + gap) / (height + gap)))
   if (files.length < 3 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
   const widest = (names: readonly string[], size: number) => Math.max(0, ...names.map((name) => textWidth(name, size)))
-  const datanodes = files.flatMap(({ blocks }) => blocks[0]?.places.map(({ datanode }) => datanode) ?? [])
-  const chip = widest(datanodes, letters.small) + 2 * gap
+  const datanodes = files.flatMap(({ blocks }) => blocks[0]?.locations.map(({ datanode }) => datanode) ?? [])
+  const chip = widest(datanodes, fontSizes.small) + 2 * gap
   const marks: MapFile[] = []
   let x = area.x
   for (let first = 0; first < files.length; first += lines) {
@@ -182,7 +184,7 @@ function inColumns(
       x +
       widest(
         column.map(({ name }) => name),
-        letters.text,
+        fontSizes.text,
       ) *
         BOLD +
       3 * gap
@@ -198,7 +200,7 @@ function inColumns(
           width: sheet,
           height,
           label: block.id.replace(/^blk_/, ''),
-          copies: block.places
+          replicas: block.locations
             .slice(0, places)
             .map((place, k) => ({ ...place, label: place.datanode, x: placeX(k), y, width: chip, height })),
         }),
@@ -206,10 +208,10 @@ function inColumns(
       marks.push({
         file,
         name: file.name,
-        words: '',
-        wordsX: left,
+        caption: '',
+        captionX: left,
         x,
-        y: y + height / 2 + letters.text * 0.36,
+        y: y + height / 2 + fontSizes.text * 0.36,
         blocks,
       })
     }
@@ -225,11 +227,11 @@ const SQUARES = [
 ] as const
 
 /** Lays out each file as its name followed by its blocks, or by the number of blocks if they do not fit. */
-function inLines(area: Box, files: readonly FilePicture[], { letters, zoom, isLow }: HdfsLayout): NamenodeMap {
-  const textHeight = letters.text + (isLow ? 5 : 8) * zoom
+function inLines(area: Box, files: readonly FilePicture[], { fontSizes, zoom, isShort }: HdfsLayout): NamenodeMap {
+  const textHeight = fontSizes.text + (isShort ? 5 : 8) * zoom
   const most = Math.max(1, Math.floor(area.height / textHeight))
   const shown = files.length <= most ? files : files.slice(0, most - 1)
-  const names = shown.map(({ name }) => textWidth(name, letters.text))
+  const names = shown.map(({ name }) => textWidth(name, fontSizes.text))
   const nameWidth = Math.min(0.45 * area.width, Math.max(0, ...names) + 10 * zoom)
   const sizes = SQUARES.map((square) => {
     const columns = Math.floor((area.width - nameWidth + square.gap * zoom) / ((square.width + square.gap) * zoom))
@@ -246,15 +248,15 @@ function inLines(area: Box, files: readonly FilePicture[], { letters, zoom, isLo
   const marks = shown.map((file, i): MapFile => {
     const top = y
     y += square?.heights[i] ?? textHeight
-    const name = fitText(file.name, nameWidth, letters.text)
+    const name = fitText(file.name, nameWidth, fontSizes.text)
     const words = square === undefined ? counted(file.blocks.length, 'block') : ''
     const at = {
       file,
       name,
-      words,
+      caption: words,
       x: area.x,
-      y: top + (square?.isNamed ? square.height * zoom * 0.5 + letters.text * 0.36 : letters.text),
-      wordsX: area.x + nameWidth,
+      y: top + (square?.isNamed ? square.height * zoom * 0.5 + fontSizes.text * 0.36 : fontSizes.text),
+      captionX: area.x + nameWidth,
     }
     if (square === undefined) return { ...at, blocks: [] }
     const { columns, lineHeight, width, height, gap, isNamed } = square
@@ -263,7 +265,7 @@ function inLines(area: Box, files: readonly FilePicture[], { letters, zoom, isLo
       blocks: file.blocks.map((block, k) => ({
         block,
         label: isNamed ? block.id.replace(/^blk_/, '') : undefined,
-        copies: [],
+        replicas: [],
         x: area.x + nameWidth + (k % columns) * (width + gap) * zoom,
         y: top + Math.floor(k / columns) * lineHeight + (isNamed ? 0 : 2 * zoom),
         width: width * zoom,
@@ -271,7 +273,7 @@ function inLines(area: Box, files: readonly FilePicture[], { letters, zoom, isLo
       })),
     }
   })
-  return { files: marks, more: files.length - shown.length, moreAt: { x: area.x, y: y + letters.text } }
+  return { files: marks, more: files.length - shown.length, moreAt: { x: area.x, y: y + fontSizes.text } }
 }
 
 function wordsOf({ isOpen, leaseHolder, blocks }: FilePicture, wanted: number): string {
@@ -283,5 +285,5 @@ function wordsOf({ isOpen, leaseHolder, blocks }: FilePicture, wanted: number): 
 function fileWords(file: FilePicture, at: Point, width: number, size: number, words: string) {
   const name = fitText(file.name, width, size)
   const wordsX = at.x + textWidth(name, size) + 8
-  return { file, name, ...at, wordsX, words: wordsX + textWidth(words, size) > at.x + width ? '' : words }
+  return { file, name, ...at, captionX: wordsX, caption: wordsX + textWidth(words, size) > at.x + width ? '' : words }
 }

@@ -79,7 +79,7 @@ export function endsOf(
  * shows it. A lower card is reached from the side that is nearer to the other end.
  */
 function datanodePort(
-  { x, y, width, height, isOnTop, left, right, sheets }: DatanodeMark,
+  { x, y, width, height, isOnTop, left, right, blockShapes }: DatanodeMark,
   isReceiver: boolean,
   block: string | undefined,
   other: Span,
@@ -87,7 +87,7 @@ function datanodePort(
   busy: number[],
 ): readonly Point[] {
   if (isOnTop) {
-    const sheet = sheets.find(({ id, label }) => id === block && label !== undefined)
+    const sheet = blockShapes.find(({ id, label }) => id === block && label !== undefined)
     return [sheet ? { x: sheet.x + sheet.width / 2, y: sheet.y } : { x: x + width * (isReceiver ? 0.4 : 0.6), y }]
   }
   const isBusy = (side: number) => busy.some((taken) => Math.abs(taken - side) < BESIDE * zoom)

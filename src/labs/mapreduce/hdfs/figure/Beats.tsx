@@ -7,14 +7,14 @@ const BEATS = 5
 /**
  * Draws the latest heartbeats that the namenode received from a datanode. If they have stopped, it shows for how long.
  */
-export function Beats({ mark, y, zoom, letter }: { mark: DatanodeMark; y: number; zoom: number; letter: number }) {
-  const { missed, silent_s, isUp } = mark.picture
+export function Beats({ mark, y, zoom, fontSize }: { mark: DatanodeMark; y: number; zoom: number; fontSize: number }) {
+  const { missed, silent_s, isUp } = mark.viewModel
   const start = mark.x + 12 * zoom
   const end = mark.x + mark.width - 12 * zoom
   const pitch = (end - start) / BEATS
   const heard = Math.max(0, BEATS - missed)
   const words = missed > 0 ? `silent for ${silent_s} s` : ''
-  const width = textWidth(words, letter) + 8 * zoom
+  const width = textWidth(words, fontSize) + 8 * zoom
   const cross = 5 * zoom
   const right = missed > 0 ? end - 2 * cross - 6 * zoom : end
   const hasWords = missed > 0 && width < end - start - 3 * cross
@@ -30,7 +30,7 @@ export function Beats({ mark, y, zoom, letter }: { mark: DatanodeMark; y: number
     <g className={`${styles.beats} ${isSilent ? styles.silent : ''}`}>
       <path d={`${path}H${hasWords ? left : right}`} />
       {hasWords && (
-        <text x={right} y={y} dy="0.35em" fontSize={letter}>
+        <text x={right} y={y} dy="0.35em" fontSize={fontSize}>
           {words}
         </text>
       )}

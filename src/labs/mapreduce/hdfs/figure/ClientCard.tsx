@@ -5,18 +5,18 @@ import styles from './figure.module.css'
 
 /** Draws the client with the latest request and the data that a read returned. */
 export function ClientCard({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boolean }) {
-  const { layout, picture } = drawing
+  const { layout, viewModel } = drawing
   const { client, zoom } = layout
-  const looks = [styles.card, !isUp && styles.down, picture.active.has(CLIENT) && styles.active]
+  const looks = [styles.card, !isUp && styles.down, viewModel.active.has(CLIENT) && styles.active]
   return (
     <g
       className={looks.filter(Boolean).join(' ')}
       data-node={CLIENT}
       data-standing={isUp ? 'up' : 'down'}
-      data-read={picture.use?.text}
+      data-read={viewModel.lastRequest?.text}
     >
       <rect className={styles.frame} {...client} rx={Math.min(12 * zoom, client.height / 3)} />
-      {clientLines(layout, picture.use).map(({ text, look, x, y, size }, i) => (
+      {clientLines(layout, viewModel.lastRequest).map(({ text, look, x, y, size }, i) => (
         <text key={i} className={styles[look]} x={x} y={y} fontSize={size}>
           {text}
         </text>

@@ -9,21 +9,21 @@ import { Sheet, type SheetLook } from './Sheet.tsx'
 
 /** A datanode with the blocks on its disk. */
 export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsDrawing }) {
-  const { picture, x, y, width, height, id, sheets, free, count, disk } = mark
-  const { layout, block, picture: hdfs } = drawing
-  const { zoom, letters } = layout
-  const isActive = hdfs.active.has(picture.name)
-  const looks = [styles.card, !picture.isUp && styles.down, isActive && styles.active]
+  const { viewModel, x, y, width, height, id, blockShapes, free, count, disk } = mark
+  const { layout, block, viewModel: hdfs } = drawing
+  const { zoom, fontSizes } = layout
+  const isActive = hdfs.active.has(viewModel.name)
+  const looks = [styles.card, !viewModel.isUp && styles.down, isActive && styles.active]
   return (
     <g
       className={looks.filter(Boolean).join(' ')}
-      data-node={picture.name}
-      data-standing={picture.isUp ? 'up' : 'down'}
+      data-node={viewModel.name}
+      data-standing={viewModel.isUp ? 'up' : 'down'}
     >
       <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={9 * zoom} />
       {!mark.isTiny && <rect className={styles.id} {...id} rx={mark.hasRole ? 8 * zoom : id.height / 2} />}
       {mark.hasRole && (
-        <text className={styles.fill} x={id.x + id.width / 2} y={id.y + id.height * 0.4} fontSize={letters.small}>
+        <text className={styles.fill} x={id.x + id.width / 2} y={id.y + id.height * 0.4} fontSize={fontSizes.small}>
           datanode
         </text>
       )}
@@ -32,21 +32,23 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
         x={id.x + id.width / 2}
         y={id.y + id.height * (mark.hasRole ? 0.71 : 0.5)}
         dy="0.35em"
-        fontSize={mark.letter}
+        fontSize={mark.fontSize}
       >
-        {fitText(picture.name, id.width, mark.letter)}
+        {fitText(viewModel.name, id.width, mark.fontSize)}
       </text>
-      {mark.fill && picture.disk !== undefined && (
-        <text className={styles.fill} {...mark.fill} dy="0.7em" fontSize={letters.small}>
-          {Math.round((100 * picture.used) / picture.disk)}%
+      {mark.fill && viewModel.disk !== undefined && (
+        <text className={styles.fill} {...mark.fill} dy="0.7em" fontSize={fontSizes.small}>
+          {Math.round((100 * viewModel.used) / viewModel.disk)}%
         </text>
       )}
-      {mark.daemons && <DaemonBoxes daemons={mark.daemons} tasks={picture.tasks} size={letters.small} zoom={zoom} />}
+      {mark.daemons && (
+        <DaemonBoxes daemons={mark.daemons} tasks={viewModel.tasks} size={fontSizes.small} zoom={zoom} />
+      )}
       {free.map((box, i) => (
         <Sheet key={i} box={box} look="free" />
       ))}
-      {sheets.map((sheet) => (
-        <g key={sheet.id} data-node={sheet.id} data-block={`${sheet.id} ${picture.name}`} data-look={sheet.standing}>
+      {blockShapes.map((sheet) => (
+        <g key={sheet.id} data-node={sheet.id} data-block={`${sheet.id} ${viewModel.name}`} data-look={sheet.status}>
           <Sheet
             box={sheet}
             look={lookOf(sheet, block)}
@@ -56,15 +58,17 @@ export function Datanode({ mark, drawing }: { mark: DatanodeMark; drawing: HdfsD
         </g>
       ))}
       {count !== undefined && (
-        <text className={styles.plain} x={disk.x} y={disk.y + disk.height / 2} dy="0.35em" fontSize={letters.text}>
+        <text className={styles.plain} x={disk.x} y={disk.y + disk.height / 2} dy="0.35em" fontSize={fontSizes.text}>
           {mark.isTiny || disk.width < 70 * zoom ? count : counted(count, 'block')}
         </text>
       )}
-      {mark.beatY !== undefined && <Beats mark={mark} y={mark.beatY} zoom={zoom} letter={letters.small} />}
+      {mark.heartbeatY !== undefined && (
+        <Beats mark={mark} y={mark.heartbeatY} zoom={zoom} fontSize={fontSizes.small} />
+      )}
     </g>
   )
 }
 
-function lookOf({ id, standing }: SheetMark, chosen: string | undefined): SheetLook {
-  return standing === 'stored' ? (id === chosen ? 'chosen' : 'plain') : standing
+function lookOf({ id, status }: SheetMark, chosen: string | undefined): SheetLook {
+  return status === 'stored' ? (id === chosen ? 'chosen' : 'plain') : status
 }

@@ -24,7 +24,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   down: readonly Address[]
 }) {
   const { layout, datanodes } = drawing
-  const { letters, zoom } = layout
+  const { fontSizes, zoom } = layout
   const boxes = new Map<Address, Box>([
     [CLIENT, layout.client],
     [NAMENODE, layout.namenode],
@@ -39,7 +39,7 @@ export const HdfsFigure = memo(function HdfsFigure({
       {layout.racks.map(({ name, x, y, width, height }) => (
         <g key={name} data-rack={name}>
           <rect className={styles.rack} x={x} y={y} width={width} height={height} rx={12 * zoom} />
-          <text className={styles.rackName} x={x + width / 2} y={y + height - 7 * zoom} fontSize={letters.text}>
+          <text className={styles.rackName} x={x + width / 2} y={y + height - 7 * zoom} fontSize={fontSizes.text}>
             {hasRoles ? rackWords(name) : `${name} datanodes`}
           </text>
         </g>

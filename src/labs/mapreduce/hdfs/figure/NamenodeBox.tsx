@@ -7,11 +7,11 @@ import { Sheet } from './Sheet.tsx'
 
 /** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
 export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boolean }) {
-  const { layout, map, picture } = drawing
-  const { namenode, queue, letters, zoom } = layout
+  const { layout, map, viewModel } = drawing
+  const { namenode, queue, fontSizes, zoom } = layout
   const inset = insetOf(layout)
   const looks = [styles.card, styles.namenode, !isUp && styles.down]
-  const isActive = picture.active.has(NAMENODE)
+  const isActive = viewModel.active.has(NAMENODE)
   return (
     <g
       className={`${looks.filter(Boolean).join(' ')} ${isActive ? styles.active : ''}`}
@@ -20,12 +20,12 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
     >
       <rect className={styles.frame} {...namenode} rx={12 * zoom} />
       <path className={styles.hairline} d={`M${queue.x} ${queue.y + 1}v${queue.height - 2}`} />
-      <text x={namenode.x + inset} y={namenode.y + letters.title + (layout.isLow ? 4 : 8) * zoom}>
-        <tspan className={styles.title} fontSize={letters.title}>
+      <text x={namenode.x + inset} y={namenode.y + fontSizes.title + (layout.isShort ? 4 : 8) * zoom}>
+        <tspan className={styles.title} fontSize={fontSizes.title}>
           namenode
         </tspan>
         {layout.map.width > 300 * zoom && (
-          <tspan className={styles.plain} dx={10 * zoom} fontSize={letters.text}>
+          <tspan className={styles.plain} dx={10 * zoom} fontSize={fontSizes.text}>
             {subtitleOf(drawing)}
           </tspan>
         )}
@@ -34,12 +34,12 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
         <FileRow key={file.file.name} mark={file} drawing={drawing} />
       ))}
       {map.files.length + map.more === 0 && (
-        <text className={styles.faint} x={map.moreAt.x} y={map.moreAt.y + letters.text} fontSize={letters.text}>
+        <text className={styles.faint} x={map.moreAt.x} y={map.moreAt.y + fontSizes.text} fontSize={fontSizes.text}>
           No files yet
         </text>
       )}
       {map.more > 0 && (
-        <text className={styles.plain} {...map.moreAt} fontSize={letters.text}>
+        <text className={styles.plain} {...map.moreAt} fontSize={fontSizes.text}>
           {map.files.length === 0 ? `${map.more} files` : `and ${map.more} more ${map.more === 1 ? 'file' : 'files'}`}
         </text>
       )}
@@ -51,22 +51,22 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boo
 /** Smaller blocks are scaled down for teaching, and the subtitle says so. */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
-function subtitleOf({ layers, picture }: HdfsDrawing): string {
+function subtitleOf({ layers, viewModel }: HdfsDrawing): string {
   if (layers.daemons) return 'and jobtracker (master), on one machine'
-  if (picture.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
-  return `Here ${picture.blockBytes} bytes stand in for 64 MB`
+  if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
+  return `Here ${viewModel.blockBytes} bytes stand in for 64 MB`
 }
 
 function FileRow({ mark, drawing }: { mark: MapFile; drawing: HdfsDrawing }) {
-  const { letters } = drawing.layout
+  const { fontSizes } = drawing.layout
   return (
     <g data-file={mark.file.name}>
-      <text y={mark.y} fontSize={letters.text}>
+      <text y={mark.y} fontSize={fontSizes.text}>
         <tspan className={styles.strong} x={mark.x}>
           {mark.name}
         </tspan>
-        <tspan className={styles.plain} x={mark.wordsX}>
-          {mark.words}
+        <tspan className={styles.plain} x={mark.captionX}>
+          {mark.caption}
         </tspan>
       </text>
       {mark.blocks.map((block) => (
@@ -78,18 +78,18 @@ function FileRow({ mark, drawing }: { mark: MapFile; drawing: HdfsDrawing }) {
 
 function Block({ mark, drawing, isOpen }: { mark: MapBlock; drawing: HdfsDrawing; isOpen: boolean }) {
   const { layout, block: chosen } = drawing
-  const { block, label, copies } = mark
-  const { zoom, letters } = layout
-  const live = block.places.filter(({ standing }) => standing === 'live').length
+  const { block, label, replicas } = mark
+  const { zoom, fontSizes } = layout
+  const live = block.locations.filter(({ status }) => status === 'live').length
   // If the replica locations are not drawn, the block's own style shows that it is under-replicated.
-  const isMissing = copies.length === 0 && !isOpen && live < drawing.picture.wanted
+  const isMissing = replicas.length === 0 && !isOpen && live < drawing.viewModel.targetReplicas
   const look = block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
   return (
     <g data-node={block.id} data-live={live}>
       <title>{`${block.id}, ${live} live ${live === 1 ? 'replica' : 'replicas'}`}</title>
-      <Sheet box={mark} look={look} label={label} size={letters.text} />
-      {copies.map(({ datanode, standing, label: name, x, y, width, height }) => (
-        <g key={datanode} className={`${styles.copy} ${styles[standing]}`}>
+      <Sheet box={mark} look={look} label={label} size={fontSizes.text} />
+      {replicas.map(({ datanode, status, label: name, x, y, width, height }) => (
+        <g key={datanode} className={`${styles.copy} ${styles[status]}`}>
           <rect x={x} y={y} width={width} height={height} rx={height / 2} />
           <text x={x + width / 2} y={y + height / 2} dy="0.35em" fontSize={Math.max(13, 13 * zoom)}>
             {name}

@@ -5,22 +5,22 @@ import { Sheet } from './Sheet.tsx'
 
 /** Draws the under-replicated blocks in the order in which they will be copied. */
 export function Queue({ drawing }: { drawing: HdfsDrawing }) {
-  const { layout, queue, block, picture } = drawing
-  const { letters, zoom } = layout
+  const { layout, queue, block, viewModel } = drawing
+  const { fontSizes, zoom } = layout
   const box = layout.queue
   const inset = (box.width < 230 * zoom ? 10 : 15) * zoom
-  const isEmpty = picture.lacking.length === 0
+  const isEmpty = viewModel.lacking.length === 0
   const [x, end] = [box.x + inset, box.x + box.width - inset]
   const hasCopies = box.width > 268 * zoom
   const isLong = queue.rows.some(({ lack }) => lack.block.length > 5)
   const sheetWidth = ((box.width < 230 * zoom ? 42 : 54) + (isLong ? 6 : 0)) * zoom
   const left = x + sheetWidth + 9 * zoom
   return (
-    <g data-queue={picture.lacking.length}>
-      <text x={x} y={box.y + letters.text + (layout.isLow ? 4 : 10) * zoom} fontSize={letters.text}>
+    <g data-queue={viewModel.lacking.length}>
+      <text x={x} y={box.y + fontSizes.text + (layout.isShort ? 4 : 10) * zoom} fontSize={fontSizes.text}>
         <tspan className={styles.strong}>
           {box.width > 220 * zoom ? 'Re-replication queue' : 'Re-replication'}
-          {picture.lacking.length > queue.rows.length && ` (${picture.lacking.length})`}
+          {viewModel.lacking.length > queue.rows.length && ` (${viewModel.lacking.length})`}
         </tspan>
         {isEmpty && (
           <tspan className={styles.plain} x={x} dy="1.3em">
@@ -33,9 +33,9 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
         const chosen = lack.block === block
         const sheet = {
           x,
-          y: y + (layout.isLow ? 1 : 2) * zoom,
+          y: y + (layout.isShort ? 1 : 2) * zoom,
           width: sheetWidth,
-          height: queue.rowHeight - (layout.isLow ? 3 : 5) * zoom,
+          height: queue.rowHeight - (layout.isShort ? 3 : 5) * zoom,
         }
         return (
           <g key={lack.block} data-node={lack.block} data-lacking={lack.block}>
@@ -54,7 +54,7 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
               x={hasCopies ? left + (18 * Math.min(4, lack.wanted) + 5) * zoom : left}
               y={middle}
               dy="0.35em"
-              fontSize={letters.text}
+              fontSize={fontSizes.text}
             >
               {`${lack.live} of ${lack.wanted}`}
             </text>
@@ -63,7 +63,7 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
               x={end}
               y={middle}
               dy="0.35em"
-              fontSize={letters.text}
+              fontSize={fontSizes.text}
             >
               {lack.copy === null ? 'waiting' : `${lack.copy.from} → ${lack.copy.to}`}
             </text>

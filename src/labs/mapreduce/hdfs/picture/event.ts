@@ -18,9 +18,9 @@ const FURTHEST = 500
  * Returns the block of the current event. It checks the messages just sent, then the message just delivered, then
  * earlier steps.
  */
-export function blockInEvent(frame: Frame<unknown>, { done }: Focus): BlockId | undefined {
+export function blockInEvent(frame: Frame<unknown>, { lastStep }: Focus): BlockId | undefined {
   const told = toldMessages(frame).map(({ message }) => blockOf(message))
-  const arrived = done?.kind === 'message' ? blockOf(done.input) : undefined
+  const arrived = lastStep?.kind === 'message' ? blockOf(lastStep.input) : undefined
   const found = [...told, arrived].find((block) => block !== undefined)
   if (found !== undefined) return found
   for (let index = frame.cursor; index > 0 && index > frame.cursor - FURTHEST; index--) {

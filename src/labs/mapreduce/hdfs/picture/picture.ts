@@ -16,7 +16,7 @@ import { lastUse, type Use } from './use.ts'
  */
 export interface CopyPlace {
   readonly datanode: string
-  readonly standing: 'live' | 'dead' | 'coming'
+  readonly status: 'live' | 'dead' | 'coming'
 }
 
 export interface BlockPicture {
@@ -25,7 +25,7 @@ export interface BlockPicture {
   readonly index: number
   /** The size of the block. Undefined while its file is being written. */
   readonly bytes: number | undefined
-  readonly places: readonly CopyPlace[]
+  readonly locations: readonly CopyPlace[]
 }
 
 export interface FilePicture {
@@ -46,7 +46,7 @@ export interface FilePicture {
  */
 export interface DiskBlock {
   readonly id: BlockId
-  readonly standing: 'stored' | 'coming' | 'garbage' | 'lost'
+  readonly status: 'stored' | 'coming' | 'garbage' | 'lost'
 }
 
 export interface DatanodePicture {
@@ -54,7 +54,7 @@ export interface DatanodePicture {
   readonly rack: string
   readonly isUp: boolean
   /** Whether the namenode has marked this datanode dead. */
-  readonly isGivenUp: boolean
+  readonly isMarkedDead: boolean
   /** The number of heartbeats that the namenode has missed. */
   readonly missed: number
   readonly silent_s: number
@@ -63,7 +63,7 @@ export interface DatanodePicture {
   readonly used: number
   readonly disk: number | undefined
   /** The number of additional blocks that fit on the disk. Undefined if the capacity is unlimited. */
-  readonly room: number | undefined
+  readonly freeBlocks: number | undefined
   /** The tasks that the machine's tasktracker is running, such as "map 0". */
   readonly tasks: readonly string[]
 }
@@ -78,13 +78,13 @@ type Sizes = Pick<MapReduceConfig, 'heartbeat_s' | 'block_bytes'>
 /** The state of HDFS for one frame: the namenode's metadata and the contents of the disks. */
 export interface HdfsPicture {
   /** The replication factor, limited to the number of datanodes. */
-  readonly wanted: number
+  readonly targetReplicas: number
   readonly blockBytes: number
   readonly files: readonly FilePicture[]
   readonly lacking: readonly Lacking[]
   readonly racks: readonly RackPicture[]
   /** The current or most recent file system request. */
-  readonly use: Use | undefined
+  readonly lastRequest: Use | undefined
   /** The block that the current event concerns. */
   readonly block: BlockId | undefined
   /** The nodes that take part in the event. */
@@ -102,12 +102,12 @@ export function hdfsPictureOf(frame: Frame<unknown>, config: Sizes, focus: Focus
     racks.set(rack, [...(racks.get(rack) ?? []), datanode])
   }
   return {
-    wanted: Math.min(namenode.replication, cluster.workers.length),
+    targetReplicas: Math.min(namenode.replication, cluster.workers.length),
     blockBytes: config.block_bytes,
     files: filesOf(cluster, coming),
     lacking: namenode.lacking ?? [],
     racks: [...racks].map(([name, datanodes]) => ({ name, datanodes })),
-    use: lastUse(cluster, frame.operations),
+    lastRequest: lastUse(cluster, frame.operations),
     block: blockInEvent(frame, focus),
     active: new Set(focus.nodes),
   }
@@ -143,10 +143,10 @@ function filesOf({ namenode, workers }: Cluster, coming: Coming): FilePicture[] 
         index,
         // An append makes a block longer without notifying the namenode, so check the disks too.
         bytes: Math.max(bytes, ...replicas.map((name) => disks.get(name)?.[id]?.data.length ?? 0)),
-        places: [
-          ...replicas.map((datanode): CopyPlace => ({ datanode, standing: standingOf(datanode) })),
+        locations: [
+          ...replicas.map((datanode): CopyPlace => ({ datanode, status: standingOf(datanode) })),
           ...(coming.get(id) ?? []).flatMap((datanode): CopyPlace[] =>
-            replicas.includes(datanode) ? [] : [{ datanode, standing: 'coming' }],
+            replicas.includes(datanode) ? [] : [{ datanode, status: 'coming' }],
           ),
         ],
       })),
@@ -162,9 +162,9 @@ function filesOf({ namenode, workers }: Cluster, coming: Coming): FilePicture[] 
         file,
         index,
         bytes: undefined,
-        places: workers.flatMap(({ name, state }): CopyPlace[] => {
-          if (state.blocks[id] !== undefined) return [{ datanode: name, standing: standingOf(name) }]
-          return coming.get(id)?.includes(name) ? [{ datanode: name, standing: 'coming' }] : []
+        locations: workers.flatMap(({ name, state }): CopyPlace[] => {
+          if (state.blocks[id] !== undefined) return [{ datanode: name, status: standingOf(name) }]
+          return coming.get(id)?.includes(name) ? [{ datanode: name, status: 'coming' }] : []
         }),
       })),
     }),
@@ -193,11 +193,11 @@ function datanodeOf(
   const stored = Object.keys(state.blocks).map(
     (id): DiskBlock => ({
       id,
-      standing: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage',
+      status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage',
     }),
   )
   const arriving = [...coming].flatMap(([id, to]): DiskBlock[] =>
-    to.includes(name) && state.blocks[id] === undefined ? [{ id, standing: 'coming' }] : [],
+    to.includes(name) && state.blocks[id] === undefined ? [{ id, status: 'coming' }] : [],
   )
   // A datanode that is late by less than one heartbeat interval does not count as silent yet.
   const missed = Math.max(0, namenode.tick - (tracked?.heard ?? 0) - 1)
@@ -207,13 +207,13 @@ function datanodeOf(
     name,
     rack: state.rack,
     isUp,
-    isGivenUp: tracked?.alive === false,
+    isMarkedDead: tracked?.alive === false,
     missed,
     silent_s: missed * heartbeat_s,
     blocks: [...stored, ...arriving],
     used,
     disk,
-    room: disk === undefined ? undefined : Math.floor((disk - used) / block_bytes) - arriving.length,
+    freeBlocks: disk === undefined ? undefined : Math.floor((disk - used) / block_bytes) - arriving.length,
     tasks: isUp ? [...running('map', state.maps), ...running('reduce', state.reduces)] : [],
   }
 }

@@ -20,7 +20,9 @@ const MOST = 5000
 /** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
 export function seatingOf(recording: Recording<unknown>, config: MapReduceConfig): Seating | undefined {
   const { length } = recording
-  const stops = Array.from({ length: Math.ceil(recording.placeOf(length)) + 1 }, (_, i) => recording.stopAt(i))
+  const stops = Array.from({ length: Math.ceil(recording.timelinePositionOf(length)) + 1 }, (_, i) =>
+    recording.stopAt(i),
+  )
   if (stops.length * recording.addressesAt(length).length > MOST) return undefined
   const pictures = stops.map((stop) => hdfsPictureOf(recording.frame(stop), config))
   const files = byName(pictures.flatMap((picture) => picture.files))
@@ -39,7 +41,7 @@ function byName<T extends { readonly name: string }>(all: readonly T[]): [string
 function fullest(times: readonly FilePicture[]): BlockPicture[] {
   const found = new Map<BlockId, BlockPicture>()
   for (const block of times.flatMap(({ blocks }) => blocks))
-    if (block.places.length >= (found.get(block.id)?.places.length ?? 0)) found.set(block.id, block)
+    if (block.locations.length >= (found.get(block.id)?.locations.length ?? 0)) found.set(block.id, block)
   return [...found.values()]
 }
 

@@ -43,11 +43,11 @@ export const prefixSketch: Sketcher = (trip, step, { width, height }) => {
       digitsOf(trip, id, at.y, digits),
       first + line < reached ? { pills: [pillOf(id, at)] } : { words: [nameOf(trip, id, at)] },
     )
-    const tries = trip.legs.filter((leg) => reachedBy(trip, leg.step - 1).length === first + line + 1)
+    const tries = trip.queries.filter((leg) => reachedBy(trip, leg.step - 1).length === first + line + 1)
     const leg = tries.find((one) => one.step === step) ?? tries.at(-1)
     const row = { x: x + pill / 2, y: at.y - CELL / 2, width: width - x - pill / 2 - 1, height: CELL }
     const next = line + 1 < lines ? { x: x + 7, y: at.y + pitch - 14 } : undefined
-    if (leg !== undefined && (next !== undefined || leg.isSilent)) parts.push(rowOf(trip, leg, row, next))
+    if (leg !== undefined && (next !== undefined || leg.isUnanswered)) parts.push(rowOf(trip, leg, row, next))
   }
   return {
     shapes: parts.flatMap(({ shapes = [] }) => shapes),
@@ -83,7 +83,7 @@ function rowOf(trip: Trip, leg: Leg, row: Box, next: Point | undefined): Partial
   const chosen = boxAt(cells.indexOf(leg.to))
   const shapes: Shape[] = [
     { kind: 'cell', path: boxPath(row) },
-    { kind: leg.isSilent ? 'cross' : 'chosen', path: boxPath(chosen) },
+    { kind: leg.isUnanswered ? 'cross' : 'chosen', path: boxPath(chosen) },
   ]
   const words: Word[] = [{ kind: 'plain', text: title, at: { x: row.x + row.width, y: row.y - 8 }, anchor: 'end' }]
   for (const [i, id] of cells.entries()) {
@@ -95,7 +95,7 @@ function rowOf(trip: Trip, leg: Leg, row: Box, next: Point | undefined): Partial
         trip.testbed.failed.has(id) ? { kind: 'cross', path: crossPath(at) } : { kind: 'dot', path: circlePath(at, 2) },
       )
   }
-  if (next === undefined || leg.isSilent) return { shapes, words }
+  if (next === undefined || leg.isUnanswered) return { shapes, words }
   const from = { x: centreOf(chosen).x, y: row.y + CELL }
   const y = from.y + (next.y - from.y) / 3
   return {

@@ -14,7 +14,7 @@ const LABEL_GAP = 23
  * Lays out Chord. Hops are drawn inside the ring. Node labels are outside, where they do not hide the short final hops.
  */
 export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => {
-  const { workload, testbed, legs } = trip
+  const { workload, testbed, queries } = trip
   const size = 2 ** workload.bits
   const centre = { x: width / 2, y: height / 2 }
   const margin = isNamed ? OUTSIDE + 7 : 8
@@ -28,7 +28,7 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
   const named = isNamed ? ascending(testbed.tables.keys()) : []
   const places = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + OUTSIDE)))
   const beside = (id: Id) => pointOf(ring, places[named.indexOf(id)] as number, OUTSIDE)
-  const ids = workload.nodes <= DOTTED ? [...testbed.tables.keys()] : [trip.from, ...legs.map(({ to }) => to)]
+  const ids = workload.nodes <= DOTTED ? [...testbed.tables.keys()] : [trip.from, ...queries.map(({ to }) => to)]
   const met = metBy(trip, step)
   return {
     shapes: [
@@ -42,7 +42,7 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
       { kind: 'cross', path: ids.map((id) => (testbed.failed.has(id) ? crossPath(on(id)) : '')).join('') },
       { kind: 'key', path: diamondPath(on(trip.key), 6) },
     ],
-    arrows: legs.map((leg) => {
+    arrows: queries.map((leg) => {
       const [from, to] = [on(leg.from), on(leg.to)]
       const control = shortOf(centre, lerp(from, to, 0.5), Math.min(44, 12 + distance(from, to)))
       return { leg, curves: [trimmed({ from, control, to }, NO_EXTENT, { width: 6, height: 6 })] }

@@ -13,8 +13,8 @@ const ROW = 15
  * preferring the nodes queried closest to this step.
  */
 export const treeSketch: Sketcher = (trip, step, { width, height }, isNamed) => {
-  const { workload, testbed, legs, from, owner } = trip
-  const asked = legs.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)
+  const { workload, testbed, queries, from, owner } = trip
+  const asked = queries.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)
   const ids = ascending(
     isNamed ? testbed.tables.keys() : [...new Set([from, owner ?? from, ...asked])].slice(0, Math.max(2, height / ROW)),
   )
@@ -30,7 +30,7 @@ export const treeSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
       { kind: 'keyWay', path: tree.key?.path ?? '' },
       { kind: 'key', path: tree.key ? diamondPath(tree.key.at, 6) : '' },
     ],
-    arrows: legs
+    arrows: queries
       .filter(({ to }) => tree.leaves.has(to))
       .map((leg) => {
         const [start, to] = [at(from, right + 2), at(leg.to, right + 2)]

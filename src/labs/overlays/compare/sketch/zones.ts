@@ -33,7 +33,7 @@ export const zonesSketch: Sketcher = (trip, step, { width, height }, isNamed) =>
       { kind: 'owned', path: outline(responsible === undefined ? [] : [responsible]) },
       { kind: 'key', path: diamondPath(spotIn(square, pointOf(trip.key, workload)), 6) },
     ],
-    arrows: trip.legs.map((leg) => {
+    arrows: trip.queries.map((leg) => {
       const from = middle(leg.from)
       const { pieces } = roundTorus(square, from, middle(leg.to), (to) =>
         isNamed ? trimmed(bowed(from, to, 0), extent(leg.from), extent(leg.to)) : bowed(from, to, 0),

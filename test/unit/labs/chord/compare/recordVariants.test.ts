@@ -78,7 +78,7 @@ describe('user actions in the other variants', () => {
     expect(dropped.map((step) => step?.index)).toEqual([11, 21, 16])
     for (const step of dropped) expect([step?.from, step?.input]).toMatchObject([50, { kind: 'notify' }])
     // The corrected version differs only by background events, so the page shows the same step number and no note.
-    expect(runs[2].recording.placeOf(15)).toBe(runs[0].recording.placeOf(10))
+    expect(runs[2].recording.timelinePositionOf(15)).toBe(runs[0].recording.timelinePositionOf(10))
     expect(runs.map(({ notes }) => notes.length)).toEqual([0, 1, 1])
     expect(runs[1]?.notes.at(-1)).toMatchInlineSnapshot(`"drop notify(50) happens after step 15 instead of step 10"`)
   })
