@@ -1,6 +1,6 @@
 import { type ComponentType, useEffect, useState } from 'react'
 import type { Sentence } from '../engine/kernel/role.ts'
-import { claimHolds } from '../engine/run/claim.ts'
+import { claimChecksPass } from '../engine/run/claim.ts'
 import type { ListedLab, PageEntry, PageProps } from '../labs/lab.ts'
 import { claimSentence } from '../scene/beats.ts'
 import { isInLecture } from '../store/lecture.ts'
@@ -73,7 +73,7 @@ function useClaim(entry: PageEntry | undefined, rest: string): Sentence | undefi
       const page = await entry?.loadKeySteps?.()
       const beat = page?.beats.find((one) => one.rest === rest)
       if (!wanted || page === undefined || beat === undefined) return
-      const holds = claimHolds(beat, await page.facts(rest))
+      const holds = claimChecksPass(beat, await page.facts(rest))
       if (wanted && holds) setJudged({ rest, claim: claimSentence(beat.claim, []) })
     }
     // If the key steps fail to load, the page still shows its own description.

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { plain } from '../engine/kernel/role.ts'
+import { sentenceToText } from '../engine/kernel/role.ts'
 import type { LabViews } from '../labs/lab.ts'
 import type { Opened } from '../store/opened.ts'
 import { perform } from '../store/perform.ts'
@@ -40,7 +40,7 @@ export function Stuck({ opened, views, presenting }: { opened: Opened; views: La
       {(first || breach) && (
         <p>
           {breach && <span className={breach.isBroken ? styles.broken : undefined}>{breach.says} </span>}
-          {first && plain(first.says).replace(/[.]?$/, '.')}
+          {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
           {others.length > 0 &&
             ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
           {presenting && remedy && ` ${remedy.label}.`}

@@ -1,5 +1,5 @@
-import { faultLines } from '../engine/scenario/fault.ts'
-import { checkScenario, type ParseResult, serializeScenario } from '../engine/scenario/parse.ts'
+import { formatErrorLines } from '../engine/scenario/fault.ts'
+import { type ScenarioParseResult, serializeScenario, validateScenario } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { labs } from '../labs/registry.ts'
 import { readScenario } from '../protocols/readScenario.ts'
@@ -47,7 +47,7 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
   const refuse = (lines: readonly string[]) =>
     show({ kind: 'error', clearsOnNavigation: true, title: `Could not open ${file.name}`, lines })
   let text: string
-  let parsed: ParseResult | PagePlace
+  let parsed: ScenarioParseResult | PagePlace
   try {
     const place = await pageReading(file)
     if (place !== undefined) return isWanted() ? openPage(place.lab, place.page, place.rest) : undefined
@@ -70,7 +70,7 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
   if (!isWanted()) return
   if ('page' in parsed) openPage(parsed.lab, parsed.page, parsed.rest)
   else {
-    if (!parsed.ok) return refuse(faultLines(parsed.faults))
+    if (!parsed.ok) return refuse(formatErrorLines(parsed.faults))
     const attached = await attachFiles(parsed.scenario)
     if (!isWanted()) return
     if (!attached.ok) return refuse(attached.lines)
@@ -134,19 +134,19 @@ const isNamedScenario = ({ name, type }: File) => /\.json$/i.test(name) || type 
 /** Any other text is treated as the input of a job. */
 const isScenarioFile = (file: File, text: string) => isNamedScenario(file) || /^\s*\{/.test(text)
 
-function scenarioIn(file: File, text: string): Promise<ParseResult> {
+function scenarioIn(file: File, text: string): Promise<ScenarioParseResult> {
   return isScenarioFile(file, text) ? readScenario(text) : readText(file.name, text)
 }
 
 /** Creates a scenario with the text as its input, in the lab that processes text. */
-async function readText(name: string, text: string): Promise<ParseResult> {
+async function readText(name: string, text: string): Promise<ScenarioParseResult> {
   const lab = (await listLabs(labs)).find(({ readsText }) => readsText)
   if (lab === undefined) return readScenario(text)
   const [views] = await Promise.all([loadLabViews(lab), loadProtocol(lab.id)])
   const { scenario: current, source } = useSession.getState().opened ?? {}
   const isBuiltIn = source?.builtIn !== undefined
   const made = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
-  return made === undefined ? readScenario(text) : checkScenario(made, formats)
+  return made === undefined ? readScenario(text) : validateScenario(made, formats)
 }
 
 /** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */

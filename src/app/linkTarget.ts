@@ -1,5 +1,5 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { alike, formatSuggestions } from '../engine/text/alike.ts'
+import { findSimilarNames, formatSuggestions } from '../engine/text/alike.ts'
 import type { Lab, ListedLab } from '../labs/lab.ts'
 import { loadProtocol } from '../protocols/registry.ts'
 import { loadBuiltIn } from '../store/builtIn.ts'
@@ -94,7 +94,7 @@ async function withBeats(scenario: Scenario): Promise<Scenario> {
 }
 
 function unknownScenario(lab: ListedLab, name: string): Wrong {
-  const names = alike(
+  const names = findSimilarNames(
     name,
     lab.scenarios.map((one) => one.name),
   )

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
-import type { Fault } from '../engine/scenario/fault.ts'
-import { alike, formatSuggestions } from '../engine/text/alike.ts'
+import type { ValidationError } from '../engine/scenario/fault.ts'
+import { findSimilarNames, formatSuggestions } from '../engine/text/alike.ts'
 
 /** The command-line arguments after the verb. */
 export interface Arguments {
@@ -43,8 +43,12 @@ export function argumentsOf(args: readonly string[], switches: readonly string[]
 }
 
 /** Returns an error for each unknown option (with a suggested spelling), missing value or unexpected value. */
-export function optionFaults(options: Options, known: readonly string[], switches: readonly string[] = []): Fault[] {
-  return Object.entries(options).flatMap(([name, value]): Fault[] => {
+export function optionFaults(
+  options: Options,
+  known: readonly string[],
+  switches: readonly string[] = [],
+): ValidationError[] {
+  return Object.entries(options).flatMap(([name, value]): ValidationError[] => {
     const path = name.startsWith('-') ? name : `--${name}`
     if (switches.includes(name)) return value === undefined ? [] : [{ path, text: 'this option does not take a value' }]
     if (known.includes(name)) return value === undefined ? [{ path, text: 'this option needs a value' }] : []
@@ -58,6 +62,6 @@ const dashed = (names: readonly string[]) => names.map((name) => `--${name}`).jo
 
 /** Returns a "Did you mean …?" question with the names most similar to `given`, or undefined if no name is similar. */
 export function meant(given: string, names: readonly string[], before: string = ''): string | undefined {
-  const found = alike(given, names).map((name) => `${before}${name}`)
+  const found = findSimilarNames(given, names).map((name) => `${before}${name}`)
   return found.length === 0 ? undefined : formatSuggestions(found)
 }

@@ -1,7 +1,7 @@
-import { check as explore } from '../engine/explore/check.ts'
-import { BOUNDS, type Bounds } from '../engine/explore/exploring.ts'
-import { questionAt } from '../engine/explore/questionAt.ts'
-import type { Fault } from '../engine/scenario/fault.ts'
+import { runModelCheck } from '../engine/explore/check.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../engine/explore/exploring.ts'
+import { createModelCheckQuery } from '../engine/explore/questionAt.ts'
+import type { ValidationError } from '../engine/scenario/fault.ts'
 import { protocolOf } from '../protocols/registry.ts'
 import { meant, type Option, type Options } from './arguments.ts'
 import { availableHeapMegabytes, heapGuard } from './heap.ts'
@@ -9,7 +9,7 @@ import { InputError, scenarioFrom } from './input.ts'
 import { writeLine } from './output.ts'
 import { Progress } from './progress.ts'
 
-const MOST: Readonly<Bounds> = {
+const MOST: Readonly<ModelCheckBounds> = {
   depth: 10_000,
   states: 20_000_000,
   memory: 1_000_000,
@@ -19,7 +19,7 @@ const MOST: Readonly<Bounds> = {
   rounds: 255,
 }
 
-const MEANINGS: Readonly<Record<keyof Bounds, string>> = {
+const MEANINGS: Readonly<Record<keyof ModelCheckBounds, string>> = {
   depth: 'maximum number of steps (transitions) in each run that is checked',
   states: 'maximum number of states to check',
   memory: 'memory limit of the search in MB, capped by the Node.js heap size',
@@ -34,7 +34,9 @@ export const checkOptions: Readonly<Record<string, Option>> = {
   ...Object.fromEntries(
     Object.entries(MEANINGS).map(([name, means]) => [
       name,
-      name === 'memory' ? { means } : { default: String(BOUNDS[name as keyof Bounds]), means },
+      name === 'memory'
+        ? { means }
+        : { default: String(DEFAULT_MODEL_CHECK_BOUNDS[name as keyof ModelCheckBounds]), means },
     ]),
   ),
 }
@@ -56,14 +58,14 @@ export async function check(source: string, options: Options): Promise<number> {
   ]
   if (faults.length > 0) throw new InputError(faults)
   const bounds = Object.fromEntries(Object.entries(limits).map(([name, value]) => [name, Number(value)]))
-  const question = questionAt(protocol, scenario, 0, {
+  const question = createModelCheckQuery(protocol, scenario, 0, {
     bounds,
     ...('settle' in options && { settles: true }),
     ...(property !== undefined && { property }),
   })
   const memory = Math.min(bounds.memory ?? MOST.memory, availableHeapMegabytes())
   const checkHeap = heapGuard()
-  const found = explore({ ...question, bounds: { ...bounds, memory } }, ({ states, depth }) => {
+  const found = runModelCheck({ ...question, bounds: { ...bounds, memory } }, ({ states, depth }) => {
     checkHeap()
     progress.report(() => `${states.toLocaleString('en')} states checked, search depth ${depth}`)
   })
@@ -72,15 +74,15 @@ export async function check(source: string, options: Options): Promise<number> {
   return found.outcome === 'violated' ? 1 : 0
 }
 
-function propertyFaults(property: string | undefined, names: readonly string[]): Fault[] {
+function propertyFaults(property: string | undefined, names: readonly string[]): ValidationError[] {
   if (property === undefined || names.includes(property)) return []
   const text = `this lab has no such invariant. ${meant(property, names) ?? `The invariants are ${names.join(', ')}.`}`
   return [{ path: property, text }]
 }
 
-function limitFaults(limits: Options): Fault[] {
+function limitFaults(limits: Options): ValidationError[] {
   return Object.entries(limits).flatMap(([name, value = '']) => {
-    const most = MOST[name as keyof Bounds]
+    const most = MOST[name as keyof ModelCheckBounds]
     const isRight = /^\d{1,9}$/.test(value) && Number(value) <= most
     return isRight ? [] : [{ path: `--${name}`, text: `expected an integer from 0 to ${most}, got ${value}` }]
   })

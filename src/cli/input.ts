@@ -1,10 +1,10 @@
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { placeActions } from '../engine/run/placeActions.ts'
-import { type Fault, faultLines } from '../engine/scenario/fault.ts'
-import { MAX_CHARACTERS } from '../engine/scenario/parse.ts'
+import { realignUserActions } from '../engine/run/placeActions.ts'
+import { formatErrorLines, type ValidationError } from '../engine/scenario/fault.ts'
+import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { decode, decodeToUtf8 } from '../engine/text/decode.ts'
+import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
 import { formatMigratedAction, migrateBranch } from '../protocols/migrateBranch.ts'
 import { prepareScenario } from '../protocols/prepareScenario.ts'
 import { readScenario } from '../protocols/readScenario.ts'
@@ -16,10 +16,10 @@ import { printWarnings } from './printWarnings.ts'
 
 /** Thrown for invalid input, before anything has been written to standard output. */
 export class InputError extends Error {
-  readonly faults: readonly Fault[]
+  readonly faults: readonly ValidationError[]
 
-  constructor(faults: readonly Fault[]) {
-    super(faultLines(faults).join('\n'))
+  constructor(faults: readonly ValidationError[]) {
+    super(formatErrorLines(faults).join('\n'))
     this.faults = faults.map(({ path, text }) => ({ path, text }))
   }
 }
@@ -28,8 +28,8 @@ export class InputError extends Error {
  * Reads the text of a file, or of standard input for `-`, and detects its encoding. Notes about the encoding go to
  * standard error. Throws an InputError if the input cannot be read or has more than `max` bytes.
  */
-export async function readInput(file: string, max: number = MAX_CHARACTERS): Promise<string> {
-  return understood(file, decode(await readBytes(file, max))).text
+export async function readInput(file: string, max: number = MAX_SCENARIO_CHARACTERS): Promise<string> {
+  return understood(file, decodeTextFile(await readBytes(file, max))).text
 }
 
 /** Like `readInputText`, but returns the text as UTF-8 bytes. */
@@ -114,7 +114,7 @@ export async function scenarioFrom(
   })
   const { scenario, migrated } = await migrateBranch(prepared)
   for (const action of migrated) console.error(formatMigratedAction(action))
-  const placed = placeActions(protocolOf(scenario.lab), scenario)
+  const placed = realignUserActions(protocolOf(scenario.lab), scenario)
   for (const { at_step, at_event = 'its message' } of placed.strays) {
     console.error(
       `Could not reproduce the saved run exactly: an action was saved after the event ${at_event}, which no longer occurs. The action stays at step ${at_step}.`,

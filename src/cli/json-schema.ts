@@ -1,5 +1,5 @@
 import { toJsonSchema } from '@valibot/to-json-schema'
-import { SCHEMA } from '../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
 import { formats, loadAllProtocols } from '../protocols/registry.ts'
 
 /** Checks that JSON Schema cannot express. The scenario parser still performs them. */
@@ -23,7 +23,7 @@ export async function scenarioJsonSchema() {
   })
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
-    title: `Clusterscope scenario (${SCHEMA})`,
+    title: `Clusterscope scenario (${SCENARIO_SCHEMA_VERSION})`,
     description:
       'Describes one run of a distributed system: its initial configuration, its network and the actions to perform.',
     oneOf: labs,

@@ -1,6 +1,11 @@
-import { type GivenOperation, type PlacedOperation, type Scalar, scalarFrom } from '../engine/check/historyOperation.ts'
-import { contentOf, judgeHistory } from '../engine/check/judgeHistory.ts'
-import type { Judging } from '../engine/check/linearizability.ts'
+import {
+  type HistoryScalar,
+  type ParsedHistoryOperation,
+  parseHistoryScalar,
+  type RawHistoryOperation,
+} from '../engine/check/historyOperation.ts'
+import { checkRegisterHistory, serializeHistoryScalar } from '../engine/check/judgeHistory.ts'
+import type { LinearizabilityProgress } from '../engine/check/linearizability.ts'
 import { HISTORY_LIMITS, readHistory } from '../engine/check/readHistory.ts'
 import type { Option, Options } from './arguments.ts'
 import { InputError, readInput } from './input.ts'
@@ -22,7 +27,7 @@ export async function linearizable(file: string, options: Options): Promise<numb
   const progress = new Progress()
   const { json, why } = judge(
     await readInput(file, HISTORY_LIMITS.bytes),
-    scalarFrom(options.initial ?? linearizableOptions.initial.default),
+    parseHistoryScalar(options.initial ?? linearizableOptions.initial.default),
     ({ done, keys, configurations }) =>
       progress.report(
         () =>
@@ -41,19 +46,19 @@ export async function linearizable(file: string, options: Options): Promise<numb
  */
 export function judge(
   history: string,
-  initial: Scalar | null,
-  watch?: (progress: Judging) => void,
+  initial: HistoryScalar | null,
+  watch?: (progress: LinearizabilityProgress) => void,
 ): { json: string; why: string | undefined } {
   const read = readHistory(history)
   if (!read.ok) throw new InputError(read.faults)
-  const { verdict, witness, why } = judgeHistory(read.operations, initial, BOUND, watch)
+  const { verdict, witness, why } = checkRegisterHistory(read.operations, initial, BOUND, watch)
   const found = { verdict, operations: read.operations.length, ...(why !== undefined && { why }) }
   return { json: `${JSON.stringify(found).slice(0, -1)},"witness":[${witness.map(jsonOf).join()}]}`, why }
 }
 
 /** Formats an operation as JSON exactly as it was given, without rounding its numbers. */
-function jsonOf({ line, given }: PlacedOperation): string {
-  const fields = Object.entries({ line, ...given } satisfies GivenOperation & { line: number })
+function jsonOf({ line, given }: ParsedHistoryOperation): string {
+  const fields = Object.entries({ line, ...given } satisfies RawHistoryOperation & { line: number })
   const known = fields.filter(([, value]) => value !== undefined)
-  return `{${known.map(([name, value]) => `"${name}":${contentOf(value as Scalar | null)}`).join()}}`
+  return `{${known.map(([name, value]) => `"${name}":${serializeHistoryScalar(value as HistoryScalar | null)}`).join()}}`
 }

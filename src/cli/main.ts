@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
-import { faultLines } from '../engine/scenario/fault.ts'
+import { formatErrorLines } from '../engine/scenario/fault.ts'
 import { argumentsOf, meant, optionFaults } from './arguments.ts'
 import { helpOf, USAGE } from './help.ts'
 import { InputError } from './input.ts'
@@ -64,7 +64,7 @@ function refuse(text: string): number {
 /** Describes an error on standard error and returns the matching exit status. */
 function answerTo(error: unknown): number {
   if (error instanceof InputError) {
-    const lines = faultLines(error.faults)
+    const lines = formatErrorLines(error.faults)
     const more = lines.length - MAX_FAULTS
     return refuse([...lines.slice(0, MAX_FAULTS), ...(more > 0 ? [`… and ${more} more`] : [])].join('\n'))
   }

@@ -1,4 +1,4 @@
-import type { RunResult } from '../engine/run/result.ts'
+import type { SimulationResult } from '../engine/run/result.ts'
 
 /** Thrown when a write to standard output fails, for example because the pipe was closed or the disk is full. */
 export class OutputError extends Error {
@@ -68,7 +68,7 @@ export class LineWriter {
 }
 
 /** Prints the result, reports failed expectations on standard error, and returns the exit status. */
-export async function finish(result: RunResult): Promise<number> {
+export async function finish(result: SimulationResult): Promise<number> {
   await writeLine(result)
   const failed = result.expect.filter((expectation) => !expectation.met)
   for (const { property, outcome, actual } of failed) {

@@ -5,7 +5,7 @@ import { readFile, stat } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { basename, extname, join, relative, sep } from 'node:path'
-import { fault } from '../engine/scenario/fault.ts'
+import { validationError } from '../engine/scenario/fault.ts'
 import type { Option, Options } from './arguments.ts'
 import { InputError } from './input.ts'
 import { write } from './output.ts'
@@ -39,7 +39,7 @@ export async function page(options: Options): Promise<number> {
   const wanted = options.port ?? pageOptions.port.default
   const port = Number(wanted)
   if (!/^\d+$/.test(wanted) || port > 65_535) {
-    throw new InputError([fault('--port', 'an integer from 0 to 65535', wanted)])
+    throw new InputError([validationError('--port', 'an integer from 0 to 65535', wanted)])
   }
   const answer = answersFrom(builtPage)
   const server = createServer((request, response) => void answer(request, response))

@@ -1,7 +1,13 @@
-import type { Note } from '../engine/kernel/role.ts'
+import type { StepNote } from '../engine/kernel/role.ts'
 import { differingEntries } from '../engine/record/difference.ts'
-import { findLine, narratePlainly } from '../engine/record/narrate.ts'
-import { type Change, changesOf, type MessageRecord, runningLine, type Step } from '../engine/record/step.ts'
+import { findListingLine, narrateStepAsText } from '../engine/record/narrate.ts'
+import {
+  type MessageRecord,
+  runningLine,
+  type StateFieldChange,
+  type Step,
+  stateChangesOf,
+} from '../engine/record/step.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 import type { TraceStep } from './libraryTypes.ts'
@@ -20,16 +26,16 @@ export function stepTeller(
   isFull: boolean,
 ): (step: Step<unknown>, sent: readonly Sent[]) => TraceStep {
   const listing = protocol.listing(scenario)
-  const lines = new Map<string, ReturnType<typeof findLine>>()
+  const lines = new Map<string, ReturnType<typeof findListingLine>>()
   const lineCalled = (id: string) => {
-    if (!lines.has(id)) lines.set(id, findLine(listing, id))
+    if (!lines.has(id)) lines.set(id, findListingLine(listing, id))
     return lines.get(id)
   }
   return (step, sent) => {
     const lineId = runningLine(step)
     const found = lineId === undefined ? undefined : lineCalled(lineId)
     const { messageId } = step
-    const changes = changesOf(step)
+    const changes = stateChangesOf(step)
     return {
       index: step.index,
       time_us: step.time_us,
@@ -42,7 +48,7 @@ export function stepTeller(
       listing: found?.procedure.name ?? null,
       line: found?.line.text ?? null,
       condition: condition(step.notes),
-      says: narratePlainly(step, protocol),
+      says: narrateStepAsText(step, protocol),
       changes: isFull ? changes : changes.map(withoutTheSame),
       sent: sent.map(({ id, to, message, dueAt_us }) => ({
         id,
@@ -58,13 +64,13 @@ export function stepTeller(
 }
 
 /** Reduces the change of a large field to the entries that differ. */
-function withoutTheSame(change: Change): TraceStep['changes'][number] {
+function withoutTheSame(change: StateFieldChange): TraceStep['changes'][number] {
   const difference = differingEntries(change.before, change.after)
   return difference === undefined ? change : { ...change, ...difference, partial: true }
 }
 
 /** Formats the last condition that the step evaluated, with its outcome. */
-function condition(notes: readonly Note[]): string | null {
+function condition(notes: readonly StepNote[]): string | null {
   const evaluated = notes.findLast((note) => note.outcome !== undefined)
   return evaluated === undefined ? null : `${evaluated.value} → ${evaluated.outcome}`
 }

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
-import { type Fault, fault } from '../engine/scenario/fault.ts'
-import { HEAD_BYTES, utf8Start } from '../engine/text/decode.ts'
+import { type ValidationError, validationError } from '../engine/scenario/fault.ts'
+import { FILE_SNIFF_BYTES, findUtf8Start } from '../engine/text/decode.ts'
 import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config.ts'
 import type { Source } from '../protocols/mapreduce/countPieces.ts'
 import { splitCount } from '../protocols/mapreduce/splits.ts'
@@ -70,13 +70,13 @@ export async function wordcount(file: string, options: Options): Promise<number>
 async function countFile(name: string, job: Job): Promise<WordCount | undefined> {
   const path = locate(name)
   const found = name === '-' ? undefined : statSync(path, { throwIfNoEntry: false })
-  if (found === undefined || !found.isFile() || found.size <= HEAD_BYTES) return undefined
+  if (found === undefined || !found.isFile() || found.size <= FILE_SNIFF_BYTES) return undefined
   if (found.size > MAX_BYTES) throw tooLarge(name, found.size, MAX_BYTES)
   const file = openSync(path, 'r')
   try {
-    const head = new Uint8Array(HEAD_BYTES)
+    const head = new Uint8Array(FILE_SNIFF_BYTES)
     readWhole(file, head, 0)
-    const start = utf8Start(head)
+    const start = findUtf8Start(head)
     if (start === undefined) return undefined
     const read = (target: Uint8Array, offset: number) => readWhole(file, target, start + offset)
     return await countSource({ size: found.size - start, isText: false, read }, job)
@@ -104,7 +104,9 @@ async function countHeld(data: Uint8Array, job: Job): Promise<WordCount> {
 async function countSource(source: Source, { reducers, top, splitBytes, words }: Job): Promise<WordCount | undefined> {
   const splits = splitCount(source.size, splitBytes)
   if (splits * reducers > LIMITS.partitions) {
-    throw new InputError([fault('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers)])
+    throw new InputError([
+      validationError('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers),
+    ])
   }
   const progress = new Progress()
   const table = await countParallel(source, { splitBytes, splits, words }, (share) => progress.reportFraction(share))
@@ -114,22 +116,22 @@ async function countSource(source: Source, { reducers, top, splitBytes, words }:
 }
 
 function jobFrom(options: Options): Job {
-  const faults: Fault[] = []
+  const faults: ValidationError[] = []
   const given = (name: keyof typeof wordcountOptions) => options[name] ?? wordcountOptions[name].default
   const whole = (name: keyof typeof wordcountOptions, min: number, max: number) => {
     const text = given(name)
     const value = Number(text)
     const isWhole = /^\d+$/.test(text) && value >= min && value <= max
-    if (!isWhole) faults.push(fault(`--${name}`, `an integer from ${min} to ${max}`, text))
+    if (!isWhole) faults.push(validationError(`--${name}`, `an integer from ${min} to ${max}`, text))
     return value
   }
   const partitioner = given('partitioner')
   if (!PARTITIONERS.includes(partitioner)) {
-    faults.push(fault('--partitioner', `one of ${PARTITIONERS.join(', ')}`, partitioner))
+    faults.push(validationError('--partitioner', `one of ${PARTITIONERS.join(', ')}`, partitioner))
   }
   const words = given('words')
   if (!Object.hasOwn(WORDS, words)) {
-    faults.push(fault('--words', `one of ${Object.keys(WORDS).join(', ')}`, words))
+    faults.push(validationError('--words', `one of ${Object.keys(WORDS).join(', ')}`, words))
   }
   const reducers = whole('reducers', 1, LIMITS.reducers)
   const top = whole('top', 0, LIMITS.top)

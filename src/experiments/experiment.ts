@@ -1,4 +1,4 @@
-import type { Fault } from '../engine/scenario/fault.ts'
+import type { ValidationError } from '../engine/scenario/fault.ts'
 
 /** The definition of one input of an experiment. Its name is also its command-line option. */
 export type Parameter =
@@ -208,6 +208,6 @@ export type Requirement =
   | { readonly kind: 'other'; readonly expected: string }
 
 /** A validation error of a parameter. Without a requirement, the page shows its `text`. */
-export interface ParameterFault extends Fault {
+export interface ParameterFault extends ValidationError {
   readonly requirement?: Requirement
 }

@@ -1,4 +1,4 @@
-import { type Fault, fault } from '../engine/scenario/fault.ts'
+import { type ValidationError, validationError } from '../engine/scenario/fault.ts'
 import type { Experiment, Parameter, ParameterFault, Value, Values } from './experiment.ts'
 
 /**
@@ -23,7 +23,7 @@ export function checkValues(
     const value = Object.hasOwn(given, parameter.name) ? read(parameter, given[parameter.name]) : parameter.default
     if (value === undefined)
       faults.push({
-        ...fault(parameter.name, expected(parameter), given[parameter.name]),
+        ...validationError(parameter.name, expected(parameter), given[parameter.name]),
         requirement: { kind: 'domain', parameter },
       })
     else values[parameter.name] = value
@@ -36,7 +36,7 @@ export function checkValues(
 export function valuesOf(
   experiment: Experiment,
   given: Readonly<Record<string, Value>>,
-): { readonly values: Values } | { readonly faults: readonly Fault[] } {
+): { readonly values: Values } | { readonly faults: readonly ValidationError[] } {
   const checked = checkValues(experiment, given)
   return 'faults' in checked ? { faults: checked.faults.map(({ path, text }) => ({ path, text })) } : checked
 }

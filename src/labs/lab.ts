@@ -1,7 +1,7 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
-import type { Facts } from '../engine/run/claim.ts'
-import type { Beat, Scenario } from '../engine/scenario/scenario.ts'
+import type { RunFacts } from '../engine/run/claim.ts'
+import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import type { Asker } from '../scene/predict/question.ts'
 import type { LaneSource } from '../scene/spaceTime.ts'
 import type { Lens } from '../store/lens.ts'
@@ -35,7 +35,7 @@ export interface PageProps {
 }
 
 /** A key step on a lab page: a state of the page at which a lecture stops, and one claim about that state. */
-export interface PageBeat extends Omit<Beat, 'at'> {
+export interface PageBeat extends Omit<ScenarioKeyStep, 'at'> {
   /** The page's state, encoded as the page writes it to the URL. */
   readonly rest: string
 }
@@ -47,7 +47,7 @@ export interface PageBeats {
    * Computes the page's results for a URL state, using the page's own code. The claims are checked against these
    * results.
    */
-  facts(rest: string): Promise<Facts>
+  facts(rest: string): Promise<RunFacts>
   /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
   draw(rest: string, size: { readonly width: number; readonly height: number }): Promise<ReactNode>
 }

@@ -1,4 +1,4 @@
-import { type Fault, fault, pathText } from '../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/fault.ts'
 
 /** Tracks which nodes are down while a scenario's actions are validated in order. */
 export class DownNodes {
@@ -36,9 +36,9 @@ export class DownNodes {
   }
 
   /** Validates a `recover` action, which is allowed only for a node that is down, and marks the node as up. */
-  recover(name: unknown, path: readonly (string | number)[]): Fault[] {
+  recover(name: unknown, path: readonly (string | number)[]): ValidationError[] {
     const isFine = this.#down.has(name) || this.isUncertain(name)
     this.markUp(name)
-    return isFine ? [] : [fault(pathText(path), 'a node that has crashed earlier in the run', name)]
+    return isFine ? [] : [validationError(formatDocumentPath(path), 'a node that has crashed earlier in the run', name)]
   }
 }

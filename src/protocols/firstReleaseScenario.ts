@@ -1,5 +1,5 @@
-import { checkScenario } from '../engine/scenario/parse.ts'
-import { SCHEMA, type Scenario, withFiles } from '../engine/scenario/scenario.ts'
+import { validateScenario } from '../engine/scenario/parse.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario, withScenarioFiles } from '../engine/scenario/scenario.ts'
 import { canonicalText } from '../engine/text/canonical.ts'
 import { formats } from './registry.ts'
 
@@ -23,9 +23,9 @@ export async function findFirstReleaseScenario(
     if (document.lab !== scenario.lab) continue
     const oldDefaults = CHANGED_DEFAULTS[document.lab]
     for (const config of [document.config, ...(oldDefaults ? [{ ...oldDefaults, ...document.config }] : [])]) {
-      const checked = checkScenario({ schema: SCHEMA, title: name, ...document, config }, formats)
+      const checked = validateScenario({ schema: SCENARIO_SCHEMA_VERSION, title: name, ...document, config }, formats)
       if (checked.ok && formatRunInputs(checked.scenario) === wanted) {
-        return { name, scenario: withFiles(checked.scenario, scenario.files) }
+        return { name, scenario: withScenarioFiles(checked.scenario, scenario.files) }
       }
     }
   }

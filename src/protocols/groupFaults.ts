@@ -1,4 +1,4 @@
-import { type Fault, fault, pathText } from '../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/fault.ts'
 
 /**
  * Validates the groups of a network partition action. For a name that is not a node, `expected` returns a description
@@ -9,13 +9,13 @@ export function groupFaults<Name>(
   path: readonly (string | number)[],
   expected: (name: Name) => string | undefined,
   known?: Iterable<unknown>,
-): Fault[] {
+): ValidationError[] {
   return groups.flatMap((group, g) => {
     const seen = new Set<Name>()
     return group.flatMap((name, i) => {
       const words = expected(name) ?? (seen.has(name) ? 'each node at most once per group' : undefined)
       seen.add(name)
-      return words === undefined ? [] : [fault(pathText([...path, g, i]), words, name, known)]
+      return words === undefined ? [] : [validationError(formatDocumentPath([...path, g, i]), words, name, known)]
     })
   })
 }

@@ -1,9 +1,9 @@
-import type { Procedure } from '../engine/run/protocol.ts'
+import type { ListingProcedure } from '../engine/run/protocol.ts'
 
 /**
  * Builds a pseudocode procedure from a map of line names to line texts. Two leading spaces indent a line by one level.
  */
-export function procedure(name: string, signature: string, lines: Readonly<Record<string, string>>): Procedure {
+export function procedure(name: string, signature: string, lines: Readonly<Record<string, string>>): ListingProcedure {
   return {
     name,
     signature,

@@ -1,9 +1,9 @@
-import { eventNames, messageNames, type Traced, type TracedMessage } from '../engine/run/eventNames.ts'
-import { outlineOf } from '../engine/run/outline.ts'
-import { named } from '../engine/run/placeActions.ts'
-import { Run } from '../engine/run/run.ts'
+import { eventNames, messageNames, type RunTrace, type TracedMessage } from '../engine/run/eventNames.ts'
+import { traceScenario } from '../engine/run/outline.ts'
+import { withEventNames } from '../engine/run/placeActions.ts'
+import { ScenarioRun } from '../engine/run/run.ts'
 import { formatAction } from '../engine/run/skippedActions.ts'
-import type { Action, Scenario } from '../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import { findFirstReleaseScenario } from './firstReleaseScenario.ts'
 import { protocolOf } from './registry.ts'
 import { namesWithoutLater, type ReleasedNames, releasedNames } from './releasedNames.ts'
@@ -20,8 +20,8 @@ const MAX_STEPS = 5000
 export interface MigratedAction {
   /** The action's index in the scenario's `actions`. */
   readonly index: number
-  readonly before: Action
-  readonly after: Action
+  readonly before: ScenarioAction
+  readonly after: ScenarioAction
 }
 
 export interface Migration {
@@ -33,8 +33,8 @@ type Names = Pick<ReleasedNames, 'event' | 'message'>
 
 /** An action with the numbers of the first release, and the same action with the current numbers. */
 interface Translation {
-  readonly old: Action
-  readonly now: Action
+  readonly old: ScenarioAction
+  readonly now: ScenarioAction
 }
 
 /**
@@ -53,10 +53,10 @@ export async function migrateBranch(scenario: Scenario): Promise<Migration> {
   if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk)) return unchanged
 
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
-  const withActions = (actions: readonly Action[]) => ({ ...scenario, actions: [...script, ...actions] })
+  const withActions = (actions: readonly ScenarioAction[]) => ({ ...scenario, actions: [...script, ...actions] })
   const migrated: MigratedAction[] = []
   /** The earlier actions as they will run. */
-  const kept: Action[] = []
+  const kept: ScenarioAction[] = []
   /**
    * The earlier actions at the points where the user made them. They differ from `kept` if an action has an effect as
    * written.
@@ -84,9 +84,9 @@ export function formatMigratedAction({ index, before, after }: MigratedAction): 
   return `${formatAction(before, index)} was at step ${stepOf(before)} in an earlier version of Clusterscope. It now happens after step ${stepOf(after)}${message}.`
 }
 
-const stepOf = ({ at_step = 0 }: Action): number => at_step
+const stepOf = ({ at_step = 0 }: ScenarioAction): number => at_step
 
-const outline = (scenario: Scenario): Traced => outlineOf(protocolOf(scenario.lab), scenario, MAX_STEPS)
+const outline = (scenario: Scenario): RunTrace => traceScenario(protocolOf(scenario.lab), scenario, MAX_STEPS)
 
 function haveNumbersMoved(builtIn: Scenario, released: Names): boolean {
   const run = outline(builtIn)
@@ -97,8 +97,8 @@ function haveNumbersMoved(builtIn: Scenario, released: Names): boolean {
   )
 }
 
-function hasEffect(action: Action, scenario: Scenario): boolean {
-  const run = new Run(protocolOf(scenario.lab), { ...scenario, actions: [...scenario.actions, action] })
+function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
+  const run = new ScenarioRun(protocolOf(scenario.lab), { ...scenario, actions: [...scenario.actions, action] })
   const hasEnded = run.toEnd(MAX_STEPS)
   return run.skippedActions(hasEnded).every(({ index }) => index !== scenario.actions.length)
 }
@@ -110,11 +110,11 @@ function hasEffect(action: Action, scenario: Scenario): boolean {
  * @param trunk the numbering of the built-in scenario, which is valid until the first action changes the run.
  */
 function translate(
-  action: Action,
+  action: ScenarioAction,
   scenario: Scenario,
   trunk: ReleasedNames,
   earlier: readonly Translation[],
-): Action | undefined {
+): ScenarioAction | undefined {
   const run = outline(scenario)
   const id = Number(action.message)
   const [first, previous] = [earlier[0], earlier.at(-1)]
@@ -128,17 +128,17 @@ function translate(
   const expected = stepOf(previous.now) + stepOf(action) - stepOf(previous.old)
   if (action.message === undefined) {
     const at_step = nearestPossibleStep(action, scenario, stepOf(previous.now) + 1, expected)
-    return at_step === undefined ? undefined : named({ ...action, at_step }, run)
+    return at_step === undefined ? undefined : withEventNames({ ...action, at_step }, run)
   }
   const message = wasSentInTrunk ? findMessage(run, trunk.message(id)) : undefined
   return message && onMessage(action, message, expected, run)
 }
 
-function translateByNames(action: Action, names: Names, run: Traced): Action | undefined {
+function translateByNames(action: ScenarioAction, names: Names, run: RunTrace): ScenarioAction | undefined {
   const oldEvents = Array.from({ length: Math.min(stepOf(action), MAX_STEPS) }, (_, i) => names.event(i + 1))
   if (oldEvents.includes(undefined)) return undefined
   const at_step = stepAfter(stepOf(action), names, run)
-  if (action.message === undefined) return named({ ...action, at_step }, run)
+  if (action.message === undefined) return withEventNames({ ...action, at_step }, run)
   const name = names.message(Number(action.message))
   // An action on a message that had already arrived had no effect in the first release either.
   const message = oldEvents.includes(name) ? undefined : findMessage(run, name)
@@ -150,7 +150,7 @@ function translateByNames(action: Action, names: Names, run: Traced): Action | u
  * may now be a different timer. A timer's name is trusted only if the timer still falls between the same two other
  * events.
  */
-function stepAfter(oldStep: number, names: Names, run: Traced): number {
+function stepAfter(oldStep: number, names: Names, run: RunTrace): number {
   const events = eventNames(run)
   const stepToday = (step: number) => events.indexOf(names.event(step) ?? '') + 1
   const nearestAnchor = (direction: 1 | -1) => {
@@ -167,13 +167,13 @@ function stepAfter(oldStep: number, names: Names, run: Traced): number {
 
 /** Returns the step nearest to `expected`, but not before `earliest`, at which the page would allow the action. */
 function nearestPossibleStep(
-  action: Action,
+  action: ScenarioAction,
   scenario: Scenario,
   earliest: number,
   expected: number,
 ): number | undefined {
   const protocol = protocolOf(scenario.lab)
-  const run = new Run(protocol, scenario)
+  const run = new ScenarioRun(protocol, scenario)
   const { kernel } = run
   let nearest: number | undefined
   run.toEnd(earliest)
@@ -186,19 +186,24 @@ function nearestPossibleStep(
 }
 
 /** Moves a translated action to the same event and the same message in the run that will be shown. */
-function carryOver(action: Action, scenario: Scenario): Action | undefined {
+function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction | undefined {
   const run = outline(scenario)
   const at_step = eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
-  if (action.message === undefined) return named({ ...action, at_step }, run)
+  if (action.message === undefined) return withEventNames({ ...action, at_step }, run)
   const message = findMessage(run, action.message_name)
   return message && onMessage(action, message, at_step, run)
 }
 
-function findMessage(run: Traced, name: unknown): TracedMessage | undefined {
+function findMessage(run: RunTrace, name: unknown): TracedMessage | undefined {
   return run.messages[messageNames(run).indexOf(String(name))]
 }
 
 /** Returns the action applied to the given message, at the step nearest to `step` at which the message is in flight. */
-function onMessage(action: Action, { id, sentStep, endStep }: TracedMessage, step: number, run: Traced): Action {
-  return named({ ...action, message: id, at_step: Math.max(sentStep, Math.min(step, endStep - 1)) }, run)
+function onMessage(
+  action: ScenarioAction,
+  { id, sentStep, endStep }: TracedMessage,
+  step: number,
+  run: RunTrace,
+): ScenarioAction {
+  return withEventNames({ ...action, message: id, at_step: Math.max(sentStep, Math.min(step, endStep - 1)) }, run)
 }

@@ -1,4 +1,4 @@
-import { type Scenario, withFiles } from '../engine/scenario/scenario.ts'
+import { type Scenario, withScenarioFiles } from '../engine/scenario/scenario.ts'
 import { loadProtocol, protocolOf } from './registry.ts'
 
 export interface Environment {
@@ -19,5 +19,5 @@ export async function prepareScenario(scenario: Scenario, { readFile, now }: Env
   const names = format.files?.(scenario) ?? []
   if (readFile === undefined || names.length === 0) return scenario
   const texts = await Promise.all(names.map(async (name) => [name, await readFile(name)] as const))
-  return withFiles(scenario, Object.fromEntries(texts))
+  return withScenarioFiles(scenario, Object.fromEntries(texts))
 }

@@ -1,8 +1,8 @@
-import { type ParseResult, parseScenario } from '../engine/scenario/parse.ts'
+import { parseScenario, type ScenarioParseResult } from '../engine/scenario/parse.ts'
 import { formats, loadProtocol } from './registry.ts'
 
 /** Parses a scenario of any lab from JSON text. Rejects if the lab's protocol cannot be loaded. */
-export async function readScenario(text: string): Promise<ParseResult> {
+export async function readScenario(text: string): Promise<ScenarioParseResult> {
   await loadProtocol(labIn(text))
   return parseScenario(text, formats)
 }

@@ -1,7 +1,7 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { eventNames, messageName, namer } from '../engine/run/eventNames.ts'
-import { outlining } from '../engine/run/outline.ts'
-import { Run } from '../engine/run/run.ts'
+import { createNameNumberer, eventNames, messageName } from '../engine/run/eventNames.ts'
+import { attachRunTrace } from '../engine/run/outline.ts'
+import { ScenarioRun } from '../engine/run/run.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { protocolOf } from './registry.ts'
 
@@ -35,14 +35,14 @@ export async function releasedNames(scenario: string): Promise<ReleasedNames | u
   const { default: runs } = await import('./firstRelease.json')
   const run = (runs as Readonly<Record<string, ReleasedRun>>)[scenario]
   if (run === undefined) return undefined
-  const nameMessage = namer()
+  const nameMessage = createNameNumberer()
   const messages = new Map(
     run.messages.split('|').map((entry) => {
       const [, id, words] = /^(\d+) (.*)$/.exec(entry) ?? []
       return [Number(id), nameMessage(words ?? '')]
     }),
   )
-  const nameEvent = namer()
+  const nameEvent = createNameNumberer()
   const events = run.steps.split('|').map((words) => messages.get(Number(words)) ?? nameEvent(words))
   const sentSteps = run.sent.split('|').map(Number)
   const positions = run.variants?.split('|').map(Number) ?? []
@@ -69,8 +69,8 @@ export function namesWithoutLater(
   if (protocol.isTimerAddedAfterRelease === undefined) return undefined
   const isLater = (timer: unknown) => protocol.isTimerAddedAfterRelease?.(timer) === true
   const later: MessageId[] = []
-  const run = new Run(protocol, scenario)
-  const outline = outlining(run, (seq, _, timer) => isLater(timer) && later.push(seq))
+  const run = new ScenarioRun(protocol, scenario)
+  const outline = attachRunTrace(run, (seq, _, timer) => isLater(timer) && later.push(seq))
   // Each added timer is set by a first-release step, so twice as many steps are enough.
   run.toEnd(2 * step)
   const names = eventNames(outline).filter((_, i) => {

@@ -1,6 +1,6 @@
 import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import type { ScenarioWarning } from '../engine/scenario/warning.ts'
+import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { formats } from './registry.ts'
 
 /**
@@ -8,6 +8,6 @@ import { formats } from './registry.ts'
  *
  * @param source the JSON text that the scenario was read from, if any.
  */
-export function scenarioWarnings(scenario: Scenario, source = ''): ScenarioWarning[] {
+export function scenarioWarnings(scenario: Scenario, source = ''): ScenarioLintWarning[] {
   return [...duplicateFieldWarnings(source), ...(formats[scenario.lab]?.warnings?.(scenario) ?? [])]
 }

@@ -1,6 +1,6 @@
 import type { Recording } from '../engine/record/recording.ts'
-import { isRoutine } from '../engine/record/step.ts'
-import type { Action } from '../engine/scenario/scenario.ts'
+import { isRoutineStep } from '../engine/record/step.ts'
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 
 /**
  * A run, split at its scripted actions. Part 0 precedes the first action, and part k begins with the k-th action. Each
@@ -12,7 +12,7 @@ export type Parts = readonly (readonly number[])[]
  * Splits a run at its scripted actions. User actions (`at_step`) do not begin a part, because they occur at different
  * points in each run. An action that causes no step has an empty part.
  */
-export function partsOf(recording: Recording<unknown>, actions: readonly Action[]): Parts {
+export function partsOf(recording: Recording<unknown>, actions: readonly ScenarioAction[]): Parts {
   const partOf = new Map<number, number>()
   actions.forEach((action, index) => {
     if (action.at_step === undefined) partOf.set(index, partOf.size + 1)
@@ -22,7 +22,7 @@ export function partsOf(recording: Recording<unknown>, actions: readonly Action[
   for (const step of recording.steps) {
     // A timed action can start before the previous action ends, so their steps may interleave.
     part = Math.max(part, (step.action !== undefined && partOf.get(step.action)) || 0)
-    if (!isRoutine(step)) parts[part]?.push(step.index)
+    if (!isRoutineStep(step)) parts[part]?.push(step.index)
   }
   return parts
 }

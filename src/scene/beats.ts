@@ -1,13 +1,13 @@
-import type { Address, Segment, Sentence } from '../engine/kernel/role.ts'
-import { change, node } from '../engine/kernel/role.ts'
+import type { Address, Sentence, SentenceSegment } from '../engine/kernel/role.ts'
+import { changeSegment, nodeSegment } from '../engine/kernel/role.ts'
 import { resolveKeySteps } from '../engine/record/keySteps.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import type { Beat } from '../engine/scenario/scenario.ts'
+import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 
 /** A key step together with its step number in a recorded run. */
 export interface PlacedBeat {
   readonly step: number
-  readonly beat: Beat
+  readonly beat: ScenarioKeyStep
   /**
    * Whether the key step was chosen automatically instead of written in the scenario file. Its claim is then the
    * narration of the step.
@@ -20,7 +20,11 @@ export interface PlacedBeat {
  *
  * @param byEvent whether to also search by event name, which requires naming every event of the run.
  */
-export function placeBeats(recording: Recording<unknown>, beats: readonly Beat[], byEvent: boolean): PlacedBeat[] {
+export function placeBeats(
+  recording: Recording<unknown>,
+  beats: readonly ScenarioKeyStep[],
+  byEvent: boolean,
+): PlacedBeat[] {
   const steps = resolveKeySteps(recording, beats, byEvent)
   return beats
     .flatMap((beat, i) => {
@@ -34,12 +38,12 @@ export function placeBeats(recording: Recording<unknown>, beats: readonly Beat[]
  * Parses the claim (headline) of a key step into a sentence: `*text*` is highlighted, and `[name]` refers to a node.
  */
 export function claimSentence(claim: string, addresses: readonly Address[]): Sentence {
-  return claim.split(/(\*[^*]+\*|\[[^\]]+\])/).flatMap((part): Segment[] => {
+  return claim.split(/(\*[^*]+\*|\[[^\]]+\])/).flatMap((part): SentenceSegment[] => {
     if (part === '') return []
     const inner = part.slice(1, -1)
-    if (part.startsWith('*') && part.length > 2) return [change(inner)]
+    if (part.startsWith('*') && part.length > 2) return [changeSegment(inner)]
     const address = part.startsWith('[') ? addresses.find((known) => String(known) === inner) : undefined
-    return [address === undefined ? part : node(address)]
+    return [address === undefined ? part : nodeSegment(address)]
   })
 }
 

@@ -1,6 +1,6 @@
-import { type Address, node, plain, type Sentence } from '../engine/kernel/role.ts'
+import { type Address, nodeSegment, type Sentence, sentenceToText } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { type Names, narrate } from '../engine/record/narrate.ts'
+import { type NarrationLabels, narrateStep } from '../engine/record/narrate.ts'
 
 /** The approximate number of characters that fit into two lines of narration. */
 const TWO_LINES = 140
@@ -9,12 +9,16 @@ const TWO_LINES = 140
 function withQuestion(told: Sentence, { next }: Frame<unknown>): Sentence {
   const question: Sentence =
     next?.kind === 'message'
-      ? [typeof next.node === 'number' ? ' What does node ' : ' What does ', node(next.node as Address), ' do next?']
+      ? [
+          typeof next.node === 'number' ? ' What does node ' : ' What does ',
+          nodeSegment(next.node as Address),
+          ' do next?',
+        ]
       : next === undefined
         ? []
         : [' What happens next?']
   const both = [...told, ...question]
-  return plain(both).length <= TWO_LINES ? both : told
+  return sentenceToText(both).length <= TWO_LINES ? both : told
 }
 
 /**
@@ -35,8 +39,8 @@ export function openingOf({ summary, title }: { readonly summary: string; readon
  *
  * @param opening the sentence to show before the first step.
  */
-export function captionOf(frame: Frame<unknown>, names: Names, opening: string): Sentence {
+export function captionOf(frame: Frame<unknown>, names: NarrationLabels, opening: string): Sentence {
   if (frame.last === undefined) return [opening]
-  const narration = narrate(frame.last, names)
+  const narration = narrateStep(frame.last, names)
   return frame.revealsFuture ? narration : withQuestion(narration, frame)
 }

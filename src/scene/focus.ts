@@ -1,6 +1,6 @@
 import type { Address } from '../engine/kernel/role.ts'
-import type { Frame, Recorded } from '../engine/record/frame.ts'
-import { type Change, changesOf, type Step } from '../engine/record/step.ts'
+import type { Frame, FrameSource } from '../engine/record/frame.ts'
+import { type StateFieldChange, type Step, stateChangesOf } from '../engine/record/step.ts'
 
 /** The event that a frame is about: its last step. The figure, the sentence and the code all describe this step. */
 export interface Focus {
@@ -9,7 +9,7 @@ export interface Focus {
   /** The next step, if it is the arrival of a message and the user is not predicting it. */
   readonly nextArrival: Step<unknown> | undefined
   /** The state changes made by the last step. */
-  readonly changes: readonly Change[]
+  readonly changes: readonly StateFieldChange[]
   /**
    * The nodes involved, most important first: the receiver, the sender, then the old and new targets of changed
    * pointers.
@@ -45,11 +45,14 @@ export function focusOf(frame: Frame<unknown>): Focus {
 /**
  * Returns the state changes of a step, except changes to the protocol's bookkeeping fields (such as pending requests).
  */
-export function shownChanges(step: Step<unknown>, { bookkeeping }: Pick<Recorded<unknown>, 'bookkeeping'>): Change[] {
-  return changesOf(step).filter(({ field }) => !bookkeeping.includes(field))
+export function shownChanges(
+  step: Step<unknown>,
+  { bookkeeping }: Pick<FrameSource<unknown>, 'bookkeeping'>,
+): StateFieldChange[] {
+  return stateChangesOf(step).filter(({ field }) => !bookkeeping.includes(field))
 }
 
 /** Returns the change to one field of a node, if the focused step changed that field. */
-export function changeOf(focus: Focus, node: Address, field: string): Change | undefined {
+export function changeOf(focus: Focus, node: Address, field: string): StateFieldChange | undefined {
   return focus.changes.find((change) => change.node === node && change.field === field)
 }

@@ -1,10 +1,10 @@
-import type { Future } from '../engine/explore/futures.ts'
+import type { DeliveryOrderOutcome } from '../engine/explore/futures.ts'
 import type { Property } from '../engine/explore/property.ts'
-import { type Segment, type Sentence, wrong } from '../engine/kernel/role.ts'
+import { errorSegment, type Sentence, type SentenceSegment } from '../engine/kernel/role.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
 export interface Outcome {
-  readonly results: readonly Future[]
+  readonly results: readonly DeliveryOrderOutcome[]
   /** The labels of the milestones that this outcome reaches and at least one other outcome does not. */
   readonly milestones: readonly string[]
   /** The labels of the properties that are violated at the end. */
@@ -18,7 +18,7 @@ export interface Outcome {
  * @param hidden the names of properties that do not apply to this scenario.
  */
 export function outcomesOf(
-  futures: readonly Future[],
+  futures: readonly DeliveryOrderOutcome[],
   properties: readonly Property[],
   hidden: readonly string[] = [],
 ): readonly Outcome[] {
@@ -28,7 +28,7 @@ export function outcomesOf(
     .filter(({ name, kind }) => kind === 'eventually' && futures.every(({ broken }) => broken.includes(name)))
     .map(({ name }) => name)
   const milestoneLabels = new Map(futures.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
-  const groups = new Map<string, { results: Future[]; milestones: string[]; violated: string[] }>()
+  const groups = new Map<string, { results: DeliveryOrderOutcome[]; milestones: string[]; violated: string[] }>()
   for (const future of futures) {
     // Only the set of milestones matters, not their order or how often they occur.
     const milestones = [...new Set(future.milestones.map(({ id }) => id))].sort()
@@ -95,9 +95,9 @@ export function sentenceOf(
     others === 0
       ? `${capital(inWords(moved))} messages are in flight. `
       : `${capital(inWords(moved))} of the ${moved + others} messages in flight are reordered. `
-  const [first, second, ...more] = outcomes.map((outcome): Segment => {
+  const [first, second, ...more] = outcomes.map((outcome): SentenceSegment => {
     const name = nameOf(outcome, outcomes)
-    return outcome.violated.length > 0 ? wrong(name) : name
+    return outcome.violated.length > 0 ? errorSegment(name) : name
   })
   if (first === undefined) return [begin]
   if (second === undefined) {

@@ -1,4 +1,4 @@
-import { isBroken, type Property, type Verdict } from '../engine/explore/property.ts'
+import { isPropertyViolated, type Property, type PropertyVerdict } from '../engine/explore/property.ts'
 import type { Address } from '../engine/kernel/role.ts'
 
 /** `pending` covers an invariant that is temporarily false and one that cannot be checked yet. */
@@ -7,9 +7,9 @@ export type InvariantStatus = 'holds' | 'violated' | 'pending'
 const MAX_LISTED = 4
 const LIST = new Intl.ListFormat('en-US')
 
-export function invariantStatus(property: Property, verdict: Verdict, config: unknown): InvariantStatus {
+export function invariantStatus(property: Property, verdict: PropertyVerdict, config: unknown): InvariantStatus {
   if (verdict.holds) return 'holds'
-  return isBroken(property, verdict, config) ? 'violated' : 'pending'
+  return isPropertyViolated(property, verdict, config) ? 'violated' : 'pending'
 }
 
 /** A number of invariants that have the same status. Here `pending` means temporarily false. */
@@ -23,7 +23,7 @@ export interface InvariantCount {
  * checked.
  */
 export function countWorstStatus(
-  invariants: readonly { readonly status: InvariantStatus; readonly verdict: Verdict }[],
+  invariants: readonly { readonly status: InvariantStatus; readonly verdict: PropertyVerdict }[],
 ): InvariantCount | undefined {
   const checked = invariants.filter(({ verdict }) => verdict.holds || verdict.outside === undefined)
   return (['violated', 'pending', 'holds'] as const)
@@ -32,7 +32,7 @@ export function countWorstStatus(
 }
 
 /** The status in words, such as "Temporarily false at nodes 44 and 50". */
-export function formatInvariantStatus(property: Property, verdict: Verdict, status: InvariantStatus): string {
+export function formatInvariantStatus(property: Property, verdict: PropertyVerdict, status: InvariantStatus): string {
   if (status === 'holds') return 'Holds'
   if (verdict.outside !== undefined) return verdict.outside.charAt(0).toUpperCase() + verdict.outside.slice(1)
   const where = formatOffenders(verdict.where ?? [], property.offenderNoun)

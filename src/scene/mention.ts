@@ -1,6 +1,6 @@
-import type { Segment, Sentence } from '../engine/kernel/role.ts'
+import type { Sentence, SentenceSegment } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import type { Names } from '../engine/record/narrate.ts'
+import type { NarrationLabels } from '../engine/record/narrate.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
 import { shownChanges } from './focus.ts'
 
@@ -24,7 +24,7 @@ export interface Meant {
 const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
 
 /** Finds the items that a mention in a frame's sentence refers to. */
-export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: Names): Meant {
+export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: NarrationLabels): Meant {
   const done = frame.last
   const told = done === undefined ? [] : [done]
   const saying = (step: Step<unknown>) =>
@@ -73,7 +73,7 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
 }
 
 /** Converts a sentence segment to a mention. A `wrong` value is treated like any other changed value. */
-export function mentionIn(segment: Exclude<Segment, string>): Mention {
+export function mentionIn(segment: Exclude<SentenceSegment, string>): Mention {
   const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as Mention['kind'])
   return { kind, text: String(Object.values(segment)[0]) }
 }

@@ -1,7 +1,7 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import { isRoutine, type MessageRecord } from '../engine/record/step.ts'
-import { wordOf } from '../engine/run/eventNames.ts'
+import { isRoutineStep, type MessageRecord } from '../engine/record/step.ts'
+import { inputKindOf } from '../engine/run/eventNames.ts'
 
 /**
  * The emphasis of a drawn message. `told`: the narration mentions it (full color). `next`: it arrives next (outlined).
@@ -51,11 +51,11 @@ export function toldMessages({ last, inFlight, recording }: Frame<unknown>): Mes
   const sends =
     last.notes.some((note) => note.sends !== undefined || note.says !== undefined) || last.kind === 'duplicate'
   const quotes = last.notes.some((note) => note.sends?.some((part) => typeof part === 'object' && 'call' in part))
-  const isQuoted = quotes && new Set(last.sent.map((id) => wordOf(recording.message(id)?.message))).size === 1
+  const isQuoted = quotes && new Set(last.sent.map((id) => inputKindOf(recording.message(id)?.message))).size === 1
   return inFlight.filter(({ id, sentStep, endStep }) => {
     if (id === last.messageId) return true
     const end = recording.step(endStep)
-    return sends && sentStep === last.index && (isQuoted || end === undefined || !isRoutine(end))
+    return sends && sentStep === last.index && (isQuoted || end === undefined || !isRoutineStep(end))
   })
 }
 

@@ -1,4 +1,4 @@
-import { HOLDS, IN_BETWEEN, outcomeOf, type Property } from '../engine/explore/property.ts'
+import { outcomeOfVerdict, type Property, VERDICT_DURING_CRASHES, VERDICT_HOLDS } from '../engine/explore/property.ts'
 import type { Recording } from '../engine/record/recording.ts'
 
 /** A step at which a property became false, became true again, or could no longer be checked. */
@@ -12,11 +12,11 @@ export interface Turn {
 /** Returns all verdict changes of property number `index` in a recording, in order. */
 export function turnsOf(recording: Recording<unknown>, { kind }: Property, index: number): Turn[] {
   const turns: Turn[] = []
-  let outcome = outcomeOf(recording.initialVerdicts[index] ?? HOLDS)
+  let outcome = outcomeOfVerdict(recording.initialVerdicts[index] ?? VERDICT_HOLDS)
   for (const step of recording.verdictChanges) {
     // When several nodes crash at once, properties are checked only after the last crash.
-    if (step.verdicts[index] === IN_BETWEEN) continue
-    const now = outcomeOf(step.verdicts[index] ?? HOLDS)
+    if (step.verdicts[index] === VERDICT_DURING_CRASHES) continue
+    const now = outcomeOfVerdict(step.verdicts[index] ?? VERDICT_HOLDS)
     if (now === outcome) continue
     // The first verdict does not count as a change if the property holds, or if it only has to hold eventually.
     const isExpected = now === 'holds' || kind === 'eventually'

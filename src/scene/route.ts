@@ -1,6 +1,6 @@
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
-import type { Names } from '../engine/record/narrate.ts'
+import type { NarrationLabels } from '../engine/record/narrate.ts'
 import type { Step } from '../engine/record/step.ts'
 import { toldMessages } from './messages.ts'
 
@@ -18,7 +18,7 @@ const MOST_HOPS = 64
  * caused by the previous one. The route remains while the reply is in flight and when the reply arrives. A request that
  * was never forwarded has no route.
  */
-export function routeOf(frame: Frame<unknown>, names: Names): Hop[] {
+export function routeOf(frame: Frame<unknown>, names: NarrationLabels): Hop[] {
   const { last } = frame
   const flying = toldMessages(frame)[0]
   const arrived = last !== undefined && isMessage(last) ? last : undefined

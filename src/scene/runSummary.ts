@@ -1,5 +1,5 @@
-import { isBroken, type Property } from '../engine/explore/property.ts'
-import { findLine } from '../engine/record/narrate.ts'
+import { isPropertyViolated, type Property } from '../engine/explore/property.ts'
+import { findListingLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
@@ -34,7 +34,7 @@ function formatCodeChanges(protocol: AnyProtocol, { without = [], instead = {}, 
   const formatLines = ([first, ...others]: readonly string[], change: string) => {
     if (first === undefined) return []
     if (others.length > 0) return [`${others.length + 1} lines of code were ${change}.`]
-    return [`The line “${findLine(protocol.listing(original), first)?.line.text ?? first}” was ${change}.`]
+    return [`The line “${findListingLine(protocol.listing(original), first)?.line.text ?? first}” was ${change}.`]
   }
   return [...formatLines(without, 'disabled'), ...formatLines(Object.keys(instead), 'changed')]
 }
@@ -64,7 +64,7 @@ function formatInvariants(
   const labelsWhere = (test: (property: Property, index: number) => boolean) =>
     properties.filter((property, i) => !hidden.includes(property.name) && test(property, i)).map(({ label }) => label)
   const violated = labelsWhere((property, i) =>
-    history.some((verdicts) => verdicts[i] !== undefined && isBroken(property, verdicts[i], config)),
+    history.some((verdicts) => verdicts[i] !== undefined && isPropertyViolated(property, verdicts[i], config)),
   )
   if (violated.length > 0) return `${formatLabels(violated)} ${violated.length === 1 ? 'was' : 'were'} violated.`
   const unrestored = labelsWhere((_, i) => final[i]?.holds === false && final[i].outside === undefined)

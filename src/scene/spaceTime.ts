@@ -2,7 +2,7 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import { isRoutine, type MessageRecord, type Step } from '../engine/record/step.ts'
+import { isRoutineStep, type MessageRecord, type Step } from '../engine/record/step.ts'
 import { shownChanges } from './focus.ts'
 import { distance, type Point, pair, shortOf } from './geometry.ts'
 import { between, type StepAxis, type StepWindow } from './stepAxis.ts'
@@ -198,7 +198,7 @@ export function layOutSpaceTime(
   const world: WorldMark[] = []
   for (let index = Math.max(1, axis.first); index <= last; index++) {
     const step = recording.step(index) as Step<unknown>
-    if (isRoutine(step)) continue
+    if (isRoutineStep(step)) continue
     if (step.kind === 'partition' || step.kind === 'heal') {
       world.push({ step: index, kind: step.kind, x: axis.x(index) })
       continue
@@ -228,7 +228,7 @@ function isChange(step: Step<unknown>, recording: Recording<unknown>): boolean {
 /** Whether a step is a background event. Messages that arrive in such steps are not drawn. */
 function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
   const step = recording.step(index)
-  return step !== undefined && isRoutine(step)
+  return step !== undefined && isRoutineStep(step)
 }
 
 /** Returns the messages that overlap a window: those in flight at its start, followed by those sent within it. */

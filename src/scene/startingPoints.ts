@@ -3,7 +3,7 @@ import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { runningLine } from '../engine/record/step.ts'
-import type { Procedure } from '../engine/run/protocol.ts'
+import type { ListingProcedure } from '../engine/run/protocol.ts'
 import { toldMessages } from './messages.ts'
 
 type AnyRecording = Recording<unknown>
@@ -40,7 +40,7 @@ export function messageToDrop(frame: Frame<unknown>): MessageId | undefined {
 /** Returns one of `lines` that belongs to the running procedure and ran in this step. */
 export function lineToDisable(
   { last }: Frame<unknown>,
-  listing: readonly Procedure[],
+  listing: readonly ListingProcedure[],
   lines: readonly string[],
 ): string | undefined {
   const running = last && runningLine(last)

@@ -1,4 +1,4 @@
-import { isBroken, type Property, type Verdict } from '../engine/explore/property.ts'
+import { isPropertyViolated, type Property, type PropertyVerdict } from '../engine/explore/property.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { StepWindow } from './stepAxis.ts'
 
@@ -21,8 +21,8 @@ export function violationsIn(
   config: unknown,
   hidden: readonly string[] = [],
 ): Violation[] {
-  const breaks = (property: Property, verdict: Verdict) =>
-    !hidden.includes(property.name) && isBroken(property, verdict, config)
+  const breaks = (property: Property, verdict: PropertyVerdict) =>
+    !hidden.includes(property.name) && isPropertyViolated(property, verdict, config)
   const found: { from: number; to: number }[] = []
   for (let step = first; step <= Math.min(last, recording.length); step++) {
     const verdicts = step === 0 ? recording.initialVerdicts : recording.step(step)?.verdicts

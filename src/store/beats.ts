@@ -1,7 +1,7 @@
 import type { Sentence } from '../engine/kernel/role.ts'
-import { narratePlainly } from '../engine/record/narrate.ts'
+import { narrateStepAsText } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import { claimHolds, factsOf } from '../engine/run/claim.ts'
+import { claimChecksPass, factsOfFrame } from '../engine/run/claim.ts'
 import { claimSentence, type PlacedBeat, placeBeats } from '../scene/beats.ts'
 import { deriveKeySteps, effectSteps } from '../scene/derivedKeySteps.ts'
 import { builtInNamed, inheritsKeySteps } from './builtIn.ts'
@@ -63,7 +63,7 @@ function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedB
   const isEdited = original !== undefined && inheritsKeySteps(scenario) && !runsAs(scenario, original)
   const derive = (step: number, at = ''): PlacedBeat => {
     const event = recording.step(step)
-    const claim = event === undefined ? scenario.title : narratePlainly(event, protocol)
+    const claim = event === undefined ? scenario.title : narrateStepAsText(event, protocol)
     return { step, beat: { at, claim, check: [] }, isDerived: true }
   }
   const reuse = (placed: PlacedBeat) => (isEdited ? derive(placed.step, placed.beat.at) : placed)
@@ -71,7 +71,7 @@ function adapt(opened: Opened, written: readonly PlacedBeat[]): readonly PlacedB
   if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
   // The step of a user's action must describe that action, whatever else has become true with it.
   const kept = written.filter(
-    ({ step, beat }) => !actions.includes(step) && claimHolds(beat, factsOf(protocol, recording.frame(step))),
+    ({ step, beat }) => !actions.includes(step) && claimChecksPass(beat, factsOfFrame(protocol, recording.frame(step))),
   )
   const start =
     written.find(({ beat }) => beat === scenario.beats?.[0])?.step ??
@@ -105,7 +105,7 @@ export function claimAt(opened: Opened): Sentence | undefined {
   const { cursor, frame, protocol, recording } = opened
   const found = beatsOf(opened).find(({ step }) => step === cursor)
   if (found === undefined || found.isDerived) return undefined
-  if (!claimHolds(found.beat, factsOf(protocol, frame))) return undefined
+  if (!claimChecksPass(found.beat, factsOfFrame(protocol, frame))) return undefined
   // The claim may name a node that does not exist yet at this step.
   return claimSentence(found.beat.claim, recording.addressesAt(recording.length))
 }

@@ -1,4 +1,4 @@
-import type { Action, Scenario } from '../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { BranchOrigin, FoundWay } from './branches.ts'
 
 /**
@@ -42,7 +42,7 @@ export function readOrigins(found: unknown): readonly BranchOrigin[] | string {
   return origins
 }
 
-function hasStep(action: unknown): action is Action {
+function hasStep(action: unknown): action is ScenarioAction {
   return isInteger(Object(action).at_step, MAX_FORK)
 }
 

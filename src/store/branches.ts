@@ -1,6 +1,6 @@
 import { Recorder } from '../engine/record/recorder.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import { type Action, actionsUpTo, type Scenario } from '../engine/scenario/scenario.ts'
+import { actionsUpTo, type Scenario, type ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
 /** The index of a branch in its tree. Branch 0 is the original run of the opened scenario. */
@@ -10,9 +10,9 @@ export type BranchId = number
 export interface BranchOrigin {
   readonly parent: BranchId
   /** The user action. Its `at_step` is the step at which the branch forks. */
-  readonly action: Action
+  readonly action: ScenarioAction
   /** Actions that the user added at the end of the branch later, each with its own `at_step`. */
-  readonly later?: readonly Action[]
+  readonly later?: readonly ScenarioAction[]
   /** Set if the branch replays a counterexample from the model checker. No other events happen in such a branch. */
   readonly way?: FoundWay
 }
@@ -49,7 +49,7 @@ type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
  *
  * @param begun the number of scripted actions to keep. Defaults to all.
  */
-export function branchedActions(parent: Scenario, intervention: Action, begun?: number): Action[] {
+export function branchedActions(parent: Scenario, intervention: ScenarioAction, begun?: number): ScenarioAction[] {
   return [...actionsUpTo(parent, intervention.at_step ?? 0, begun), intervention]
 }
 
@@ -95,7 +95,7 @@ export class BranchTree {
   }
 
   /** Returns a tree in which `actions` are appended to a branch. Throws a RangeError for the original run. */
-  extend(id: BranchId, actions: readonly Action[]): BranchTree {
+  extend(id: BranchId, actions: readonly ScenarioAction[]): BranchTree {
     const before = this.branch(id)
     if (before.origin === undefined)
       throw new RangeError('Cannot add actions to the original run (the first branch). Edit the scenario instead.')

@@ -1,5 +1,5 @@
-import { faultLines } from '../engine/scenario/fault.ts'
-import { MAX_CHARACTERS } from '../engine/scenario/parse.ts'
+import { formatErrorLines } from '../engine/scenario/fault.ts'
+import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { readScenario } from '../protocols/readScenario.ts'
 import { readBounded } from './readBounded.ts'
@@ -38,14 +38,14 @@ async function load(address: URL): Promise<Loaded> {
     if (!response.ok) {
       return refuse(`The server returned status ${response.status} for ${address.pathname}.`, 'Reload the page.')
     }
-    text = await readBounded(response, MAX_CHARACTERS)
+    text = await readBounded(response, MAX_SCENARIO_CHARACTERS)
   } catch {
     return refuse('The server is not responding.', 'Check your connection, then try again.')
   }
   if (text === undefined) return refuse(`${address.pathname} is too large to load.`)
   try {
     const parsed = await readScenario(text)
-    return parsed.ok ? await attachFiles(parsed.scenario) : refuse(...faultLines(parsed.faults))
+    return parsed.ok ? await attachFiles(parsed.scenario) : refuse(...formatErrorLines(parsed.faults))
   } catch {
     return refuse('Could not load the lab for this scenario.', 'Check your connection, then try again.')
   }

@@ -1,10 +1,15 @@
 import type { StepKind } from '../engine/kernel/tap.ts'
-import { outlining } from '../engine/run/outline.ts'
-import { named, placeActions } from '../engine/run/placeActions.ts'
-import { Run } from '../engine/run/run.ts'
-import type { Fault } from '../engine/scenario/fault.ts'
-import { checkScenario } from '../engine/scenario/parse.ts'
-import { type Action, documentOf, type Scenario, withFiles } from '../engine/scenario/scenario.ts'
+import { attachRunTrace } from '../engine/run/outline.ts'
+import { realignUserActions, withEventNames } from '../engine/run/placeActions.ts'
+import { ScenarioRun } from '../engine/run/run.ts'
+import type { ValidationError } from '../engine/scenario/fault.ts'
+import { validateScenario } from '../engine/scenario/parse.ts'
+import {
+  type Scenario,
+  type ScenarioAction,
+  toScenarioDocument,
+  withScenarioFiles,
+} from '../engine/scenario/scenario.ts'
 import { formats } from '../protocols/registry.ts'
 import { BranchTree, branchedActions } from './branches.ts'
 import { builtInNamed, withGeneratedKeySteps } from './builtIn.ts'
@@ -21,7 +26,7 @@ export type Outcome =
       /** Set if actions were removed because the messages that they apply to no longer exist. */
       readonly removedActions?: LeftOut | undefined
     }
-  | { readonly ok: false; readonly faults: readonly Fault[] }
+  | { readonly ok: false; readonly faults: readonly ValidationError[] }
 
 /** Which actions on messages an edit removed: the user's actions, or all or some of the scenario's scripted actions. */
 export type LeftOut = 'byHand' | 'allOfScript' | 'someOfScript'
@@ -33,7 +38,7 @@ export type LeftOut = 'byHand' | 'allOfScript' | 'someOfScript'
  * @param actions applied in order, each after the previous action has settled.
  * @param steps the number of steps that the first action takes. The last of these steps is shown.
  */
-export function act(opened: Opened, actions: readonly Action[], steps: number): Outcome {
+export function act(opened: Opened, actions: readonly ScenarioAction[], steps: number): Outcome {
   const { protocol, frame, cursor } = opened
   const [first, ...others] = actions
   if (first === undefined) return { ok: true, next: opened }
@@ -47,7 +52,7 @@ export function act(opened: Opened, actions: readonly Action[], steps: number): 
   }
   const goesOn = isAtEndOfBranch(opened)
   const { scenario } = opened.tree.branch(opened.branch)
-  const placed = named({ ...first, at_step: cursor }, opened.recording)
+  const placed = withEventNames({ ...first, at_step: cursor }, opened.recording)
   // Validate the action as if it were in a scenario file, and run the parsed version, which includes defaults.
   const checked = withAction(scenario, goesOn ? scenario.actions : branchedActions(scenario, placed), placed)
   if (!checked.ok) return checked
@@ -60,16 +65,16 @@ export function act(opened: Opened, actions: readonly Action[], steps: number): 
 }
 
 /** Appends actions to a branch, each at the step at which the previous action has settled. */
-function actWhenSettled(next: Snapshot, actions: readonly Action[]): Outcome {
+function actWhenSettled(next: Snapshot, actions: readonly ScenarioAction[]): Outcome {
   const { protocol, branch } = next
   let { tree } = next
   const { scenario } = tree.branch(branch)
-  const run = new Run(protocol, scenario)
-  const outline = outlining(run)
+  const run = new ScenarioRun(protocol, scenario)
+  const outline = attachRunTrace(run)
   run.toEnd((scenario.actions.at(-1)?.at_step ?? 0) + 1)
   for (const action of actions) {
     while (!run.isSettled && run.step());
-    const placed = named({ ...action, at_step: run.kernel.steps }, outline)
+    const placed = withEventNames({ ...action, at_step: run.kernel.steps }, outline)
     const before = tree.branch(branch).scenario.actions
     const checked = withAction(scenario, before, placed)
     if (!checked.ok) return checked
@@ -85,12 +90,12 @@ function actWhenSettled(next: Snapshot, actions: readonly Action[]): Outcome {
 /** Validates an action in the context of the actions before it, and returns it with defaults filled in. */
 function withAction(
   scenario: Scenario,
-  before: readonly Action[],
-  action: Action,
-): { ok: true; action: Action } | { ok: false; faults: readonly Fault[] } {
+  before: readonly ScenarioAction[],
+  action: ScenarioAction,
+): { ok: true; action: ScenarioAction } | { ok: false; faults: readonly ValidationError[] } {
   const actions = [...before.filter((one) => one !== action), action]
-  const checked = checkScenario({ ...documentOf(scenario), actions }, formats)
-  return checked.ok ? { ok: true, action: checked.scenario.actions.at(-1) as Action } : checked
+  const checked = validateScenario({ ...toScenarioDocument(scenario), actions }, formats)
+  return checked.ok ? { ok: true, action: checked.scenario.actions.at(-1) as ScenarioAction } : checked
 }
 
 /**
@@ -103,13 +108,17 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
   const { protocol, recording, tree, branch, source } = opened
   const shown = tree.branch(branch).scenario
   const actions = shown.actions.map((action) =>
-    action.at_step === undefined || action.at_event !== undefined ? action : named(action, recording),
+    action.at_step === undefined || action.at_event !== undefined ? action : withEventNames(action, recording),
   )
   const script = scriptOf(protocol, builtInNamed(source.builtIn ?? shown.basedOn))
   const changed = change(withWholeScript({ ...shown, actions }, script))
-  const checked = checkScenario(documentOf(changed), formats)
+  const checked = validateScenario(toScenarioDocument(changed), formats)
   if (!checked.ok) return checked
-  const { scenario: placed, strays } = placeActions(protocol, withFiles(checked.scenario, changed.files), shown)
+  const { scenario: placed, strays } = realignUserActions(
+    protocol,
+    withScenarioFiles(checked.scenario, changed.files),
+    shown,
+  )
   const gone = strays.filter(({ message }) => message !== undefined)
   const scenario =
     gone.length === 0 ? placed : { ...placed, actions: placed.actions.filter((action) => !gone.includes(action)) }
@@ -141,14 +150,14 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
  * @param script the actions of the built-in scenario. If it is empty, the user's actions are taken from the branches.
  */
 function whoseIs(
-  gone: readonly Action[],
+  gone: readonly ScenarioAction[],
   { actions }: Scenario,
-  script: readonly Action[],
+  script: readonly ScenarioAction[],
   { origins }: BranchTree,
 ): LeftOut {
   const deeds = origins.flatMap(({ action, later = [] }) => [action, ...later])
-  const isIn = (list: readonly Action[], action: Action) => list.some((one) => isSameDeed(one, action))
-  const isByHand = (action: Action) => (script.length > 0 ? !isIn(script, action) : isIn(deeds, action))
+  const isIn = (list: readonly ScenarioAction[], action: ScenarioAction) => list.some((one) => isSameDeed(one, action))
+  const isByHand = (action: ScenarioAction) => (script.length > 0 ? !isIn(script, action) : isIn(deeds, action))
   if (gone.some(isByHand)) return 'byHand'
   return actions.some((one) => one.message !== undefined && !isByHand(one)) ? 'someOfScript' : 'allOfScript'
 }
@@ -180,7 +189,7 @@ function isAtEndOfBranch({ branch, recording, cursor }: Opened): boolean {
  * Schedules an action at the current point after all other actions. If timers keep the clock running, the previous
  * action may have settled much earlier, so the time is set explicitly.
  */
-function atTheEnd(action: Action, { protocol, frame, cursor, recording }: Opened): Action {
-  if (cursor < recording.length) return named({ ...action, at_step: cursor }, recording)
+function atTheEnd(action: ScenarioAction, { protocol, frame, cursor, recording }: Opened): ScenarioAction {
+  if (cursor < recording.length) return withEventNames({ ...action, at_step: cursor }, recording)
   return protocol.hasUnfinishedWork === undefined ? action : { ...action, at_ms: Math.ceil(frame.now_us / 1000) }
 }

@@ -1,10 +1,10 @@
-import type { Action } from '../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { Snapshot } from './opened.ts'
 
 /** A user's action or edit that can be undone. */
 export interface Deed {
   /** The actions, or the name of the parameter that was changed. */
-  readonly change: readonly Action[] | string
+  readonly change: readonly ScenarioAction[] | string
   readonly before: Snapshot
   readonly after: Snapshot
   readonly done_ms: number

@@ -1,4 +1,4 @@
-import { type Fault, faultSentences } from '../engine/scenario/fault.ts'
+import { formatErrorSentences, type ValidationError } from '../engine/scenario/fault.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { hasKeySteps } from './beats.ts'
 import { edit } from './byHand.ts'
@@ -30,7 +30,10 @@ export function lendEdits(to: Borrower): () => void {
 /** Returns the run that parameter edits currently apply to. */
 export const editedRun = (): Opened | undefined => (borrower ?? useSession.getState()).opened
 
-function editBorrowed({ opened, onEdited }: Borrower, change: (scenario: Scenario) => Scenario): readonly Fault[] {
+function editBorrowed(
+  { opened, onEdited }: Borrower,
+  change: (scenario: Scenario) => Scenario,
+): readonly ValidationError[] {
   const outcome = edit(opened, change)
   if (!outcome.ok) return outcome.faults
   onEdited(outcome.next)
@@ -69,7 +72,7 @@ export function editScenario(what: string, change: (scenario: Scenario) => Scena
     kind: 'error',
     clearsOnNavigation: true,
     title: `This value for ${what} is not valid in this scenario`,
-    lines: faultSentences(faults),
+    lines: formatErrorSentences(faults),
   })
 }
 

@@ -1,5 +1,5 @@
-import { findLine } from '../engine/record/narrate.ts'
-import type { Action, Scenario } from '../engine/scenario/scenario.ts'
+import { findListingLine } from '../engine/record/narrate.ts'
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
@@ -51,7 +51,7 @@ function putBack(protocol: AnyProtocol, edited: Scenario, original: Scenario): C
     .filter((line) => !(line in bent))
     .map((line) => ({
       name: line,
-      now: `“${findLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
+      now: `“${findListingLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
       before: undefined,
     }))
 }
@@ -107,7 +107,7 @@ export function runsAs(scenario: Scenario, original: Scenario): boolean {
   return (
     valuesOf(scenario) === valuesOf(original) &&
     scenario.actions.length === original.actions.length &&
-    scenario.actions.every((action, i) => deedOf(action) === deedOf(original.actions[i] as Action))
+    scenario.actions.every((action, i) => deedOf(action) === deedOf(original.actions[i] as ScenarioAction))
   )
 }
 
@@ -121,7 +121,7 @@ export const valuesOf = ({ seed, network, config, until_ms, without = [], instea
 /**
  * Serializes an action for comparison. Omits the numbers and names of steps and messages, which differ between runs.
  */
-function deedOf(action: Action): string {
+function deedOf(action: ScenarioAction): string {
   const {
     mark: _mark,
     mark_id: _markId,

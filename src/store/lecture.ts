@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
-import type { Beat } from '../engine/scenario/scenario.ts'
+import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { keptIn } from './embedded.ts'
 import { useNotices } from './notices.ts'
 import { usePlayer } from './player.ts'
@@ -16,7 +16,7 @@ export interface LectureStop {
 }
 
 /** A key step of a page. Its `path` contains the page's parameter values. */
-export interface StopBeat extends Pick<Beat, 'claim' | 'question' | 'notes'> {
+export interface StopBeat extends Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'> {
   readonly path: string
 }
 

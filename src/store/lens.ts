@@ -1,6 +1,6 @@
 import type { Address } from '../engine/kernel/role.ts'
-import type { Part } from '../engine/parts/part.ts'
-import type { Action } from '../engine/scenario/scenario.ts'
+import type { ProtocolPart } from '../engine/parts/part.ts'
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { Opened } from './opened.ts'
 import type { PaneId } from './paneId.ts'
 
@@ -14,7 +14,7 @@ export interface Lens {
   readonly title: string
   /** The lab whose views draw the layer. */
   readonly lab: string
-  readonly part: Part
+  readonly part: ProtocolPart
   /** The panes of that lab to show, in addition to the invariants. */
   readonly panes: readonly PaneId[]
   /** Whether the timeline shows that lab's task bars instead of messages. */
@@ -32,5 +32,5 @@ export interface Lens {
   actionsAt(
     node: Address,
     whole: Opened,
-  ): readonly { readonly label: string; readonly action: Action; readonly steps: number }[]
+  ): readonly { readonly label: string; readonly action: ScenarioAction; readonly steps: number }[]
 }

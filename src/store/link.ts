@@ -1,7 +1,7 @@
-import type { Traced } from '../engine/run/eventNames.ts'
-import { faultLines } from '../engine/scenario/fault.ts'
-import { checkScenario, MAX_CHARACTERS } from '../engine/scenario/parse.ts'
-import { documentOf, type Scenario } from '../engine/scenario/scenario.ts'
+import type { RunTrace } from '../engine/run/eventNames.ts'
+import { formatErrorLines } from '../engine/scenario/fault.ts'
+import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../engine/scenario/parse.ts'
+import { type Scenario, toScenarioDocument } from '../engine/scenario/scenario.ts'
 import { isObject } from '../engine/scenario/shapes.ts'
 import { formats } from '../protocols/registry.ts'
 import { checkIsBounded, readOrigins } from './branchCheck.ts'
@@ -78,7 +78,7 @@ export interface Linkable {
   readonly branch: BranchId
   readonly cursor: number
   /** The run that contains the step. If omitted, the link has a step number but no event hash. */
-  readonly recording?: Traced | undefined
+  readonly recording?: RunTrace | undefined
 }
 
 /** Returns the URL path for a session state, or undefined if the scenario or the branches are too large for a link. */
@@ -164,10 +164,10 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab) {
     throw new Refusal(problem('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`))
   }
-  const checked = checkScenario(scenario, formats)
+  const checked = validateScenario(scenario, formats)
   if (!checked.ok) {
     const newer = checked.faults.some(({ code }) => code === 'newerVersion')
-    throw new Refusal(newer ? problem('newer') : problem('invalid', ...faultLines(checked.faults)))
+    throw new Refusal(newer ? problem('newer') : problem('invalid', ...formatErrorLines(checked.faults)))
   }
   return { scenario: { kind: 'own', scenario: checked.scenario }, isOld: v === 1 }
 }
@@ -205,12 +205,12 @@ function readPacked(
   fields: readonly string[],
   optional: readonly string[] = [],
 ): Record<string, unknown> {
-  const unpacked = unpack(packed, MAX_CHARACTERS)
+  const unpacked = unpack(packed, MAX_SCENARIO_CHARACTERS)
   if (!unpacked.ok) {
     const said = {
       truncated: `Part of the link (the ${part}) is incomplete.`,
       invalid: `Part of the link (the ${part}) is damaged.`,
-      tooLarge: `Part of the link (the ${part}) holds more than ${MAX_CHARACTERS / 1e6} million characters of data, which is too much.`,
+      tooLarge: `Part of the link (the ${part}) holds more than ${MAX_SCENARIO_CHARACTERS / 1e6} million characters of data, which is too much.`,
     } as const
     throw new Refusal(problem(unpacked.reason, said[unpacked.reason]))
   }
@@ -260,8 +260,8 @@ function packedScenario(scenario: Scenario): string | undefined {
   const known = packedScenarios.get(scenario)
   if (known !== undefined) return known.name
   // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
-  const { beats: _, ...rest } = documentOf(scenario)
-  const document = inheritsKeySteps(scenario) ? rest : documentOf(scenario)
+  const { beats: _, ...rest } = toScenarioDocument(scenario)
+  const document = inheritsKeySteps(scenario) ? rest : toScenarioDocument(scenario)
   const isLarge = JSON.stringify(document).length > MAX_PACKED
   const name = isLarge ? undefined : `~${pack({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })

@@ -1,8 +1,13 @@
-import { placeActions } from '../engine/run/placeActions.ts'
-import { Run } from '../engine/run/run.ts'
-import { faultLines } from '../engine/scenario/fault.ts'
-import { checkScenario } from '../engine/scenario/parse.ts'
-import { type Action, documentOf, type Scenario, withFiles } from '../engine/scenario/scenario.ts'
+import { realignUserActions } from '../engine/run/placeActions.ts'
+import { ScenarioRun } from '../engine/run/run.ts'
+import { formatErrorLines } from '../engine/scenario/fault.ts'
+import { validateScenario } from '../engine/scenario/parse.ts'
+import {
+  type Scenario,
+  type ScenarioAction,
+  toScenarioDocument,
+  withScenarioFiles,
+} from '../engine/scenario/scenario.ts'
 import { formats, protocolOf } from '../protocols/registry.ts'
 import { namesWithoutLater, releasedNames } from '../protocols/releasedNames.ts'
 import { checkIsBounded } from './branchCheck.ts'
@@ -46,7 +51,7 @@ export async function placeOf(
   }
   const { branches, cursor, event } = await withNames(link, builtIn, written)
   try {
-    const { scenario, strays } = placeActions(protocolOf(written.lab), written)
+    const { scenario, strays } = realignUserActions(protocolOf(written.lab), written)
     const grown = grow(scenario, branches)
     if ('kind' in grown) return grown
     const hasStrays = grown.hasUnmatchedActions || strays.length > 0
@@ -73,7 +78,7 @@ export async function withNames(
   const names =
     builtIn === undefined ? namesWithoutLater(scenario, Math.min(last, MAX_STEPS)) : await releasedNames(builtIn)
   if (names === undefined) return link
-  const withName = (action: Action): Action => {
+  const withName = (action: ScenarioAction): ScenarioAction => {
     const at_event = names.event(action.at_step as number)
     const message_name = action.message === undefined ? undefined : names.message(action.message as number)
     return { ...action, ...(at_event && { at_event }), ...(message_name && { message_name }) }
@@ -115,12 +120,12 @@ function grow(
     const at_step =
       (action.at_step as number) + (action.at_event ? 0 : shift(branches, tree, parent, action.at_step as number))
     const written = tree.addBranch({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
-    const checked = checkScenario(documentOf(written.branch(written.branches.length - 1).scenario), formats)
-    if (!checked.ok) return problem('invalid', ...faultLines(checked.faults))
-    const whole = withFiles(checked.scenario, scenario.files)
+    const checked = validateScenario(toScenarioDocument(written.branch(written.branches.length - 1).scenario), formats)
+    if (!checked.ok) return problem('invalid', ...formatErrorLines(checked.faults))
+    const whole = withScenarioFiles(checked.scenario, scenario.files)
     budget -= at_step
-    const placed = budget < 0 ? { scenario: whole, strays: [] } : placeActions(protocol, whole)
-    const [first, ...others] = placed.scenario.actions.slice(-1 - later.length) as [Action, ...Action[]]
+    const placed = budget < 0 ? { scenario: whole, strays: [] } : realignUserActions(protocol, whole)
+    const [first, ...others] = placed.scenario.actions.slice(-1 - later.length) as [ScenarioAction, ...ScenarioAction[]]
     const end = budget < 0 ? at_step : lengthOf(tree.branch(parent).scenario, first.at_step as number)
     const isBeyond = end < (first.at_step as number)
     hasStrays ||= isBeyond || placed.strays.length > 0
@@ -136,7 +141,7 @@ function grow(
 
 /** Returns the number of steps in a run, up to `max`. */
 function lengthOf(scenario: Scenario, max: number): number {
-  const run = new Run(protocolOf(scenario.lab), scenario)
+  const run = new ScenarioRun(protocolOf(scenario.lab), scenario)
   run.toEnd(max)
   return run.kernel.steps
 }

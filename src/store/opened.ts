@@ -1,6 +1,6 @@
 import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import type { Procedure } from '../engine/run/protocol.ts'
+import type { ListingProcedure } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 import type { BranchId, BranchTree } from './branches.ts'
@@ -20,7 +20,7 @@ export interface Snapshot {
 
 /** The run that a session shows, with its recording and current frame. */
 export interface Opened extends Snapshot {
-  readonly listing: readonly Procedure[]
+  readonly listing: readonly ListingProcedure[]
   readonly recording: Recording<unknown>
   /** Number of steps recorded so far. */
   readonly length: number

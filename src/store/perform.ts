@@ -1,5 +1,5 @@
-import { faultSentences } from '../engine/scenario/fault.ts'
-import type { Action } from '../engine/scenario/scenario.ts'
+import { formatErrorSentences } from '../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import { useNotices } from './notices.ts'
 import { usePlayer } from './player.ts'
 import { useSession } from './session.ts'
@@ -11,11 +11,15 @@ import { useSession } from './session.ts'
  * @param steps the number of steps that the action takes.
  * @param context sentences to show before the errors.
  */
-export function perform(action: Action | readonly Action[], steps = 1, context: readonly string[] = []): boolean {
+export function perform(
+  action: ScenarioAction | readonly ScenarioAction[],
+  steps = 1,
+  context: readonly string[] = [],
+): boolean {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
   const faults = useSession.getState().act(action, steps)
   if (faults.length === 0) return true
-  const lines = [...context, ...faultSentences(faults)]
+  const lines = [...context, ...formatErrorSentences(faults)]
   useNotices.getState().show({
     kind: 'error',
     clearsOnNavigation: true,

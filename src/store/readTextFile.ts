@@ -1,4 +1,4 @@
-import { decode } from '../engine/text/decode.ts'
+import { decodeTextFile } from '../engine/text/decode.ts'
 import { useNotices } from './notices.ts'
 
 /**
@@ -17,7 +17,7 @@ export async function readTextFile(file: File, maxBytes: number): Promise<string
     // The file is a folder, or it was moved or locked after the user chose it.
     throw new Error('The browser could not read the file. It may be a folder, or it may have been moved.')
   }
-  const decoded = decode(new Uint8Array(bytes))
+  const decoded = decodeTextFile(new Uint8Array(bytes))
   if (!decoded.ok) throw new Error(`${file.name} ${decoded.why}.`)
   if (decoded.text.trim() === '') throw new Error(`${file.name} is empty.`)
   const { note } = decoded

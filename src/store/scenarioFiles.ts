@@ -1,4 +1,4 @@
-import { MAX_CHARACTERS } from '../engine/scenario/parse.ts'
+import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { prepareScenario } from '../protocols/prepareScenario.ts'
 import { readBounded } from './readBounded.ts'
@@ -38,7 +38,7 @@ export async function loadText(name: string): Promise<string> {
     throw new Error(`Could not load ${name}. Check your connection, then try again.`)
   }
   if (!response.ok) throw new Error(`The server returned status ${response.status} for ${name}.`)
-  const text = await readBounded(response, MAX_CHARACTERS)
+  const text = await readBounded(response, MAX_SCENARIO_CHARACTERS)
   if (text === undefined) throw new Error(`${name} is too large to load.`)
   texts.set(name, text)
   return text

@@ -1,33 +1,33 @@
-import { outlineOf } from '../engine/run/outline.ts'
-import { named } from '../engine/run/placeActions.ts'
-import type { Action, Scenario } from '../engine/scenario/scenario.ts'
+import { traceScenario } from '../engine/run/outline.ts'
+import { withEventNames } from '../engine/run/placeActions.ts'
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
 /**
  * Returns the actions of a built-in scenario. Actions with `at_step` get their event names from the original run, not
  * from an edited run.
  */
-export function scriptOf(protocol: AnyProtocol, original: Scenario | undefined): readonly Action[] {
+export function scriptOf(protocol: AnyProtocol, original: Scenario | undefined): readonly ScenarioAction[] {
   if (original === undefined) return []
   const last = Math.max(-1, ...original.actions.map(({ at_step = -1 }) => at_step))
   if (last < 0) return original.actions
-  const run = outlineOf(protocol, original, last + 1)
-  return original.actions.map((action) => (action.at_step === undefined ? action : named(action, run)))
+  const run = traceScenario(protocol, original, last + 1)
+  return original.actions.map((action) => (action.at_step === undefined ? action : withEventNames(action, run)))
 }
 
 /** Whether two actions are of the same kind and apply to the same message, or both to no message. */
-export const isSameDeed = (a: Action, b: Action): boolean =>
+export const isSameDeed = (a: ScenarioAction, b: ScenarioAction): boolean =>
   a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
 
 /**
  * Restores the scripted actions that earlier edits removed because their messages did not exist. As a result, a run
  * depends only on the chosen parameters and not on the order of the edits.
  */
-export function withWholeScript(scenario: Scenario, script: readonly Action[]): Scenario {
-  const isScripted = (action: Action) => script.some((one) => isSameDeed(one, action))
+export function withWholeScript(scenario: Scenario, script: readonly ScenarioAction[]): Scenario {
+  const isScripted = (action: ScenarioAction) => script.some((one) => isSameDeed(one, action))
   const byHand = scenario.actions.filter((one) => one.at_step !== undefined && !isScripted(one))
   // Do not restore actions that come after a user action, because a branch does not inherit its parent's later actions.
-  const isPast = ({ at_step = 0 }: Action) => byHand.every((one) => (one.at_step ?? 0) > at_step)
+  const isPast = ({ at_step = 0 }: ScenarioAction) => byHand.every((one) => (one.at_step ?? 0) > at_step)
   const actions = [...scenario.actions]
   let next = 0
   for (const one of script) {

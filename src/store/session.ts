@@ -1,8 +1,8 @@
 import { createContext } from 'react'
 import { createStore } from 'zustand'
 import type { Recording } from '../engine/record/recording.ts'
-import type { Fault } from '../engine/scenario/fault.ts'
-import type { Action, Scenario } from '../engine/scenario/scenario.ts'
+import type { ValidationError } from '../engine/scenario/fault.ts'
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import { type AnyProtocol, protocolOf } from '../protocols/registry.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branches.ts'
 import { builtInNamed, loadBuiltIn } from './builtIn.ts'
@@ -59,14 +59,14 @@ interface Session {
    *
    * @param what the name of the changed parameter, for the undo history.
    */
-  edit: (change: (scenario: Scenario) => Scenario, cursor?: number, what?: string) => readonly Fault[]
+  edit: (change: (scenario: Scenario) => Scenario, cursor?: number, what?: string) => readonly ValidationError[]
   /**
    * Goes to a step of the current branch, clamped to the run. A step that is not recorded yet is shown once it is
    * recorded, unless the user goes to another step first.
    */
   goTo: (cursor: number) => void
   /** Applies a user action after the current step and shows its result. See `applyUserActions`. */
-  act: (action: Action | readonly Action[], steps?: number) => readonly Fault[]
+  act: (action: ScenarioAction | readonly ScenarioAction[], steps?: number) => readonly ValidationError[]
   /** Adds a branch and opens it at its fork. */
   addBranch: (origin: BranchOrigin) => void
   /** Undoes or redoes the user's latest change, and returns its undo entry. */
@@ -182,7 +182,7 @@ const session = createStore<Session>()((set, get) => {
   }
 
   /** Shows the result of a user's action or edit, and adds it to the undo history. */
-  function finish(outcome: Outcome, what: Deed['change']): readonly Fault[] {
+  function finish(outcome: Outcome, what: Deed['change']): readonly ValidationError[] {
     const { opened, undoHistory } = get()
     if (!outcome.ok) return outcome.faults
     if (opened === undefined) return []

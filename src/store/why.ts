@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Path } from '../engine/causes/reads.ts'
+import type { StatePath } from '../engine/causes/reads.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Link } from '../scene/why/story.ts'
 import { useAsked } from './futures/asked.ts'
@@ -12,7 +12,7 @@ export interface Question {
   readonly tab: 'causes' | 'effects' | 'values' | 'terms'
   readonly step: number
   /** If set, the question is about the last step up to `step` that wrote this state value. */
-  readonly value?: { readonly node: Address; readonly path: Path }
+  readonly value?: { readonly node: Address; readonly path: StatePath }
   /** If set, the question is about the steps that processed this input word. */
   readonly word?: string | undefined
 }

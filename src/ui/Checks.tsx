@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Verdict } from '../engine/explore/property.ts'
+import type { PropertyVerdict } from '../engine/explore/property.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import { invariantStatus } from '../scene/invariantStatus.ts'
@@ -52,7 +52,7 @@ export function Checks({
   // Invariants that the user's changes to the code affect come first.
   const rows = properties
     .map((property, i) => {
-      const verdict = opened.frame.verdicts[i] as Verdict
+      const verdict = opened.frame.verdicts[i] as PropertyVerdict
       const status = invariantStatus(property, verdict, opened.scenario.config)
       const violation =
         status === 'violated' ? formatViolation?.(property.name, opened.frame, verdict.where ?? []) : undefined

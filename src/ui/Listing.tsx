@@ -1,7 +1,7 @@
 import { memo, useEffect, useRef } from 'react'
-import type { Address, Note } from '../engine/kernel/role.ts'
+import type { Address, StepNote } from '../engine/kernel/role.ts'
 import { runningLine, type Step } from '../engine/record/step.ts'
-import type { ListingLine, Procedure } from '../engine/run/protocol.ts'
+import type { ListingLine, ListingProcedure } from '../engine/run/protocol.ts'
 import { textOf } from '../store/explore/bending.ts'
 import { shownRun } from '../store/inside.ts'
 import { usePlayer } from '../store/player.ts'
@@ -14,7 +14,7 @@ type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
 
 /** A procedure to display, with the step that ran it. The step's `notes` say which lines ran. */
 interface Shown {
-  readonly procedure: Procedure
+  readonly procedure: ListingProcedure
   /** Undefined if the procedure is displayed but did not run in this step. */
   readonly step: ListedStep | undefined
 }
@@ -37,7 +37,7 @@ export function Listing({
   idleProcedure,
 }: {
   lastStep: ListedStep | undefined
-  listing: readonly Procedure[]
+  listing: readonly ListingProcedure[]
   toneOf: (address: Address) => NodeTone
   nodesAtLine?: Standing | undefined
   /** The name of the procedure to show in a step that runs no code. */
@@ -129,7 +129,7 @@ const Line = memo(function Line({
 })
 
 /** Shows the value that a line computed. In a narrow pane, a condition shows only its outcome. */
-function Found({ note, lineText }: { note: Note | undefined; lineText: string }) {
+function Found({ note, lineText }: { note: StepNote | undefined; lineText: string }) {
   if (note?.value === undefined) return null
   const value = shortValue(note.value, lineText)
   if (note.outcome === undefined) return <em>{value}</em>
@@ -153,7 +153,7 @@ function shortValue(value: string, beside: string): string {
   return !fits(value) && fits(short) ? short : value
 }
 
-function procedureOf(listing: readonly Procedure[], line: string): Procedure | undefined {
+function procedureOf(listing: readonly ListingProcedure[], line: string): ListingProcedure | undefined {
   return listing.find((procedure) => procedure.lines.some((candidate) => candidate.id === line))
 }
 

@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react'
-import { type Address, plain, type Segment, type Sentence } from '../engine/kernel/role.ts'
+import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../engine/kernel/role.ts'
 import { mentionIn } from '../scene/mention.ts'
 import styles from './Narration.module.css'
 import { NodeId, type NodeTone } from './NodeId.tsx'
@@ -18,7 +18,7 @@ export function Narration({ sentence, isLive = true }: { sentence: Sentence; isL
         <Pieces sentence={sentence} toneOf={toneOf} />
       </p>
       <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
-        {plain(sentence)}
+        {sentenceToText(sentence)}
       </p>
     </>
   )
@@ -44,7 +44,8 @@ export function QuietNarration({ sentence, toneOf }: { sentence: Sentence; toneO
 /** The maximum length of a sentence at normal font size, in characters. Only long names exceed it. */
 const LONGEST = 150
 
-const classOf = (sentence: Sentence) => `${styles.voice} ${plain(sentence).length > LONGEST ? styles.long : ''}`
+const classOf = (sentence: Sentence) =>
+  `${styles.voice} ${sentenceToText(sentence).length > LONGEST ? styles.long : ''}`
 
 function Pieces({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeTone }) {
   const mentioned = new Set<Address>()
@@ -67,9 +68,9 @@ function Pieces({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Ad
 /** Browsers may break a line between a node chip and the punctuation after it, so both are wrapped in one element. */
 const MARK = /^[.,:;)]+/
 
-const isNode = (segment: Segment | undefined) => typeof segment === 'object' && 'node' in segment
+const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'object' && 'node' in segment
 
-function isFirstMention(segment: Segment, mentioned: Set<Address>): boolean {
+function isFirstMention(segment: SentenceSegment, mentioned: Set<Address>): boolean {
   if (typeof segment === 'string' || !('node' in segment) || mentioned.has(segment.node)) return false
   mentioned.add(segment.node)
   return true
@@ -88,7 +89,7 @@ function Piece({
   first,
   toneOf,
 }: {
-  segment: Exclude<Segment, string>
+  segment: Exclude<SentenceSegment, string>
   first: boolean
   toneOf: (address: Address) => NodeTone
 }) {

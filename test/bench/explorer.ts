@@ -1,6 +1,6 @@
-import { Explorer } from '../../src/engine/explore/explorer.ts'
-import type { Address, Behaviour, Context } from '../../src/engine/kernel/role.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ModelChecker } from '../../src/engine/explore/explorer.ts'
+import type { Address, Behavior, HandlerContext } from '../../src/engine/kernel/role.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { QuorumCommand, QuorumMessage, QuorumState, QuorumTimer } from '../../src/protocols/quorum/messages.ts'
 import { quorum } from '../../src/protocols/quorum/protocol.ts'
@@ -62,8 +62,8 @@ interface Plain {
  * JSON.
  */
 function plain(states: number): void {
-  const behaviour = quorum.behavior(scenario) as Behaviour<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
-  const run = new Run(quorum, scenario)
+  const behaviour = quorum.behavior(scenario) as Behavior<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
+  const run = new ScenarioRun(quorum, scenario)
   const { kernel } = run
   const nodes = Object.fromEntries(kernel.addresses.map((name) => [name, kernel.state(name) as QuorumState]))
   const queue: Plain[] = [{ nodes, messages: [], begun: [], operations: 0 }]
@@ -71,7 +71,7 @@ function plain(states: number): void {
   const after = (
     state: Plain,
     self: string,
-    handle: (node: QuorumState, context: Context<QuorumMessage, QuorumTimer>) => void,
+    handle: (node: QuorumState, context: HandlerContext<QuorumMessage, QuorumTimer>) => void,
   ): Plain => {
     const next = structuredClone(state) as { -readonly [K in keyof Plain]: Plain[K] }
     const sent: Plain['messages'][number][] = []
@@ -116,10 +116,10 @@ function plain(states: number): void {
 }
 
 function explored(states: number): void {
-  const explorer = new Explorer({
+  const explorer = new ModelChecker({
     protocol: quorum,
     scenario,
-    run: new Run(quorum, scenario),
+    run: new ScenarioRun(quorum, scenario),
     property: 'Linearizable',
     bounds: { states },
   })

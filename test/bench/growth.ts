@@ -1,6 +1,6 @@
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { checkScenario } from '../../src/engine/scenario/parse.ts'
+import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { chord } from '../../src/protocols/chord/protocol.ts'
 import { cpu_ns, timed } from './measure.ts'
@@ -22,7 +22,7 @@ function ringOf(nodes: number, actions: readonly object[], config: object = {}):
     config: { bits: 30, nodes: { count: nodes, placement: 'random' }, routing: 'finger', ...config },
     actions,
   }
-  const read = checkScenario(document, { chord: chord.format })
+  const read = validateScenario(document, { chord: chord.format })
   if (!read.ok) throw new Error(read.faults[0]?.text)
   return read.scenario
 }

@@ -11,7 +11,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
-import type { Latency } from '../../src/engine/network/latency.ts'
+import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { compareAllocation } from './allocator.ts'
 import { bareLookups } from './bareLookups.ts'
@@ -26,7 +26,7 @@ import { measureCounting } from './wordcount.ts'
 import { bareHold } from './yardstick.ts'
 
 const SIZES = [1e3, 1e4, 1e5, 1e6] as const
-const UNIFORM: Latency = { kind: 'uniform', min: 1, max: 1000 }
+const UNIFORM: LatencyDistribution = { kind: 'uniform', min: 1, max: 1000 }
 const MODELS: readonly (readonly [string, Model])[] = [
   ['hold model (timers)', { name: 'hold' }],
   ['messages, constant delay', { name: 'messages', latency_ms: 10 }],

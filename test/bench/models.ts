@@ -1,9 +1,9 @@
-import { HOLDS, propertySuite } from '../../src/engine/explore/property.ts'
+import { createPropertySuite, VERDICT_HOLDS } from '../../src/engine/explore/property.ts'
 import { Kernel } from '../../src/engine/kernel/kernel.ts'
-import type { Address, Behaviour, Role } from '../../src/engine/kernel/role.ts'
-import type { Latency } from '../../src/engine/network/latency.ts'
+import type { Address, Behavior, Role } from '../../src/engine/kernel/role.ts'
+import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
-import { SCHEMA, type Scenario } from '../../src/engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../src/engine/scenario/scenario.ts'
 import { LONGEST_us } from './yardstick.ts'
 
 /**
@@ -50,9 +50,9 @@ function passing(nodes: number): Role<BenchState, Message, Timer, Command> {
   }
 }
 
-export type Model = { readonly name: 'hold' } | { readonly name: 'messages'; readonly latency_ms: Latency }
+export type Model = { readonly name: 'hold' } | { readonly name: 'messages'; readonly latency_ms: LatencyDistribution }
 
-function behaviourOf(model: Model, nodes: number): Behaviour<BenchState, Message, Timer, Command> {
+function behaviourOf(model: Model, nodes: number): Behavior<BenchState, Message, Timer, Command> {
   const role = model.name === 'hold' ? holding : passing(nodes)
   return { role: () => role, spawn: () => undefined }
 }
@@ -72,9 +72,9 @@ export function simulated(model: Model, pending: number): (events: number) => vo
 export function benchProtocol(model: Model, nodes: number): Protocol<BenchState, Message, Timer, Command> {
   return {
     lab: 'bench',
-    suite: propertySuite(
+    suite: createPropertySuite(
       () => undefined,
-      [{ name: 'True', label: 'True', meaning: 'Always.', kind: 'always', check: () => HOLDS }],
+      [{ name: 'True', label: 'True', meaning: 'Always.', kind: 'always', check: () => VERDICT_HOLDS }],
     ),
     listing: () => [],
     behavior: () => behaviourOf(model, nodes),
@@ -93,7 +93,7 @@ export function benchProtocol(model: Model, nodes: number): Protocol<BenchState,
 export function benchScenario(model: Model): Scenario {
   const latency_ms = model.name === 'messages' ? model.latency_ms : 10
   return {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'bench',
     title: model.name,
     summary: '',

@@ -1,4 +1,4 @@
-import { findLine } from '../../src/engine/record/narrate.ts'
+import { findListingLine } from '../../src/engine/record/narrate.ts'
 import { BranchTree } from '../../src/store/branches.ts'
 import { withForm } from '../../src/store/explore/bending.ts'
 import { Search } from '../../src/store/explore/search.ts'
@@ -24,7 +24,7 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
 }) => {
   await open(page, '#/chord/chord-join-50/10')
   const model = await modelOf('chord-join-50')
-  const code = findLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
+  const code = findListingLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
   const mutated = new RunModel(withForm(model.scenario, 'stabilize.notify', 'out'))
   const result = modelChecker.result(page)
   const line = page.locator('[data-line="stabilize.notify"]')

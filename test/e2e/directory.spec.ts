@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { measure } from '../../src/labs/chord/directory/measure.ts'
 import { directoriesAt, sentenceOf } from '../../src/labs/chord/directory/moves.ts'
 import { readPlace } from '../../src/labs/chord/directory/place.ts'
@@ -19,7 +19,7 @@ const measured = (page: Page) => expect(page.locator('[data-measured="true"] td 
 /** Expects the narration that the model gives for `route`, the part of the URL after `directory/`. */
 async function expectKeysNarration(page: Page, route: string) {
   const { keys } = readPlace(route).place
-  await expect(plainNarration(page)).toHaveText(plain(sentenceOf(directoriesAt(keys), keys.key)))
+  await expect(plainNarration(page)).toHaveText(sentenceToText(sentenceOf(directoriesAt(keys), keys.key)))
 }
 
 async function expectQueriesNarration(page: Page, place) {
@@ -27,7 +27,7 @@ async function expectQueriesNarration(page: Page, place) {
   const system = { design: place.design, nodes: 2 ** place.power }
   const now = await measure({ ...system, trouble: place.trouble }, control)
   const base = await measure({ ...system, trouble: 'none' }, control)
-  await expect(plainNarration(page)).toHaveText(plain(queriesSentence(place, now, base)))
+  await expect(plainNarration(page)).toHaveText(sentenceToText(queriesSentence(place, now, base)))
 }
 
 /**

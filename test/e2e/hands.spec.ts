@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { keyMoves, moveSentence } from '../../src/labs/chord/hands/nodeMove.ts'
 import { groundOf } from '../../src/labs/chord/picture/ground.ts'
 import { focusOf } from '../../src/scene/focus.ts'
@@ -66,7 +66,7 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   const model = await modelOf('chord-join-50')
   const frame = model.recording.frame(16)
   const ground = groundOf(frame, focusOf(frame))
-  const preview = (place: number) => plain(moveSentence(32, place, keyMoves(ground, 32, place)))
+  const preview = (place: number) => sentenceToText(moveSentence(32, place, keyMoves(ground, 32, place)))
   await expect(plainNarration(page)).toContainText(preview(26))
   await press(page, 'Escape')
   await letGo()

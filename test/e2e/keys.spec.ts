@@ -1,4 +1,4 @@
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { narrateArrival } from '../../src/engine/record/narrate.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
@@ -50,10 +50,12 @@ test('shortcuts start playback and prediction, but not while the user types in a
     await expectNarration(page, model, 10)
 
     await page.keyboard.press('q')
-    await expect(plainNarration(page)).toHaveText(plain((await questionBefore(model, 11)).prompt))
+    await expect(plainNarration(page)).toHaveText(sentenceToText((await questionBefore(model, 11)).prompt))
     await expect(page.locator('main')).not.toContainText(SPOILERS['chord-join-50'])
     await pressTo(page, 'ArrowRight', 11)
-    await expect(plainNarration(page)).toContainText(plain(narrateArrival(model.recording.step(11), model.protocol)))
+    await expect(plainNarration(page)).toContainText(
+      sentenceToText(narrateArrival(model.recording.step(11), model.protocol)),
+    )
   })
 
   await test.step('no shortcut fires while the user types in a field', async () => {

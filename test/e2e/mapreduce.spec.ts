@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { journeyOf } from '../../src/labs/mapreduce/picture/journey.ts'
 import { keysOf } from '../../src/labs/mapreduce/picture/reduces.ts'
@@ -127,7 +127,7 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   await expectStep(page, trail[0].step)
   await seek(page, trail.at(-2).step)
   await job.nextStepWithWord(pane).click()
-  await expect(common.narration(page)).toHaveText(plain(sentenceOf(trail.at(-1), 'rose', trail, true)))
+  await expect(common.narration(page)).toHaveText(sentenceToText(sentenceOf(trail.at(-1), 'rose', trail, true)))
   await expect(job.nextStepWithWord(pane)).toBeDisabled()
   await expect(stage('output')).toHaveAttribute('data-now', 'true')
   await expect(page.locator('[data-thread="output"]')).toHaveCount(1)

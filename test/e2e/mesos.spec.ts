@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { mapWords } from '../../src/labs/mesos/agents/words.ts'
 import { sentenceOf } from '../../src/labs/mesos/answer/sentence.ts'
 import { identitiesOf } from '../../src/labs/mesos/identity.ts'
@@ -226,7 +226,7 @@ test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, asy
   const model = await modelOf('mesos-answer-yourself')
   const end = model.recording.frame(model.lastStep)
   const [answer] = openAnswers(end)
-  const preview = (draft) => plain(sentenceOf(answer, draft, (task) => `H${task.at(-1)}`))
+  const preview = (draft) => sentenceToText(sentenceOf(answer, draft, (task) => `H${task.at(-1)}`))
   await open(page, `#/mesos/mesos-answer-yourself/${model.lastStep}`)
   await ui.ticket(page).click()
   const sheet = ui.answerSheet(page, 'Hadoop')

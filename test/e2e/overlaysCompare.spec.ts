@@ -1,4 +1,4 @@
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { scenarioOf } from '../../src/labs/overlays/compare/asRun.ts'
 import { percentRight } from '../../src/labs/overlays/compare/counts.ts'
 import { fieldOf, meansOf } from '../../src/labs/overlays/compare/field.ts'
@@ -22,7 +22,8 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
   page,
 }) => {
   const column = (name: string) => controls.column(page, name)
-  const expectSentence = (race, step: number) => expect(plainNarration(page)).toHaveText(plain(sentenceAt(race, step)))
+  const expectSentence = (race, step: number) =>
+    expect(plainNarration(page)).toHaveText(sentenceToText(sentenceAt(race, step)))
   const race = await modelAt({})
   const pastry = race.runs.find(({ name }) => name === 'pastry')
   await open(page, '#/overlays/compare')

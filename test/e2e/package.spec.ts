@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
-import { narratePlainly } from '../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
 import { refusal } from '../support/scenarios.ts'
 import { hashOf, modelOf } from './support/model.ts'
 
@@ -77,7 +77,7 @@ test('the library runs and records scenarios and checks linearizability, and its
     hash,
     verdict: false,
     refused: expect.stringContaining(refusal(7)[0]),
-    last: narratePlainly(model.recording.step(16), model.protocol),
+    last: narrateStepAsText(model.recording.step(16), model.protocol),
     nodes: expect.any(Number),
   })
 })

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { reasonOf } from '../../src/scene/predict/results.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
@@ -29,7 +29,7 @@ test('a wrong guess is shown beside the right answer, and the quiz continues by 
   const { right } = question
   // The predecessor of node 50 is nil, so the row on its card represents the pointer.
   const wrong = question.choices.findLast(({ label }) => label.includes('50'))
-  await expect(plainNarration(page)).toContainText(plain(question.prompt))
+  await expect(plainNarration(page)).toContainText(sentenceToText(question.prompt))
   await expectNoViolations(page, 'a question')
   await page.locator(`[data-choice="${wrong.label}"] rect`).click()
   const verdict = predict.verdict(page)

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
-import { plain } from '../../src/engine/kernel/role.ts'
-import { faultSentences } from '../../src/engine/scenario/fault.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
+import { formatErrorSentences } from '../../src/engine/scenario/fault.ts'
 import { missText } from '../../src/labs/quorum/picture/chances.ts'
 import { shownOf } from '../../src/labs/quorum/picture/shown.ts'
 import { missedBy, staleText } from '../../src/labs/quorum/picture/staleness.ts'
@@ -25,7 +25,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'fresh')
   await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')
-  await expect(common.narration(page)).toHaveText(plain(formatHeadline({ n: 3, w: 2, r: 1 })))
+  await expect(common.narration(page)).toHaveText(sentenceToText(formatHeadline({ n: 3, w: 2, r: 1 })))
   await expect(sliderScreen.chance(page)).toHaveText('33%')
   await expect(sliderScreen.rule(page, 'overlap')).toHaveAttribute('data-holds', 'false')
   await expect(sliderScreen.rule(page, 'majority')).toHaveAttribute('data-holds', 'true')
@@ -166,7 +166,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
     await form.getByRole('checkbox', { name: 'N2' }).check()
     await quorum.submit(form).click()
     const invalid = { do: 'get', client: 'reader', key: 'K14', from: ['N2'] }
-    await expect(page.getByText(faultSentences(askingFaults(invalid, scenario.config))[0])).toBeVisible()
+    await expect(page.getByText(formatErrorSentences(askingFaults(invalid, scenario.config))[0])).toBeVisible()
     await expect(form).toBeVisible()
     await quorum.clientField(form).press('Escape')
   })

@@ -1,4 +1,4 @@
-import { narratePlainly } from '../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
 import { formatOutcome } from '../../src/protocols/threads/outcomeText.ts'
 import { counterCode, VIOLATION_CODES } from '../../src/protocols/threads/releasedCodes.ts'
 import { common } from './locators/common.ts'
@@ -20,7 +20,7 @@ async function modelWithOrder(name: string, order: string[]) {
   return modelOfDocument({ schema, lab, title, config: { ...config, scheduler: 'hand' }, actions })
 }
 
-const lastLineOf = ({ recording, protocol }) => narratePlainly(recording.steps.at(-1), protocol)
+const lastLineOf = ({ recording, protocol }) => narrateStepAsText(recording.steps.at(-1), protocol)
 
 /** Matches the heading of a result: its symbol, the counter's final value, and its number of interleavings. */
 const heading = (sign: string, value: number, count: number) =>

@@ -1,5 +1,5 @@
-import { Causes } from '../../src/engine/causes/causes.ts'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { CauseAnalyzer } from '../../src/engine/causes/causes.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { glossary } from '../../src/labs/quorum/glossary.ts'
 import { causesOf, effectsOf } from '../../src/scene/why/story.ts'
 import { why, whyAnswers } from './locators/analysis.ts'
@@ -12,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the causes or the effects of a step, as the pane lists them. */
 function explain({ protocol, scenario, recording }: RunModel, story: typeof causesOf, step: number) {
-  const causes = new Causes(recording, protocol.behavior(scenario))
+  const causes = new CauseAnalyzer(recording, protocol.behavior(scenario))
   const run = { causes, recording, names: protocol, listing: protocol.listing(scenario) }
   return [...story(run, recording.step(step))].filter((link) => link !== undefined)
 }
@@ -43,7 +43,7 @@ test('the keyboard shows the causes and effects of notify at node 58, and future
   const model = await modelOf('chord-join-50')
   await expect(why.pane(page)).toContainText(explain(model, causesOf, 11)[1].relation)
   const [counterfactual] = explain(model, effectsOf, 11).flatMap(({ counterfactual }) =>
-    counterfactual ? [plain(counterfactual)] : [],
+    counterfactual ? [sentenceToText(counterfactual)] : [],
   )
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
   await expect(why.pane(page)).toContainText(counterfactual)
@@ -84,7 +84,7 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('note')).toContainText(glossary['stale|stale read'])
     await why.explainTerm(page).tap()
     const missed = explain(await modelOf('quorum-stale-read'), causesOf, 34).find(({ kind }) => kind === 'missed')
-    await expect(why.pane(page)).toContainText(plain(missed.sentence))
+    await expect(why.pane(page)).toContainText(sentenceToText(missed.sentence))
     await why.termsTab(page).tap()
     await expect(why.pane(page).getByRole('term').first()).toHaveText(whyAnswers.staleTerm)
   })

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { narratePlainly } from '../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
-import { isRoutine, runningLine } from '../../src/engine/record/step.ts'
+import { isRoutineStep, runningLine } from '../../src/engine/record/step.ts'
 import { eventNames } from '../../src/engine/run/eventNames.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { protocolOf } from '../../src/protocols/registry.ts'
@@ -21,7 +21,7 @@ function record(name: string) {
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
   // When many nodes crash at once, only the last crash is listed.
-  const steps = recording.steps.filter((step) => step.kind !== 'crash' || !isRoutine(step))
+  const steps = recording.steps.filter((step) => step.kind !== 'crash' || !isRoutineStep(step))
   return { scenario, protocol, recording, steps, result: recorder.result() }
 }
 
@@ -52,7 +52,7 @@ function formatWording({ scenario, protocol, steps }) {
   const lines = steps.map((step) => {
     const message = step.messageId === null ? '' : `${protocol.label(step.input)} | `
     const milestone = step.milestone === undefined ? '' : `  [${step.milestone.label}]`
-    return `${step.index} ${message}${narratePlainly(step, protocol)}${milestone}`
+    return `${step.index} ${message}${narrateStepAsText(step, protocol)}${milestone}`
   })
   return [scenario.title, '', ...lines, ''].join('\n')
 }

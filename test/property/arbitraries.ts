@@ -1,8 +1,8 @@
 import fc from 'fast-check'
-import type { Latency } from '../../src/engine/network/latency.ts'
+import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
-import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { MAINTENANCE } from '../../src/protocols/chord/messages.ts'
 import { chord } from '../../src/protocols/chord/protocol.ts'
 import { relay, relayScenario } from '../support/relay.ts'
@@ -27,7 +27,7 @@ const plainLatency = fc.oneof(
   })),
 )
 
-const latency: fc.Arbitrary<Latency> = fc.oneof(
+const latency: fc.Arbitrary<LatencyDistribution> = fc.oneof(
   fc.integer({ min: 0, max: 50 }),
   plainLatency,
   fc.array(fc.tuple(fc.integer({ min: 1, max: 9 }), plainLatency), { minLength: 1, maxLength: 3 }).map((parts) => ({
@@ -205,7 +205,7 @@ export function meddling(verb: number, b: number, c: number): Document {
 
 /** Points each user action on a message at a message that is in flight at its step, if there is one. */
 export function aimed<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario): Scenario {
-  const byHand = (action: Action) => action.at_step !== undefined
+  const byHand = (action: ScenarioAction) => action.at_step !== undefined
   const interventions = scenario.actions.filter(byHand).sort((a, b) => (a.at_step ?? 0) - (b.at_step ?? 0))
   const actions = scenario.actions.filter((action) => !byHand(action))
   for (const action of interventions) {
@@ -400,7 +400,7 @@ export const leavingRings: fc.Arbitrary<{ scenario: Scenario; keys: readonly num
 
 const names = ['A', 'B', 'C', 'D', 'E']
 
-function relayActions(drafts: readonly Draft[], byHand: readonly (Draft & { step: number })[]): Action[] {
+function relayActions(drafts: readonly Draft[], byHand: readonly (Draft & { step: number })[]): ScenarioAction[] {
   const down: string[] = []
   const planned = drafts.map(({ verb, a, b, c }): Document => {
     const node = c % 7 === 0 ? 'all' : pick(names, a)
@@ -429,7 +429,7 @@ function relayActions(drafts: readonly Draft[], byHand: readonly (Draft & { step
     if (verb < 92) return { do: 'wait', node, ms: c % 50, kind: 'foreground', ...at }
     return { do: 'advance', seconds: (c % 50) / 1000, ...at }
   })
-  return [...timed(planned, drafts), ...interventions] as unknown as Action[]
+  return [...timed(planned, drafts), ...interventions] as unknown as ScenarioAction[]
 }
 
 export const relayScenarios: fc.Arbitrary<Scenario> = fc
@@ -450,12 +450,12 @@ export const relayScenarios: fc.Arbitrary<Scenario> = fc
 export interface Branching {
   readonly scenario: Scenario
   readonly share: number
-  readonly interventions: readonly Action[]
+  readonly interventions: readonly ScenarioAction[]
 }
 
 export const branching = (
   scenarios: fc.Arbitrary<Scenario>,
-  act: (one: Draft & { step: number }, base: Scenario) => Action[],
+  act: (one: Draft & { step: number }, base: Scenario) => ScenarioAction[],
 ) =>
   fc
     .record({
@@ -473,7 +473,7 @@ export const branching = (
 
 export const chordBranchings: fc.Arbitrary<Branching> = branching(chordScenarios, (one, { config }) => {
   const { bits, nodes } = config as Ring
-  return chordActions({ bits, nodes, keys: [] }, [], [one]) as unknown as Action[]
+  return chordActions({ bits, nodes, keys: [] }, [], [one]) as unknown as ScenarioAction[]
 })
 
 export const relayBranchings: fc.Arbitrary<Branching> = branching(relayScenarios, (one) => relayActions([], [one]))

@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Action } from '../../src/engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { chordResult, chordScenario } from '../support/scenarios.ts'
 
 const NODES = [4, 15, 32, 44]
 const node = fc.constantFrom(...NODES)
-const event: fc.Arbitrary<readonly Action[]> = fc.oneof(
+const event: fc.Arbitrary<readonly ScenarioAction[]> = fc.oneof(
   node.map((id) => [{ do: 'fail', node: id }]),
   fc.constant([{ do: 'failPart', percent: 50, seed: 2 }]),
   fc.constant([{ do: 'leave', node: 20 }]),

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isDraft, nextState } from '../../src/engine/record/draft.ts'
+import { isDraft, produceNextState } from '../../src/engine/record/draft.ts'
 
 type Tree = Record<string, unknown>
 
@@ -78,7 +78,7 @@ test('changing a draft gives the same result as changing the state in place, and
       const old = structuredClone(before)
       const inPlace = structuredClone(before)
       for (const one of deeds) perform(inPlace, one)
-      const after = nextState(before, (draft) => {
+      const after = produceNextState(before, (draft) => {
         for (const one of deeds) perform(draft, one)
       })
       expect(after).toStrictEqual(inPlace)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { IN_BETWEEN, outcomeOf, type Verdict } from '../../src/engine/explore/property.ts'
+import { outcomeOfVerdict, type PropertyVerdict, VERDICT_DURING_CRASHES } from '../../src/engine/explore/property.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { Id } from '../../src/protocols/dht/identifiers.ts'
@@ -12,14 +12,16 @@ import { faultyClusters, mesosScenarios } from './mesosArbitraries.ts'
 /** Checks each step of a run from scratch, and compares the result with the incremental checker. */
 function expectSameVerdicts(scenario: Scenario): void {
   const { suite } = protocolOf(scenario.lab)
-  const standing = (verdicts: readonly Verdict[]) =>
-    Object.fromEntries(suite.properties.map(({ name }, i) => [name, [outcomeOf(verdicts[i]), verdicts[i].outside]]))
+  const standing = (verdicts: readonly PropertyVerdict[]) =>
+    Object.fromEntries(
+      suite.properties.map(({ name }, i) => [name, [outcomeOfVerdict(verdicts[i]), verdicts[i].outside]]),
+    )
   const recorder = new Recorder(protocolOf(scenario.lab), scenario)
   recorder.advance(600)
   const { recording } = recorder
   for (const { index, before, after, statusAfter, lost, verdicts } of recording.steps) {
     const isJudged = before !== after || statusAfter !== undefined || lost !== undefined
-    if (!isJudged || verdicts[0] === IN_BETWEEN) continue
+    if (!isJudged || verdicts[0] === VERDICT_DURING_CRASHES) continue
     const whole = suite.check(recording.frame(index))
     expect([index, standing(verdicts)]).toEqual([index, standing(whole)])
     expect(recording.frame(index).verdicts).toEqual(whole)

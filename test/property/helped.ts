@@ -1,14 +1,18 @@
 import type { Protocol } from '../../src/engine/run/protocol.ts'
-import type { RunResult } from '../../src/engine/run/result.ts'
+import type { SimulationResult } from '../../src/engine/run/result.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { documentOf, type Scenario } from '../../src/engine/scenario/scenario.ts'
+import { type Scenario, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
 import { refusal } from '../support/scenarios.ts'
 import { demand } from './laws.ts'
 
 /**
  * Reruns a scenario with its first suggested remedy added, until no remedy is left. Returns the result of the last run.
  */
-export function helped<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, rounds: number): RunResult {
+export function helped<S, M, T, C>(
+  protocol: Protocol<S, M, T, C>,
+  scenario: Scenario,
+  rounds: number,
+): SimulationResult {
   let next = scenario
   for (let round = 0; ; round++) {
     const result = simulate(protocol, next)
@@ -19,7 +23,7 @@ export function helped<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Sce
       const at_step = simulate(protocol, next).steps
       next = { ...next, actions: [...next.actions, { ...action, at_step }] }
     }
-    const faults = refusal(documentOf(next))
+    const faults = refusal(toScenarioDocument(next))
     demand(faults.length === 0, () => `what is proposed is refused: ${faults.join('; ')}`)
   }
 }

@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { scenarioJsonSchema } from '../../src/cli/json-schema.ts'
-import type { Address, Behaviour, Context, Role } from '../../src/engine/kernel/role.ts'
-import type { Operation, World } from '../../src/engine/kernel/world.ts'
+import type { Address, Behavior, HandlerContext, Role } from '../../src/engine/kernel/role.ts'
+import type { UserOperation, World } from '../../src/engine/kernel/world.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Recording } from '../../src/engine/record/recording.ts'
 import type { MessageRecord, TimerRecord } from '../../src/engine/record/step.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { checkScenario, parseScenario, serializeScenario } from '../../src/engine/scenario/parse.ts'
+import { parseScenario, serializeScenario, validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
 import { chord } from '../../src/protocols/chord/protocol.ts'
@@ -120,7 +120,7 @@ export function engineLaws<S, M, T, C>(
         const recorder = new Recorder(protocol, scenario)
         recorder.advance(Number.POSITIVE_INFINITY)
         same(recorder.result(), simulate(protocol, scenario), 'the results')
-        const run = new Run(protocol, scenario)
+        const run = new ScenarioRun(protocol, scenario)
         const { recording } = recorder
         const texts = new Map<unknown, string>()
         for (let cursor = 0; cursor <= recording.length; cursor++) {
@@ -139,7 +139,7 @@ export function engineLaws<S, M, T, C>(
         const recording = recorded(protocol, scenario)
         for (const share of shares) {
           const cursor = Math.round((share / 1000) * recording.length)
-          const run = new Run(protocol, scenario)
+          const run = new ScenarioRun(protocol, scenario)
           run.toEnd(cursor)
           sameWorld(recording.frame(cursor), run.kernel, `at cursor ${cursor}`)
         }
@@ -229,7 +229,7 @@ function describeWorld(world: World<unknown>, tell: (state: unknown) => unknown)
   return {
     now_us: world.now_us,
     nodes: world.addresses.map((address) => [address, world.status(address), tell(world.state(address))]),
-    operations: world.operations.map((operation: Operation) => operation),
+    operations: world.operations.map((operation: UserOperation) => operation),
     cut: world.networkPartition,
   }
 }
@@ -244,7 +244,7 @@ const plainTimer = ({ seq, node, timer, dueAt_us }: TimerRecord) => [seq, node, 
 function observe(protocol: AnyProtocol, scenario: Scenario) {
   const messages = new Map<number, unknown[]>()
   const timers = new Map<number, unknown[]>()
-  const run = new Run(protocol, scenario)
+  const run = new ScenarioRun(protocol, scenario)
   run.kernel.attach({
     ...(silentTap as unknown as Parameters<typeof run.kernel.attach>[0]),
     stepBegins: ({ timerSeq }) => void timers.delete(timerSeq ?? -1),
@@ -338,8 +338,8 @@ function deepFrozen<V>(value: V): V {
 }
 
 /** Wraps a behavior so that every value that enters or leaves a handler is frozen, except the node's state. */
-function freezing<S, M, T, C>(behaviour: Behaviour<S, M, T, C>): Behaviour<S, M, T, C> {
-  const frozenContext = (ctx: Context<M, T>): Context<M, T> => ({
+function freezing<S, M, T, C>(behaviour: Behavior<S, M, T, C>): Behavior<S, M, T, C> {
+  const frozenContext = (ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
     self: ctx.self,
     send: (to, message) => ctx.send(to, deepFrozen(message)),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(deepFrozen(timer), delay_us, kind),
@@ -439,7 +439,7 @@ const chordLaws: readonly Law[] = [
     200,
     decimatedRings,
     (scenario) => {
-      const run = new Run(chord, scenario)
+      const run = new ScenarioRun(chord, scenario)
       const { nodes } = scenario.config as { nodes: readonly number[] }
       // The step limit assumes that in each lookup, each node queries each failed node at most once, with an answer, an
       // acknowledgment and a timeout.
@@ -534,10 +534,10 @@ const formatLaws: readonly Law[] = [
     400,
     mutilated,
     (document) => {
-      const result = checkScenario(document, formats)
+      const result = validateScenario(document, formats)
       if (result.ok) {
         demand(accepts(jsonSchema, document), () => 'accepted, but not by the JSON Schema')
-        new Run(chord, result.scenario).toEnd(300)
+        new ScenarioRun(chord, result.scenario).toEnd(300)
         return
       }
       demand(result.faults.length > 0, () => 'refused without a fault')

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../src/engine/run/run.ts'
-import { checkScenario } from '../../src/engine/scenario/parse.ts'
-import { type Action, documentOf, type Scenario } from '../../src/engine/scenario/scenario.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
+import { validateScenario } from '../../src/engine/scenario/parse.ts'
+import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
 import { formats, protocolOf } from '../../src/protocols/registry.ts'
 import { type BranchOrigin, BranchTree } from '../../src/store/branches.ts'
 import { formatLink, parseLink } from '../../src/store/link.ts'
@@ -42,12 +42,12 @@ function originOf(
   { parent, fork, kind, node }: { parent: number; fork: number; kind: number; node: number },
 ): BranchOrigin {
   const branch = tree.branch(parent % tree.branches.length)
-  const run = new Run(protocolOf(branch.scenario.lab), branch.scenario)
+  const run = new ScenarioRun(protocolOf(branch.scenario.lab), branch.scenario)
   const { addresses } = run.kernel
   const address = addresses[node % addresses.length]
   run.toEnd(1000)
   const at_step = fork % (run.kernel.steps + 1)
-  const actions: Action[] = [
+  const actions: ScenarioAction[] = [
     { do: 'heal', at_step },
     { do: 'advance', seconds: 1.5, at_step, mark: 'später: ⌈∈⌉' },
   ]
@@ -55,13 +55,13 @@ function originOf(
   if (typeof address === 'number') {
     actions.push({ do: 'put', from: address, key: 3, value: '𝔙 \u0000"', at_step })
   }
-  return { parent: branch.id, action: actions[kind % actions.length] as Action }
+  return { parent: branch.id, action: actions[kind % actions.length] as ScenarioAction }
 }
 
 /** A different seed may generate nodes that the actions do not name. In that case, only the title is edited. */
 function editedOf(scenario: Scenario, seed: number, title: string): Scenario {
   const edited = { ...scenario, seed, title }
-  return checkScenario(documentOf(edited), formats).ok ? edited : { ...scenario, title }
+  return validateScenario(toScenarioDocument(edited), formats).ok ? edited : { ...scenario, title }
 }
 
 describe.each([
@@ -81,7 +81,7 @@ describe.each([
             lab: scenario.lab,
             scenario:
               source.builtIn === undefined
-                ? { kind: 'own', scenario: documentOf(scenario) }
+                ? { kind: 'own', scenario: toScenarioDocument(scenario) }
                 : { kind: 'builtIn', name: source.builtIn },
             cursor,
             event: undefined,
@@ -107,7 +107,7 @@ describe.each([
           const { link } = result
           expect(link.branches).toEqual([])
           expect(String(place.cursor).startsWith(String(link.cursor)) || link.cursor === 0).toBe(true)
-          if (link.scenario.kind === 'own') expect(link.scenario.scenario).toEqual(documentOf(place.scenario))
+          if (link.scenario.kind === 'own') expect(link.scenario.scenario).toEqual(toScenarioDocument(place.scenario))
           if (link.scenario.kind === 'builtIn') expect(place.source.builtIn).toContain(link.scenario.name)
         }
       }),

@@ -1,4 +1,4 @@
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../src/protocols/mapreduce/config.ts'
@@ -107,7 +107,7 @@ const MANY_STEPS = 50_000
 
 export const mapReduceLaws: readonly Law[] = [
   law('mapreduce: every run ends, whatever is lost, late, doubled or down', 300, mapReduceScenarios, (scenario) => {
-    demand(new Run(mapreduce, scenario).toEnd(MANY_STEPS), () => `after ${MANY_STEPS} steps it goes on`)
+    demand(new ScenarioRun(mapreduce, scenario).toEnd(MANY_STEPS), () => `after ${MANY_STEPS} steps it goes on`)
   }),
 
   ...engineLaws('mapreduce', mapreduce, mapReduceScenarios, mapReduceBranchings, 24),

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { type MapReduceConfig, workersOf } from '../../src/protocols/mapreduce/config.ts'
 import { mapreduce } from '../../src/protocols/mapreduce/protocol.ts'
 import { type Document, read } from '../support/scenarios.ts'
@@ -148,7 +148,7 @@ export const meddledJobs: fc.Arbitrary<Scenario> = scenariosWith(fc.constant({ l
 
 export const mapReduceBranchings: fc.Arbitrary<Branching> = branching(
   mapReduceScenarios,
-  (one, { config }) => [intervene(one, config)] as unknown as Action[],
+  (one, { config }) => [intervene(one, config)] as unknown as ScenarioAction[],
 )
 
 /** A text and a split size. */
@@ -225,5 +225,5 @@ export const fileSystems: fc.Arbitrary<Scenario> = fc
 
 export const fileSystemBranchings: fc.Arbitrary<Branching> = branching(
   fileSystems,
-  (one, { config }) => [intervene(one, config)] as unknown as Action[],
+  (one, { config }) => [intervene(one, config)] as unknown as ScenarioAction[],
 )

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { mesos } from '../../src/protocols/mesos/protocol.ts'
 import { stuck } from '../../src/protocols/mesos/stuck.ts'
@@ -28,7 +28,7 @@ describe('the same laws on a few clusters', () => {
 describe('the generated clusters meet the conditions of the laws', { tags: ['slow'] }, () => {
   const finishedRuns = (scenarios) =>
     fc.sample(scenarios, { numRuns: 12, seed: 1 }).map((scenario) => {
-      const run = new Run(mesos, scenario)
+      const run = new ScenarioRun(mesos, scenario)
       run.toEnd()
       return run.kernel
     })

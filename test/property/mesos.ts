@@ -1,7 +1,7 @@
-import { outcomeOf } from '../../src/engine/explore/property.ts'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { outcomeOfVerdict } from '../../src/engine/explore/property.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import type { World } from '../../src/engine/kernel/world.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { parseScenario, serializeScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
@@ -50,7 +50,7 @@ interface Result {
 
 /** Returns the result of a run. Throws if the run does not end. */
 function resultOf(scenario: Scenario): Result {
-  const run = new Run(mesos, scenario)
+  const run = new ScenarioRun(mesos, scenario)
   demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
   return simulate(mesos, scenario) as unknown as Result
 }
@@ -153,7 +153,7 @@ export const mesosLaws: readonly Law[] = [
     mutilatedDocuments,
     (document) => {
       const result = parseScenario(JSON.stringify(document), formats)
-      if (result.ok) demand(new Run(mesos, result.scenario).toEnd(ENDLESS), () => 'its run goes on')
+      if (result.ok) demand(new ScenarioRun(mesos, result.scenario).toEnd(ENDLESS), () => 'its run goes on')
       else
         demand(
           result.faults.every(({ text }) => text !== ''),
@@ -167,13 +167,13 @@ export const mesosLaws: readonly Law[] = [
     400,
     mesosScenarios,
     (scenario) => {
-      const run = new Run(mesos, scenario)
+      const run = new ScenarioRun(mesos, scenario)
       demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
     },
   ),
 
   law('mesos: after every step nothing is over-allocated and the book adds up', 200, mesosScenarios, (scenario) => {
-    const run = new Run(mesos, scenario)
+    const run = new ScenarioRun(mesos, scenario)
     same(faultsIn(run.kernel), [], 'the faults at the start, and none,')
     while (run.step()) same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
   }),
@@ -183,7 +183,7 @@ export const mesosLaws: readonly Law[] = [
     150,
     mesosScenarios,
     (scenario) => {
-      const run = new Run(mesos, scenario)
+      const run = new ScenarioRun(mesos, scenario)
       while (run.step()) same(doubtsIn(run.kernel), [], `the doubts after step ${run.kernel.steps}, and none,`)
     },
   ),
@@ -193,7 +193,7 @@ export const mesosLaws: readonly Law[] = [
     150,
     mendedClusters,
     (scenario) => {
-      const run = new Run(mesos, scenario)
+      const run = new ScenarioRun(mesos, scenario)
       demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
       const { kernel } = run
       // A user action with `at_step` may happen after the repair actions.
@@ -206,7 +206,7 @@ export const mesosLaws: readonly Law[] = [
     const always = mesos.suite.properties.map(({ kind }) => kind === 'always')
     for (const { index, verdicts } of recorded(mesos, scenario).steps) {
       demand(
-        verdicts.every((verdict, i) => outcomeOf(verdict) !== 'violated' || !always[i]),
+        verdicts.every((verdict, i) => outcomeOfVerdict(verdict) !== 'violated' || !always[i]),
         () => `violated at step ${index}`,
       )
     }
@@ -245,7 +245,7 @@ export const mesosLaws: readonly Law[] = [
   ),
 
   law('mesos: what the end of a run says of tasks and nodes is so', 60, faultyClusters, (scenario) => {
-    const run = new Run(mesos, scenario)
+    const run = new ScenarioRun(mesos, scenario)
     run.toEnd()
     const { kernel } = run
     const tasksOf = (framework: string) => (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
@@ -270,7 +270,10 @@ export const mesosLaws: readonly Law[] = [
       const { kind, framework } = claim
       const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]
       const areFinished = tasks.every((task) => hasFinished(framework, task))
-      demand(areFinished === (kind === 'finishedUnnoticed'), () => `the claim ${kind} is false: ${plain(says)}`)
+      demand(
+        areFinished === (kind === 'finishedUnnoticed'),
+        () => `the claim ${kind} is false: ${sentenceToText(says)}`,
+      )
     }
   }),
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../src/protocols/mesos/config.ts'
 import { mesos } from '../../src/protocols/mesos/protocol.ts'
 import { masterNames } from '../../src/protocols/mesos/state.ts'
@@ -210,7 +210,7 @@ export const faultyClusters: fc.Arbitrary<Scenario> = fc
       { do: 'partition', groups: twoGroups(names, a), at_step },
       { ...meddling(0, a, 0), do: 'drop', at_step },
     ]
-    return aimed(mesos, { ...scenario, actions: [actions[fault] as unknown as Action] })
+    return aimed(mesos, { ...scenario, actions: [actions[fault] as unknown as ScenarioAction] })
   })
 
 /** Clusters with arbitrary faults, after which all nodes recover, the network heals and time passes. */
@@ -225,7 +225,7 @@ export const mendedClusters: fc.Arbitrary<Scenario> = scenariosOn(['greedy', 'de
     { do: 'heal' },
     { do: 'advance', seconds: 300 },
   ]
-  return { ...scenario, actions: [...scenario.actions, ...(mending as unknown as Action[])] }
+  return { ...scenario, actions: [...scenario.actions, ...(mending as unknown as ScenarioAction[])] }
 })
 
 /** Scenario documents in which one field is removed or replaced by an arbitrary JSON value. */
@@ -253,5 +253,5 @@ export const mutilatedDocuments: fc.Arbitrary<unknown> = fc
   })
 
 export const mesosBranchings: fc.Arbitrary<Branching> = branching(mesosScenarios, (one, { config }) => [
-  byHand(one, config as Cluster) as unknown as Action,
+  byHand(one, config as Cluster) as unknown as ScenarioAction,
 ])

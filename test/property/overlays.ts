@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { outcomeOf } from '../../src/engine/explore/property.ts'
-import { findLine } from '../../src/engine/record/narrate.ts'
+import { outcomeOfVerdict } from '../../src/engine/explore/property.ts'
+import { findListingLine } from '../../src/engine/record/narrate.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { runningLine } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
@@ -138,10 +138,13 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
       assert.deepEqual(recorder.result(), simulate(overlays, scenario))
       const { recording } = recorder
       for (const step of recording.steps) {
-        assert.deepEqual(step.verdicts.map(outcomeOf), overlays.suite.check(recording.frame(step.index)).map(outcomeOf))
+        assert.deepEqual(
+          step.verdicts.map(outcomeOfVerdict),
+          overlays.suite.check(recording.frame(step.index)).map(outcomeOfVerdict),
+        )
         if (!['message', 'command', 'timer'].includes(step.kind)) continue
         for (const { line = runningLine(step) } of [{}, ...step.notes])
-          assert.ok(findLine(overlays.listing(scenario), line), `step ${step.index}: ${line}`)
+          assert.ok(findListingLine(overlays.listing(scenario), line), `step ${step.index}: ${line}`)
       }
     },
   ),

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Step } from '../../src/engine/record/step.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
@@ -121,7 +121,7 @@ test.each([
   const reason = reasonOf(question, trace)
   expect([question.kind, question.choices.indexOf(question.right)]).toEqual([kind, right])
   expect(reason).toMatch(facts)
-  expect([plain(question.prompt), question.right.label, reason]).toMatchSnapshot()
+  expect([sentenceToText(question.prompt), question.right.label, reason]).toMatchSnapshot()
 })
 
 test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a quiz', (name) => {

@@ -1,4 +1,4 @@
-import { type HistoryEntry, linearizability } from '../../src/engine/check/linearizability.ts'
+import { checkLinearizability, type HistoryEntry } from '../../src/engine/check/linearizability.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
 import { quorum } from '../../src/protocols/quorum/protocol.ts'
@@ -202,7 +202,7 @@ export const quorumLaws: readonly Law[] = [
     600,
     histories,
     (history) => {
-      const { verdict, witness } = linearizability(history)
+      const { verdict, witness } = checkLinearizability(history)
       demand(verdict === isLinearizable(history), () => `the checker says ${verdict}`)
       if (verdict)
         demand(

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { HistoryEntry } from '../../src/engine/check/linearizability.ts'
-import { codeOf } from '../../src/engine/scenario/bends.ts'
-import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
+import { codeVariantOf } from '../../src/engine/scenario/bends.ts'
+import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
 import { quorum } from '../../src/protocols/quorum/protocol.ts'
 import { quorumOf } from '../../src/protocols/quorum/quorum.ts'
@@ -181,7 +181,7 @@ function documentOf(config: Document | Sizes, all: readonly Document[]): Documen
 function withFrom(document: Document, choices: readonly Draft[]): Scenario {
   const scenario = read(document)
   const { replicasOf } = placementFor(scenario)
-  const actions = scenario.actions.map((action, i): Action => {
+  const actions = scenario.actions.map((action, i): ScenarioAction => {
     const choice = choices[i % Math.max(choices.length, 1)]
     const isLed = (scenario.config as QuorumConfig).scheme === 'leader'
     if (isLed || action.do !== 'get' || choice === undefined || choice.a % 2 === 0) return action
@@ -191,7 +191,7 @@ function withFrom(document: Document, choices: readonly Draft[]): Scenario {
   return read({ ...document, actions })
 }
 
-const placementFor = (scenario: Scenario) => quorumOf(scenario.config as QuorumConfig, codeOf(scenario))
+const placementFor = (scenario: Scenario) => quorumOf(scenario.config as QuorumConfig, codeVariantOf(scenario))
 
 const scenariosOn = (
   some: fc.Arbitrary<Sizes>,
@@ -346,7 +346,7 @@ export const calmScenarios: fc.Arbitrary<Scenario> = fc
 
 export const quorumBranchings: fc.Arbitrary<Branching> = branching(
   quorumScenarios,
-  (one, { config }) => actionsOf(config as Sizes, [], [one]).slice(CLIENTS.length) as unknown as Action[],
+  (one, { config }) => actionsOf(config as Sizes, [], [one]).slice(CLIENTS.length) as unknown as ScenarioAction[],
 )
 
 /** Short histories of one register, with arbitrarily overlapping operations. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../src/engine/kernel/random.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { raft } from '../../src/protocols/raft/protocol.ts'
 import { raftScenario } from '../support/raft.ts'
 import { recorded } from '../support/scenarios.ts'
@@ -59,7 +59,7 @@ function storm(seed, config, without = [], length = 90) {
 
 /** Checks the five safety properties after every event, and linearizability at the end. */
 function weather(scenario) {
-  const run = new Run(raft, scenario)
+  const run = new ScenarioRun(raft, scenario)
   const five = raft.suite.properties.slice(0, 5).map(({ name }) => name)
   const brokenOf = (names) => names.find((name) => !raft.suite.checkProperty(run.kernel, name).holds)
   let broken: string | undefined

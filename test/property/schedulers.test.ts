@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { outcomeOf, type Verdict } from '../../src/engine/explore/property.ts'
+import { outcomeOfVerdict, type PropertyVerdict } from '../../src/engine/explore/property.ts'
 import type { World } from '../../src/engine/kernel/world.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { MesosConfig, SchedulerName } from '../../src/protocols/mesos/config.ts'
@@ -51,7 +51,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       40,
       under(scheduler, mesosScenarios),
       (scenario) => {
-        const run = new Run(mesos, scenario)
+        const run = new ScenarioRun(mesos, scenario)
         while (run.kernel.steps < ENDLESS && run.step())
           same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
         demand(run.kernel.steps < ENDLESS, () => 'the run goes on')
@@ -64,7 +64,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       (scenario) => {
         for (const { index, verdicts } of recorded(mesos, scenario).steps) {
           const broken = mesos.suite.properties.find(
-            ({ kind }, i) => kind === 'always' && outcomeOf(verdicts[i] as Verdict) === 'violated',
+            ({ kind }, i) => kind === 'always' && outcomeOfVerdict(verdicts[i] as PropertyVerdict) === 'violated',
           )
           demand(broken === undefined, () => `${broken?.name} is violated at step ${index}`)
         }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { protocolOf } from '../../src/protocols/registry.ts'
 import { publicScenario } from '../support/scenarios.ts'
@@ -60,7 +60,7 @@ const bases = new Map()
 function baseOf(name) {
   if (!bases.has(name)) {
     const scenario = publicScenario(name)
-    const { kernel } = ended(new Run(protocolOf(scenario.lab), scenario))
+    const { kernel } = ended(new ScenarioRun(protocolOf(scenario.lab), scenario))
     bases.set(name, { steps: kernel.steps, addresses: [...kernel.addresses] })
   }
   return bases.get(name)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { outcomesByName } from '../../src/engine/run/claim.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { PROTOCOLS, partScenario, ringId } from '../../src/protocols/stack/parts.ts'
 import { stack } from '../../src/protocols/stack/protocol.ts'
@@ -22,7 +22,7 @@ const edited = (change) => {
 }
 
 function expectRightAndWhole(scenario) {
-  const run = new Run(stack, scenario)
+  const run = new ScenarioRun(stack, scenario)
   expect(run.toEnd(50_000)).toBe(true)
   const broken = Object.entries(outcomesByName(stack.suite, stack.suite.check(run.kernel))).filter(
     ([, outcome]) => outcome !== 'holds',
@@ -138,7 +138,7 @@ test('a run that cannot recover ends, even if a heartbeat is always in flight', 
     mapreduce.heartbeat_s = 1
     one.actions = ['w2', 'w3', 'w4'].map((node) => ({ do: 'crash', node }))
   })
-  expect(new Run(stack, read(busy)).toEnd(50_000)).toBe(true)
+  expect(new ScenarioRun(stack, read(busy)).toEnd(50_000)).toBe(true)
 })
 
 describe('the count is correct', { tags: ['slow'] }, () => {

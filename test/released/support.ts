@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { placeActions } from '../../src/engine/run/placeActions.ts'
+import { realignUserActions } from '../../src/engine/run/placeActions.ts'
 import { parseScenario } from '../../src/engine/scenario/parse.ts'
 import { formats, protocolOf } from '../../src/protocols/registry.ts'
 import { attached } from '../support/scenarios.ts'
@@ -12,5 +12,5 @@ export function openStored(file: string) {
   const parsed = parseScenario(readFileSync(new URL(file, folder), 'utf8'), formats)
   if (!parsed.ok) throw new Error(`${file} is refused: ${JSON.stringify(parsed.faults)}`)
   const protocol = protocolOf(parsed.scenario.lab)
-  return { protocol, ...placeActions(protocol, attached(parsed.scenario)) }
+  return { protocol, ...realignUserActions(protocol, attached(parsed.scenario)) }
 }

@@ -1,5 +1,5 @@
 import { RandomStream } from '../../src/engine/kernel/random.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { ChordMessage, ChordState } from '../../src/protocols/chord/messages.ts'
 import { chord } from '../../src/protocols/chord/protocol.ts'
 import { successorsOf } from '../../src/protocols/chord/state.ts'
@@ -32,7 +32,7 @@ export function correctedWalk(seed: number, steps: number): Walk {
   const r = 2 + (seed % 2)
   const dice = new RandomStream(seed, 'workload')
   const nodes = [5, 9, 17, 30, 41, 55, 70, 90]
-  const run = new Run(
+  const run = new ScenarioRun(
     chord,
     chordScenario([], {
       seed,

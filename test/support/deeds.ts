@@ -1,7 +1,7 @@
 import type { Address } from '../../src/engine/kernel/role.ts'
-import { judgeGoal } from '../../src/engine/run/goal.ts'
-import { Run } from '../../src/engine/run/run.ts'
-import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
+import { evaluateChallengeGoal } from '../../src/engine/run/goal.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
+import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { type AnyProtocol, protocolOf } from '../../src/protocols/registry.ts'
 
 /** The extra fields of each variant of a node action that the page offers. */
@@ -13,9 +13,9 @@ const WAYS: Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]
 const TO_MESSAGES = ['drop', 'deliver', 'duplicate', 'delay']
 
 /** Yields every move on a message or node that a challenge allows, at each step of the run from `start` on. */
-export function* deedsIn(scenario: Scenario, start = 0): Generator<Action> {
+export function* deedsIn(scenario: Scenario, start = 0): Generator<ScenarioAction> {
   const protocol: AnyProtocol = protocolOf(scenario.lab)
-  const run = new Run(protocol, scenario)
+  const run = new ScenarioRun(protocol, scenario)
   run.toEnd(start)
   const { kernel } = run
   do {
@@ -25,7 +25,7 @@ export function* deedsIn(scenario: Scenario, start = 0): Generator<Action> {
       if (event.kind === 'message' && event.from !== event.to) messages.push(event.id)
     })
     for (const { do: verb, nodes } of scenario.allowed ?? []) {
-      const deeds: Action[] = TO_MESSAGES.includes(verb)
+      const deeds: ScenarioAction[] = TO_MESSAGES.includes(verb)
         ? messages.map((message) => ({ do: verb, message, at_step, ...(verb === 'delay' && { ms: 100 }) }))
         : (nodes ?? [...kernel.addresses]).flatMap((node: Address) =>
             (kernel.status(node) === 'up') === (verb !== 'recover')
@@ -38,13 +38,17 @@ export function* deedsIn(scenario: Scenario, start = 0): Generator<Action> {
 }
 
 /** Yields the solutions that reach the goal in the given number of moves. */
-export function* waysToGoal(scenario: Scenario, deeds: number): Generator<readonly Action[]> {
+export function* waysToGoal(scenario: Scenario, deeds: number): Generator<readonly ScenarioAction[]> {
   yield* search(scenario, deeds, [])
 }
 
-function* search(scenario: Scenario, left: number, done: readonly Action[]): Generator<readonly Action[]> {
+function* search(
+  scenario: Scenario,
+  left: number,
+  done: readonly ScenarioAction[],
+): Generator<readonly ScenarioAction[]> {
   if (left === 0) {
-    if (judgeGoal(protocolOf(scenario.lab), scenario, 20_000)?.met) yield done
+    if (evaluateChallengeGoal(protocolOf(scenario.lab), scenario, 20_000)?.met) yield done
     return
   }
   for (const deed of deedsIn(scenario, done.at(-1)?.at_step)) {

@@ -1,7 +1,7 @@
-import type { Instruction } from '../../src/engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../src/engine/kernel/instruction.ts'
 import { Kernel } from '../../src/engine/kernel/kernel.ts'
-import type { Address, Context, Role } from '../../src/engine/kernel/role.ts'
-import type { Tap } from '../../src/engine/kernel/tap.ts'
+import type { Address, HandlerContext, Role } from '../../src/engine/kernel/role.ts'
+import type { KernelObserver } from '../../src/engine/kernel/tap.ts'
 import { DEFAULT_NETWORK, type NetworkConfig } from '../../src/engine/network/network.ts'
 
 /** The state of a test node: a log of received events with their times, plus any fields that a test adds. */
@@ -11,7 +11,7 @@ export interface LogState {
 }
 
 /** A function that a test runs on a node. */
-export type Order = (ctx: Context<string, string>, state: LogState) => void
+export type Order = (ctx: HandlerContext<string, string>, state: LogState) => void
 
 type LogRole = Role<LogState, string, string, Order>
 
@@ -20,7 +20,7 @@ export interface TestKernel {
   readonly kernel: Kernel<LogState, string, string, Order>
   /** Runs a command on a node, as one step. */
   command(node: Address, order: Order): boolean
-  execute(instruction: Instruction<Order>): boolean
+  execute(instruction: KernelInstruction<Order>): boolean
   /** Runs until nothing is pending. */
   drain(): void
   /** Returns a node's log. */
@@ -44,7 +44,7 @@ export function testKernel(
     role?: Partial<LogRole>
     network?: Partial<NetworkConfig>
     seed?: number
-    tap?: Partial<Tap<LogState>>
+    tap?: Partial<KernelObserver<LogState>>
     spawn?: () => LogState | undefined
     judge?: ConstructorParameters<typeof Kernel<LogState, string, string, Order>>[3]
   } = {},
@@ -86,7 +86,7 @@ export function testKernel(
 const ignore = () => {}
 
 /** A no-op observer that runs handlers in place. */
-export const silentTap: Tap<LogState> = {
+export const silentTap: KernelObserver<LogState> = {
   stepBegins: ignore,
   stepEnds: ignore,
   handle(_node, state, handler) {

@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest'
-import { factsOf, valueAt } from '../../src/engine/run/claim.ts'
+import { factsOfFrame, valueAtResultPath } from '../../src/engine/run/claim.ts'
 import type { Lessons } from '../../src/labs/lesson.ts'
 import { useSession } from '../../src/store/session.ts'
 import { publicScenario } from './scenarios.ts'
@@ -19,6 +19,6 @@ export async function factsAfterSuggestion({ byScenario }: Lessons, name: string
   await recordingEnds()
   const { protocol, recording, length } = opened()
   expect(recording === before, 'the run is unchanged').toBe(false)
-  const facts = factsOf(protocol as never, recording.frame(length) as never)
-  return (path: string) => valueAt(facts, path.split('.'))
+  const facts = factsOfFrame(protocol as never, recording.frame(length) as never)
+  return (path: string) => valueAtResultPath(facts, path.split('.'))
 }

@@ -1,8 +1,8 @@
-import { holdsUnless, propertySuite } from '../../src/engine/explore/property.ts'
+import { createPropertySuite, holdsUnless } from '../../src/engine/explore/property.ts'
 import { markMilestone } from '../../src/engine/kernel/milestone.ts'
-import { type Address, call, node, say, type TimerId } from '../../src/engine/kernel/role.ts'
+import { type Address, callSegment, nodeSegment, say, type TimerId } from '../../src/engine/kernel/role.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
-import type { Action, Scenario } from '../../src/engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 
 /**
  * A small protocol that uses every feature of the engine: both kinds of timers, cancellation, choices, operations,
@@ -44,7 +44,7 @@ const TIMEOUT_us = 25_000
 
 export const relay: RelayProtocol = {
   lab: 'relay',
-  suite: propertySuite(
+  suite: createPropertySuite(
     (world) => world,
     [
       {
@@ -101,7 +101,7 @@ const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {
     switch (command.do) {
       case 'say':
         ctx.send(command.to, { kind: 'word', word: command.word, hops: command.hops, trail: [ctx.self] })
-        ctx.explain?.({ sends: say`says ${call(command.word)} to ${node(command.to)}` })
+        ctx.explain?.({ sends: say`says ${callSegment(command.word)} to ${nodeSegment(command.to)}` })
         return
       case 'wait':
         ctx.setTimer('alarm', command.ms * 1000, command.kind)
@@ -128,7 +128,7 @@ const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {
         state.heard.push(message.word)
         ctx.announce?.({
           line: 'hear.note',
-          says: say`${node(ctx.self)} hears ${call(message.word)}`,
+          says: say`${nodeSegment(ctx.self)} hears ${callSegment(message.word)}`,
           milestone: markMilestone(`${ctx.self} hears ${message.word}`),
         })
         if (message.hops === 0) return
@@ -167,7 +167,7 @@ function namesOf(scenario: Scenario): Address[] {
 
 /** Builds a relay scenario. By default, it has three nodes (A, B and C) and delays of 10 ms. */
 export function relayScenario(
-  actions: readonly Action[],
+  actions: readonly ScenarioAction[],
   { nodes = ['A', 'B', 'C'], ...more }: Partial<Scenario> & { nodes?: readonly Address[] } = {},
 ): Scenario {
   return {

@@ -4,11 +4,11 @@ import type { Address } from '../../src/engine/kernel/role.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Recording } from '../../src/engine/record/recording.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
-import { Run } from '../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { faultLines } from '../../src/engine/scenario/fault.ts'
-import { checkScenario, parseScenario } from '../../src/engine/scenario/parse.ts'
-import { type Scenario, withFiles } from '../../src/engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../src/engine/scenario/fault.ts'
+import { parseScenario, validateScenario } from '../../src/engine/scenario/parse.ts'
+import { type Scenario, withScenarioFiles } from '../../src/engine/scenario/scenario.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
 import { chord } from '../../src/protocols/chord/protocol.ts'
 import { loadSandbox } from '../../src/protocols/mapreduce/functions/sandbox.ts'
@@ -42,8 +42,8 @@ export function chordDocument(
 
 /** Parses a document into a scenario. Throws if the document is invalid. */
 export function read(document: Document): Scenario {
-  const result = checkScenario(document, formats)
-  if (!result.ok) throw new Error(`The scenario is refused:\n${faultLines(result.faults).join('\n')}`)
+  const result = validateScenario(document, formats)
+  if (!result.ok) throw new Error(`The scenario is refused:\n${formatErrorLines(result.faults).join('\n')}`)
   return result.scenario
 }
 
@@ -71,7 +71,7 @@ export function publicText(name: string): string {
 
 export function publicScenario(name: string): Scenario {
   const result = parseScenario(publicText(name), formats)
-  if (!result.ok) throw new Error(`${name} is refused:\n${faultLines(result.faults).join('\n')}`)
+  if (!result.ok) throw new Error(`${name} is refused:\n${formatErrorLines(result.faults).join('\n')}`)
   return attached(result.scenario)
 }
 
@@ -80,14 +80,14 @@ export function attached(scenario: Scenario): Scenario {
   const names = formats[scenario.lab]?.files?.(scenario) ?? []
   if (names.length === 0) return scenario
   const texts = names.map((one) => [one, readFileSync(new URL(`../${one}`, scenarios), 'utf8')] as const)
-  return withFiles(scenario, Object.fromEntries(texts))
+  return withScenarioFiles(scenario, Object.fromEntries(texts))
 }
 
 /** Returns the validation errors of a document, one line each. Empty if the document is valid. */
 export function refusal(document: unknown): string[] {
   const text = typeof document === 'string' ? document : JSON.stringify(document)
   const result = parseScenario(text, formats)
-  return result.ok ? [] : faultLines(result.faults)
+  return result.ok ? [] : formatErrorLines(result.faults)
 }
 
 /** Records a scenario to its end. */
@@ -101,7 +101,7 @@ export const recordedChord = (scenario: Scenario) => recorded(chord, scenario)
 
 /** Runs a Chord scenario without recording, to its end or for `steps` steps. */
 export function chordRun(scenario: Scenario, steps = Number.POSITIVE_INFINITY) {
-  const run = new Run(chord, scenario)
+  const run = new ScenarioRun(chord, scenario)
   run.toEnd(steps)
   return run
 }

@@ -1,4 +1,4 @@
-import { plain } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/kernel/role.ts'
 import { captionOf, openingOf } from '../../scene/caption.ts'
 import { beatsOf, claimAt } from '../../store/beats.ts'
 import { shownRun } from '../../store/inside.ts'
@@ -68,7 +68,7 @@ export async function beatPages(opened: Opened, work: Work): Promise<readonly Be
       const beat = claim && beats.find(({ step }) => step === now.cursor)?.beat
       const { width, height } = picture
       pages.push({
-        claim: plain(claim ?? captionOf(now.frame, now.protocol, openingOf(now.scenario))),
+        claim: sentenceToText(claim ?? captionOf(now.frame, now.protocol, openingOf(now.scenario))),
         question: beat?.question,
         notes: beat?.notes,
         picture: { png: await pngOf(picture), width, height },

@@ -1,4 +1,4 @@
-import { documentOf, type Scenario } from '../../engine/scenario/scenario.ts'
+import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import type { Pace } from '../../store/stops.ts'
 
 /** The run data stored in an exported HTML file. */
@@ -23,7 +23,7 @@ const RUN = '<script type="application/json" id="run">'
  */
 export function pageWith(player: string, scenario: Scenario, step: number, pace: Pace = 'events'): string {
   // Drop `basedOn`, because the exported page cannot load the original scenario file.
-  const { basedOn: _, ...document } = documentOf(scenario)
+  const { basedOn: _, ...document } = toScenarioDocument(scenario)
   const run: KeptRun = { scenario: document, files: scenario.files, step, pace }
   const title = scenario.title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
   return player.replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope').replace(RUN, () => RUN + asData(run))

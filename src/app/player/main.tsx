@@ -1,7 +1,7 @@
 import { createRoot } from 'react-dom/client'
-import { faultLines } from '../../engine/scenario/fault.ts'
-import { checkScenario } from '../../engine/scenario/parse.ts'
-import { withFiles } from '../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../engine/scenario/fault.ts'
+import { validateScenario } from '../../engine/scenario/parse.ts'
+import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
 import { labs } from '../../labs/registry.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { formats, loadProtocol } from '../../protocols/registry.ts'
@@ -28,9 +28,9 @@ async function start(): Promise<void> {
   if (run === undefined) throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
   const { lab } = run.scenario
   await loadProtocol(lab)
-  const checked = checkScenario(run.scenario, formats)
-  if (!checked.ok) throw new Error(faultLines(checked.faults).join('\n'))
-  const scenario = withFiles(checked.scenario, run.files)
+  const checked = validateScenario(run.scenario, formats)
+  if (!checked.ok) throw new Error(formatErrorLines(checked.faults).join('\n'))
+  const scenario = withScenarioFiles(checked.scenario, run.files)
   await prepareScenario(scenario, { now: () => performance.now() })
   const views = await labs.find(({ id }) => id === lab)?.load()
   root.render(<RunPage views={views} home={NAME} />)

@@ -1,5 +1,5 @@
 import type { Sentence } from '../../engine/kernel/role.ts'
-import type { Beat } from '../../engine/scenario/scenario.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { shortClaim } from '../../scene/beats.ts'
 import type { FollowedLecture } from '../../store/lecture.ts'
 import type { Pace } from '../../store/stops.ts'
@@ -7,7 +7,7 @@ import type { Pace } from '../../store/stops.ts'
 /** The fields of a key step that the speaker view needs. */
 interface SpokenBeat {
   readonly step: number
-  readonly beat: Pick<Beat, 'claim' | 'question' | 'notes'>
+  readonly beat: Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'>
 }
 
 /** The state of the presentation window. It is plain data, because it is sent to other windows. */

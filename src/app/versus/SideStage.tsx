@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import { type Address, plain } from '../../engine/kernel/role.ts'
+import { type Address, sentenceToText } from '../../engine/kernel/role.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { captionOf, openingOf } from '../../scene/caption.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -55,7 +55,7 @@ function Sentence({ name, opened, waits }: Pick<Props, 'name' | 'opened' | 'wait
       <div className={styles.voice} data-waits={waits} aria-hidden="true">
         <QuietNarration sentence={sentence} toneOf={useNodeTone()} />
       </div>
-      <p className="visually-hidden" aria-live="polite">{`${name}: ${plain(sentence)}`}</p>
+      <p className="visually-hidden" aria-live="polite">{`${name}: ${sentenceToText(sentence)}`}</p>
     </>
   )
 }

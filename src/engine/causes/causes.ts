@@ -1,49 +1,49 @@
-import type { Address, Behaviour, Note } from '../kernel/role.ts'
+import type { Address, Behavior, StepNote } from '../kernel/role.ts'
 import { isSameData } from '../record/difference.ts'
-import { nextState } from '../record/draft.ts'
-import { type Handled, handleAgain } from '../record/explainer.ts'
+import { produceNextState } from '../record/draft.ts'
+import { type HandlerInvocation, rerunHandler } from '../record/explainer.ts'
 import type { Recording } from '../record/recording.ts'
-import { changesOf, isRoutine, type MessageRecord, type Step } from '../record/step.ts'
-import { type Path, takeWritten, undone, valueAt, watched } from './reads.ts'
+import { isRoutineStep, type MessageRecord, type Step, stateChangesOf } from '../record/step.ts'
+import { revertChange, type StatePath, takeWrittenPaths, trackReads, valueAtStatePath } from './reads.ts'
 
 type AnyStep = Step<unknown>
 
 /** An earlier step whose write to the node's state changed the outcome of the step that is being explained. */
-export interface Writer {
+export interface CausalWrite {
   readonly step: AnyStep
-  readonly paths: readonly Path[]
+  readonly paths: readonly StatePath[]
   /** The node state from which the handler read `paths`. */
   readonly state: unknown
   /**
    * The notes that the handler would have produced without this write. Undefined if unknown, for example because later
    * steps changed the same fields.
    */
-  readonly otherwise: readonly Note[] | undefined
+  readonly otherwise: readonly StepNote[] | undefined
 }
 
 /** A message that had not reached a node before a step, with the notes that the step would have produced if it had. */
-export interface Missed {
+export interface MissedMessage {
   readonly record: MessageRecord
-  readonly otherwise: readonly Note[]
+  readonly otherwise: readonly StepNote[]
 }
 
 /**
  * Only this many of the latest writes, and this many of the latest missing messages, are tested as causes of a step.
  */
-const MOST_TRIED = 12
+const MAX_CANDIDATES = 12
 
 /**
  * Finds the causes of a step's outcome. It reruns the step's handler on a state that records which fields are read.
  * Then it undoes each earlier step that wrote one of those fields. An earlier step counts as a cause only if the
  * handler's notes change without it, so irrelevant writes such as counters are ignored.
  */
-export class Causes {
+export class CauseAnalyzer {
   readonly #recording: Recording<unknown>
-  readonly #behavior: Behaviour<unknown, unknown, unknown, unknown>
+  readonly #behavior: Behavior<unknown, unknown, unknown, unknown>
 
-  constructor(recording: Recording<unknown>, behaviour: Behaviour<unknown, unknown, unknown, unknown>) {
+  constructor(recording: Recording<unknown>, behavior: Behavior<unknown, unknown, unknown, unknown>) {
     this.#recording = recording
-    this.#behavior = behaviour
+    this.#behavior = behavior
   }
 
   /**
@@ -56,7 +56,7 @@ export class Causes {
       if (cause === undefined) return undefined
       const isRound = effect.kind === 'timer' && cause.kind === 'timer' && isSameData(effect.input, cause.input)
       if (isRound) return undefined
-      if (!isRoutine(cause)) return cause
+      if (!isRoutineStep(cause)) return cause
       if (cause.kind === 'timer') return undefined
       effect = cause
     }
@@ -72,11 +72,11 @@ export class Causes {
    * Returns the earlier writes that affected the step, latest first. If the step receives a reply from a routine step
    * (such as a memory read in the threads lab), the writes that affected that reply are included.
    */
-  writers(step: AnyStep): Writer[] {
+  writers(step: AnyStep): CausalWrite[] {
     const sender = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
-    const isAnswer = sender?.kind === 'message' && isRoutine(sender)
-    const afar = isAnswer ? this.#writers(sender, 'sent') : []
-    return [...afar, ...this.#writers(step, 'notes')]
+    const isAnswer = sender?.kind === 'message' && isRoutineStep(sender)
+    const remoteWrites = isAnswer ? this.#writers(sender, 'sent') : []
+    return [...remoteWrites, ...this.#writers(step, 'notes')]
   }
 
   /**
@@ -84,36 +84,36 @@ export class Causes {
    * the step that triggered it.
    */
   #visibleStepFor(routine: AnyStep, until: number): AnyStep | undefined {
-    const heard = routine.sent
+    const replyStep = routine.sent
       .map((id) => this.#recording.step(this.#recording.message(id)?.endStep ?? 0))
-      .find((step) => step?.node === routine.from && step.index < until && !isRoutine(step))
-    return heard ?? this.trigger(routine)
+      .find((step) => step?.node === routine.from && step.index < until && !isRoutineStep(step))
+    return replyStep ?? this.trigger(routine)
   }
 
-  #writers(step: AnyStep, by: 'notes' | 'sent'): Writer[] {
-    const real = this.#rerun(step, step.before)
-    if (real === undefined) return []
-    const writers: Writer[] = []
+  #writers(step: AnyStep, by: 'notes' | 'sent'): CausalWrite[] {
+    const actual = this.#rerun(step, step.before)
+    if (actual === undefined) return []
+    const writers: CausalWrite[] = []
     let tried = 0
-    for (let index = step.index - 1; index > 0 && tried < MOST_TRIED; index--) {
+    for (let index = step.index - 1; index > 0 && tried < MAX_CANDIDATES; index--) {
       const earlier = this.#recording.step(index) as AnyStep
       if (earlier.node !== step.node) continue
-      const paths = takeWritten(real.reads, earlier.before, earlier.after)
+      const paths = takeWrittenPaths(actual.reads, earlier.before, earlier.after)
       if (paths.length === 0) continue
-      const told = isRoutine(earlier) ? this.#visibleStepFor(earlier, step.index) : earlier
-      if (told === undefined) continue
+      const visibleStep = isRoutineStep(earlier) ? this.#visibleStepFor(earlier, step.index) : earlier
+      if (visibleStep === undefined) continue
       tried++
-      const other = this.#rerun(step, undone(step.before, earlier.before, earlier.after))
-      if (isSameData(other?.[by], real[by]) || writers.some((one) => one.step === told)) continue
-      const stands = changesOf(earlier).every(
+      const other = this.#rerun(step, revertChange(step.before, earlier.before, earlier.after))
+      if (isSameData(other?.[by], actual[by]) || writers.some((one) => one.step === visibleStep)) continue
+      const isStillCurrent = stateChangesOf(earlier).every(
         ({ field, after }) =>
-          this.#recording.bookkeeping.includes(field) || isSameData(valueAt(step.before, [field]), after),
+          this.#recording.bookkeeping.includes(field) || isSameData(valueAtStatePath(step.before, [field]), after),
       )
       writers.push({
-        step: told,
+        step: visibleStep,
         paths,
         state: step.before,
-        otherwise: stands && by === 'notes' ? other?.notes : undefined,
+        otherwise: isStillCurrent && by === 'notes' ? other?.notes : undefined,
       })
     }
     return writers
@@ -123,20 +123,20 @@ export class Causes {
    * Returns the lost or late messages that would have changed the step. Late messages of the same request are ignored,
    * because it is normal for replies to one request to overtake each other.
    */
-  missed(step: AnyStep): Missed[] {
-    const real = this.#rerun(step, step.before)
-    if (real === undefined) return []
-    const errand = this.#origin(step.index)
+  missed(step: AnyStep): MissedMessage[] {
+    const actual = this.#rerun(step, step.before)
+    if (actual === undefined) return []
+    const rootStep = this.#origin(step.index)
     return this.#recording.messages
       .filter(
         ({ to, sentStep, endStep, lost }) =>
           to === step.node && sentStep < step.index && (endStep > step.index || lost !== undefined),
       )
-      .slice(-MOST_TRIED)
+      .slice(-MAX_CANDIDATES)
       .flatMap((record) => {
-        if (record.endStep > step.index && this.#origin(record.sentStep) === errand) return []
+        if (record.endStep > step.index && this.#origin(record.sentStep) === rootStep) return []
         const otherwise = this.#rerun(step, this.#stateAfterDelivery(record, step.before))?.notes
-        return otherwise === undefined || isSameData(otherwise, real.notes) ? [] : [{ record, otherwise }]
+        return otherwise === undefined || isSameData(otherwise, actual.notes) ? [] : [{ record, otherwise }]
       })
   }
 
@@ -151,15 +151,16 @@ export class Causes {
   /**
    * Returns the last step up to `cursor` that changed the value at `path`, or undefined if the value has never changed.
    */
-  lastWrite(node: Address, path: Path, cursor: number): AnyStep | undefined {
+  lastWrite(node: Address, path: StatePath, cursor: number): AnyStep | undefined {
     return this.#last(
       cursor,
-      (step) => step.node === node && !isSameData(valueAt(step.before, path), valueAt(step.after, path)),
+      (step) =>
+        step.node === node && !isSameData(valueAtStatePath(step.before, path), valueAtStatePath(step.after, path)),
     )
   }
 
-  #last(cursor: number, fits: (step: AnyStep) => boolean): AnyStep | undefined {
-    return this.#recording.steps.findLast((step) => step.index <= cursor && fits(step))
+  #last(cursor: number, matches: (step: AnyStep) => boolean): AnyStep | undefined {
+    return this.#recording.steps.findLast((step) => step.index <= cursor && matches(step))
   }
 
   #origin(index: number): number {
@@ -174,9 +175,9 @@ export class Causes {
    */
   #stateAfterDelivery({ from, to, message }: MessageRecord, state: unknown): unknown {
     try {
-      return nextState(
+      return produceNextState(
         state,
-        (draft) => void handleAgain(this.#behavior, { kind: 'message', node: to, from, input: message }, draft),
+        (draft) => void rerunHandler(this.#behavior, { kind: 'message', node: to, from, input: message }, draft),
       )
     } catch {
       return undefined
@@ -187,12 +188,12 @@ export class Causes {
    * Reruns the handler on `state` and returns its notes, sent messages and reads. Returns undefined if the handler
    * throws.
    */
-  #rerun(event: Handled, state: unknown) {
+  #rerun(event: HandlerInvocation, state: unknown) {
     if (state === undefined) return undefined
-    const { copy, reads } = watched(state)
+    const { copy, reads } = trackReads(state)
     try {
       const sent: unknown[] = []
-      const notes = handleAgain(this.#behavior, event, copy, (...message) => void sent.push(message))
+      const notes = rerunHandler(this.#behavior, event, copy, (...message) => void sent.push(message))
       return { notes, sent, reads }
     } catch {
       return undefined

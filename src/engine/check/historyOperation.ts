@@ -1,26 +1,26 @@
-import { type LongNumber, numberFrom } from '../text/longNumber.ts'
+import { type LongNumber, parseExactNumber } from '../text/longNumber.ts'
 
 /** A client, key or value in a history. Types matter: the string "1" differs from the number 1. */
-export type Scalar = string | number | boolean | LongNumber
+export type HistoryScalar = string | number | boolean | LongNumber
 
 /** An operation as it is written in a history file. */
-export interface GivenOperation {
-  readonly client?: Scalar
+export interface RawHistoryOperation {
+  readonly client?: HistoryScalar
   readonly do: 'put' | 'get' | 'cas'
-  readonly key: Scalar
+  readonly key: HistoryScalar
   /** The value that a compare-and-set expects to replace. */
-  readonly expect?: Scalar | null
-  readonly value: Scalar | null
+  readonly expect?: HistoryScalar | null
+  readonly value: HistoryScalar | null
   readonly ok?: boolean
   readonly call: number | LongNumber
   readonly return: number | LongNumber | null
 }
 
 /** An operation from a history file, with its line number and its position in time. */
-export interface PlacedOperation {
+export interface ParsedHistoryOperation {
   /** The line of the file on which the operation starts. */
   readonly line: number
-  readonly given: GivenOperation
+  readonly given: RawHistoryOperation
   /**
    * The positions of the call and the return in the time order of the history. `return` is `null` if the outcome is
    * unknown.
@@ -32,8 +32,8 @@ export interface PlacedOperation {
 }
 
 /** Parses a value typed by the user: `0` is a number, `a` is a string, and `null` or `nil` is NIL. */
-export function scalarFrom(typed: string): Scalar | null {
-  if (/^-?\d+(?:\.\d+)?$/.test(typed)) return numberFrom(typed)
+export function parseHistoryScalar(typed: string): HistoryScalar | null {
+  if (/^-?\d+(?:\.\d+)?$/.test(typed)) return parseExactNumber(typed)
   if (typed === 'true' || typed === 'false') return typed === 'true'
   return typed === 'null' || typed === 'nil' ? null : typed
 }

@@ -1,5 +1,5 @@
-import { type Placed, ReadError, readFirst } from '../text/readValues.ts'
-import type { LineFault } from './lineFault.ts'
+import { EdnJsonSyntaxError, readFirstEdnOrJsonValue, type ValueWithLine } from '../text/readValues.ts'
+import type { LineValidationError } from './lineFault.ts'
 
 // The `history.txt` of Maelstrom and Jepsen has one event per line: process, type, function, value and, optionally, an
 // error. Tabs separate the columns, but become spaces when the text is copied from a terminal.
@@ -12,8 +12,8 @@ const ERROR_COLUMN = 4
 export const isHistoryTable = (text: string): boolean => FIRST_ROW.test(text)
 
 /** Parses the clients' events into records of the same form as those in `history.edn`. */
-export function readHistoryTable(text: string, faults: LineFault[]): Placed[] {
-  const records: Placed[] = []
+export function readHistoryTable(text: string, errors: LineValidationError[]): ValueWithLine[] {
+  const records: ValueWithLine[] = []
   let isInErrorText = false
   for (const [index, row] of text.split('\n').entries()) {
     const line = index + 1
@@ -21,7 +21,7 @@ export function readHistoryTable(text: string, faults: LineFault[]): Placed[] {
     if (process === undefined) {
       // An error is printed without escapes, so it can continue on the following lines.
       if (row.trim() === '' || (isInErrorText && !EVENT_TYPE.test(row))) continue
-      faults.push({
+      errors.push({
         line,
         path: '',
         text: 'expected a process, a type, a function and a value, such as 0 :ok :read [7 1]',
@@ -33,11 +33,11 @@ export function readHistoryTable(text: string, faults: LineFault[]): Placed[] {
     try {
       // The bracket turns the columns into a list. Only the first item is parsed, because the error column may not be
       // valid EDN.
-      const value = readFirst(`[${rest}`, 'edn')
-      records.push({ line, value: { process: readFirst(process, 'edn'), type, f, value } })
+      const value = readFirstEdnOrJsonValue(`[${rest}`, 'edn')
+      records.push({ line, value: { process: readFirstEdnOrJsonValue(process, 'edn'), type, f, value } })
     } catch (error) {
-      if (!(error instanceof ReadError)) throw error
-      faults.push({ line, path: 'value', text: error.message })
+      if (!(error instanceof EdnJsonSyntaxError)) throw error
+      errors.push({ line, path: 'value', text: error.message })
     }
   }
   return records

@@ -1,13 +1,13 @@
 import { LongNumber } from '../text/longNumber.ts'
-import type { PlacedOperation, Scalar } from './historyOperation.ts'
-import { type HistoryEntry, type Judging, linearizability } from './linearizability.ts'
+import type { HistoryScalar, ParsedHistoryOperation } from './historyOperation.ts'
+import { checkLinearizability, type HistoryEntry, type LinearizabilityProgress } from './linearizability.ts'
 
 /** The result of checking a user's history for linearizability. */
-export interface HistoryJudgement {
+export interface HistoryCheckResult {
   /** Whether the history is linearizable. `null` if there is nothing to check or the search reached its limit. */
   readonly verdict: boolean | null
   /** A valid linearization if the history is linearizable. Otherwise, a set of operations that cannot be linearized. */
-  readonly witness: readonly PlacedOperation[]
+  readonly witness: readonly ParsedHistoryOperation[]
   /** The reason why `verdict` is `null`. */
   readonly why?: string
 }
@@ -16,25 +16,25 @@ export interface HistoryJudgement {
  * Checks a history of registers for linearizability. Each register holds `initial` before its first put.
  * @param bound The maximum number of search states for each key.
  */
-export function judgeHistory(
-  operations: readonly PlacedOperation[],
-  initial: Scalar | null,
+export function checkRegisterHistory(
+  operations: readonly ParsedHistoryOperation[],
+  initial: HistoryScalar | null,
   bound: number,
-  watch?: (progress: Judging) => void,
-): HistoryJudgement {
-  const judged = operations.filter(({ isVoid }) => !isVoid)
-  if (judged.length === 0) {
+  onProgress?: (progress: LinearizabilityProgress) => void,
+): HistoryCheckResult {
+  const effective = operations.filter(({ isVoid }) => !isVoid)
+  if (effective.length === 0) {
     const why =
       operations.length === 0 ? 'the history has no operations' : 'every operation in the history failed without effect'
     return { verdict: null, witness: [], why }
   }
-  const first = contentOf(initial)
-  const { verdict, witness } = linearizability(
-    judged.map((one) => entryOf(one, first)),
+  const first = serializeHistoryScalar(initial)
+  const { verdict, witness } = checkLinearizability(
+    effective.map((one) => toHistoryEntry(one, first)),
     bound,
-    watch,
+    onProgress,
   )
-  const found = witness.map((index) => judged[index] as PlacedOperation)
+  const found = witness.map((index) => effective[index] as ParsedHistoryOperation)
   if (verdict !== null) return { verdict, witness: found }
   return {
     verdict,
@@ -44,9 +44,10 @@ export function judgeHistory(
 }
 
 /** Converts an operation for the checker, which represents the initial value of every register as `null`. */
-function entryOf({ given, call, return: end }: PlacedOperation, initial: string): HistoryEntry {
-  const registerValue = (value: Scalar | null) => (contentOf(value) === initial ? null : contentOf(value))
-  const key = contentOf(given.key)
+function toHistoryEntry({ given, call, return: end }: ParsedHistoryOperation, initial: string): HistoryEntry {
+  const registerValue = (value: HistoryScalar | null) =>
+    serializeHistoryScalar(value) === initial ? null : serializeHistoryScalar(value)
+  const key = serializeHistoryScalar(given.key)
   const value = registerValue(given.value)
   if (given.do !== 'cas') return { do: given.do, key, value, call, return: end }
   const ok = end === null ? undefined : (given.ok ?? true)
@@ -54,6 +55,6 @@ function entryOf({ given, call, return: end }: PlacedOperation, initial: string)
 }
 
 /** Returns a string for comparing values. The string "1" and the number 1 give different results. */
-export function contentOf(value: Scalar | null): string {
+export function serializeHistoryScalar(value: HistoryScalar | null): string {
   return value instanceof LongNumber ? value.text : JSON.stringify(value)
 }

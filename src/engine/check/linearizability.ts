@@ -1,12 +1,12 @@
 import type { RegisterOperation } from './registerOperation.ts'
-import { RegisterSearch } from './registerSearch.ts'
-import { smallestViolation } from './smallestViolation.ts'
+import { LinearizationSearch } from './registerSearch.ts'
+import { minimizeHistoryViolation } from './smallestViolation.ts'
 
 /** One operation of a history. Times may have any unit, because only their order matters. */
 export type HistoryEntry = RegisterOperation & { readonly key: string }
 
 /** The result of a linearizability check. The witness refers to history entries by index. */
-export interface Linearizability {
+export interface LinearizabilityResult {
   /** Whether the history is linearizable. `null` if the search reached its limit first. */
   readonly verdict: boolean | null
   /**
@@ -16,7 +16,7 @@ export interface Linearizability {
   readonly witness: readonly number[]
 }
 
-export interface Judging {
+export interface LinearizabilityProgress {
   /** The number of keys checked so far, out of `keys`. */
   readonly done: number
   readonly keys: number
@@ -25,31 +25,31 @@ export interface Judging {
 }
 
 /** The number of search states tried for each key before the checker reports an unknown result. */
-const DEFAULT_BOUND = 50_000
+const DEFAULT_MAX_SEARCH_STATES = 50_000
 
 /**
  * Decides whether a history of registers is linearizable (Herlihy and Wing 1990): whether each operation can take
  * effect at one instant between its call and its return, so that every result is correct. Each key is checked
  * separately, which is equivalent because linearizability is a local property. Registers start as NIL (`null`).
  */
-export function linearizability(
+export function checkLinearizability(
   history: readonly HistoryEntry[],
-  bound = DEFAULT_BOUND,
-  watch?: (progress: Judging) => void,
-): Linearizability {
+  bound = DEFAULT_MAX_SEARCH_STATES,
+  onProgress?: (progress: LinearizabilityProgress) => void,
+): LinearizabilityResult {
   const order: number[] = []
   let undecided = false
-  const groups = byKey(history)
+  const groups = groupIndicesByKey(history)
   for (const [done, indices] of groups.entries()) {
-    const tell = (configurations: number) => watch?.({ done, keys: groups.length, configurations })
-    tell(0)
+    const reportProgress = (configurations: number) => onProgress?.({ done, keys: groups.length, configurations })
+    reportProgress(0)
     const operations = indices.map((index) => history[index] as HistoryEntry)
-    const invented = inventedAnswer(operations)
-    if (invented >= 0) return { verdict: false, witness: [indices[invented] as number] }
-    const search = new RegisterSearch(operations, bound)
-    const verdict = search.run(tell)
+    const badRead = findReadOfUnwrittenValue(operations)
+    if (badRead >= 0) return { verdict: false, witness: [indices[badRead] as number] }
+    const search = new LinearizationSearch(operations, bound)
+    const verdict = search.run(reportProgress)
     if (verdict === false) {
-      const core = smallestViolation(operations, search.blocked, bound)
+      const core = minimizeHistoryViolation(operations, search.blocked, bound)
       return { verdict: false, witness: core.map((i) => indices[i] as number) }
     }
     if (verdict === undefined) undecided = true
@@ -58,7 +58,7 @@ export function linearizability(
   return undecided ? { verdict: null, witness: [] } : { verdict: true, witness: order }
 }
 
-function byKey(history: readonly HistoryEntry[]): readonly number[][] {
+function groupIndicesByKey(history: readonly HistoryEntry[]): readonly number[][] {
   const groups = new Map<string, number[]>()
   history.forEach(({ key }, index) => {
     const group = groups.get(key)
@@ -69,7 +69,7 @@ function byKey(history: readonly HistoryEntry[]): readonly number[][] {
 }
 
 /** Returns the index of a get that returned a value that was never written, or -1. Such a violation needs no search. */
-function inventedAnswer(operations: readonly RegisterOperation[]): number {
+function findReadOfUnwrittenValue(operations: readonly RegisterOperation[]): number {
   const put = new Set<string | null>([null])
   for (const one of operations) if (one.do !== 'get') put.add(one.value)
   return operations.findIndex((one) => one.do === 'get' && one.return !== null && !put.has(one.value))

@@ -1,5 +1,5 @@
 /** The call and return times of an operation, in any unit. `return` is `null` if it is unknown. */
-export interface Interval {
+export interface OperationInterval {
   readonly call: number
   readonly return: number | null
 }
@@ -9,13 +9,13 @@ export interface Interval {
  * the operation's interval, in the middle of the possible range, and not before the previous point. `order` must
  * respect real time: an operation that returned before another was called must come first.
  */
-export function linearizationPoints(order: readonly Interval[]): number[] {
+export function linearizationPoints(order: readonly OperationInterval[]): number[] {
   // The latest possible point of each operation: the earliest return time among that operation and all later ones.
   const latest: number[] = []
-  let least = Number.POSITIVE_INFINITY
+  let earliestReturn = Number.POSITIVE_INFINITY
   for (const one of order.toReversed()) {
-    least = Math.min(least, one.return ?? Number.POSITIVE_INFINITY)
-    latest.push(least)
+    earliestReturn = Math.min(earliestReturn, one.return ?? Number.POSITIVE_INFINITY)
+    latest.push(earliestReturn)
   }
   latest.reverse()
   let earliest = Number.NEGATIVE_INFINITY

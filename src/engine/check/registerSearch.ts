@@ -1,15 +1,15 @@
 import type { RegisterOperation } from './registerOperation.ts'
-import { ValueDemand } from './valueDemand.ts'
+import { RegisterValueUsage } from './valueDemand.ts'
 
 /**
  * The average number of list entries that the search may visit per allowed search state. This limits time and memory.
  */
-const LOOKS_EACH = 64
+const MAX_VISITS_PER_STATE = 64
 /** The number of search states between two progress reports, which takes a few milliseconds. */
-const BETWEEN_WORDS = 4096
+const PROGRESS_INTERVAL_STATES = 4096
 
 /** A branching point of the search. Its alternatives are found lazily, because there may be many. */
-interface Choice {
+interface ChoicePoint {
   /** The register's value before the choice. */
   readonly value: string | null
   readonly furthest: number
@@ -29,7 +29,7 @@ interface Choice {
  * So the search branches only on writes. A put whose value is never read goes directly before another put. No write may
  * replace a value that must still be read and cannot be written again.
  */
-export class RegisterSearch {
+export class LinearizationSearch {
   /** The linearization that was found, as indices of the operations. */
   readonly order: number[] = []
   /** Operations called after this time played no part in any failed attempt. */
@@ -50,56 +50,56 @@ export class RegisterSearch {
   readonly #byCall: readonly number[]
   readonly #head: number
   /** The values that the remaining operations read and write. */
-  readonly #demand: ValueDemand
+  readonly #demand: RegisterValueUsage
   #required: number
 
   /** @param bound The maximum number of search states, assuming a few dozen operations per state. */
   constructor(operations: readonly RegisterOperation[], bound: number) {
     this.#operations = operations
     this.#bound = bound
-    this.#demand = new ValueDemand(operations.filter(saysSomething))
+    this.#demand = new RegisterValueUsage(operations.filter(isRelevant))
     this.#byCall = operations
       .map((_, i) => i)
-      .filter((i) => saysSomething(operations[i] as RegisterOperation))
+      .filter((i) => isRelevant(operations[i] as RegisterOperation))
       .filter((i) => !this.#isIdle(operations[i] as RegisterOperation))
       .sort((a, b) => (operations[a] as RegisterOperation).call - (operations[b] as RegisterOperation).call)
     const count = this.#byCall.length
     this.#head = count
     this.#next = Array.from({ length: count + 1 }, (_, i) => (i === count ? 0 : i + 1))
     this.#previous = Array.from({ length: count + 1 }, (_, i) => (i === 0 ? count : i - 1))
-    this.#required = this.#byCall.filter((_, place) => this.#at(place).return !== null).length
+    this.#required = this.#byCall.filter((_, position) => this.#at(position).return !== null).length
   }
 
   /** The cost of the search so far, in search states. It is at least 1. */
   get spent(): number {
-    return Math.max(this.#tried, Math.ceil(this.#visited / LOOKS_EACH))
+    return Math.max(this.#tried, Math.ceil(this.#visited / MAX_VISITS_PER_STATE))
   }
 
   /** Returns true if a linearization exists, false if none exists, and undefined if the search reached its limit. */
-  run(watch?: (spent: number) => void): boolean | undefined {
-    const choices: Choice[] = []
+  run(onProgress?: (spent: number) => void): boolean | undefined {
+    const choices: ChoicePoint[] = []
     const absorbed = this.#absorb(null, -1)
     if (this.#required === 0) return true
     choices.push(this.#choice(null, absorbed, 0))
     while (choices.length > 0) {
       if (this.#isOverBudget()) return undefined
-      const choice = choices.at(-1) as Choice
-      const place = this.#nextCandidate(choice)
-      if (place === undefined) {
+      const choice = choices.at(-1) as ChoicePoint
+      const position = this.#nextCandidate(choice)
+      if (position === undefined) {
         choices.pop()
         this.#undo(choice.length)
         continue
       }
-      const next = this.#at(place)
+      const next = this.#at(position)
       if (this.#demand.isLostWith(next, choice.value)) {
         this.blocked = Math.max(this.blocked, this.#demand.lastNeedOf(choice.value))
         continue
       }
       const length = this.order.length
       const { value } = next
-      const before = next.do === 'put' ? this.#takeUnseen(place, choice.furthest) : choice.furthest
-      this.#take(place)
-      const furthest = this.#absorb(value, Math.max(before, place))
+      const before = next.do === 'put' ? this.#takeUnseen(position, choice.furthest) : choice.furthest
+      this.#take(position)
+      const furthest = this.#absorb(value, Math.max(before, position))
       if (this.#required === 0) return true
       if (this.#isOverBudget()) return undefined
       const configuration = this.#configuration(value, furthest)
@@ -109,7 +109,7 @@ export class RegisterSearch {
       }
       if (this.#tried >= this.#bound) return undefined
       this.#tried++
-      if (this.#tried % BETWEEN_WORDS === 0) watch?.(this.spent)
+      if (this.#tried % PROGRESS_INTERVAL_STATES === 0) onProgress?.(this.spent)
       this.#seen.add(configuration)
       choices.push(this.#choice(value, furthest, length))
     }
@@ -117,14 +117,14 @@ export class RegisterSearch {
   }
 
   #isOverBudget(): boolean {
-    return this.#visited > LOOKS_EACH * this.#bound
+    return this.#visited > MAX_VISITS_PER_STATE * this.#bound
   }
 
-  #at(place: number): RegisterOperation {
-    return this.#operations[this.#byCall[place] as number] as RegisterOperation
+  #at(position: number): RegisterOperation {
+    return this.#operations[this.#byCall[position] as number] as RegisterOperation
   }
 
-  #choice(value: string | null, furthest: number, length: number): Choice {
+  #choice(value: string | null, furthest: number, length: number): ChoicePoint {
     return { value, furthest, length, place: this.#head, earliest: Number.POSITIVE_INFINITY }
   }
 
@@ -132,24 +132,24 @@ export class RegisterSearch {
    * Returns the next write that can take effect at a choice point. It must have been called before every remaining
    * operation returned. The list must be in the same state as when the choice point was created.
    */
-  #nextCandidate(choice: Choice): number | undefined {
+  #nextCandidate(choice: ChoicePoint): number | undefined {
     for (;;) {
-      const place = this.#next[choice.place] as number
-      if (place === this.#head) return undefined
-      const one = this.#at(place)
-      if (one.call > choice.earliest) return undefined
+      const position = this.#next[choice.place] as number
+      if (position === this.#head) return undefined
+      const operation = this.#at(position)
+      if (operation.call > choice.earliest) return undefined
       this.#visited++
-      choice.place = place
-      choice.earliest = Math.min(choice.earliest, one.return ?? Number.POSITIVE_INFINITY)
-      if (changes(one, choice.value) && !this.#isIdle(one)) return place
+      choice.place = position
+      choice.earliest = Math.min(choice.earliest, operation.return ?? Number.POSITIVE_INFINITY)
+      if (changes(operation, choice.value) && !this.#isIdle(operation)) return position
     }
   }
 
   /**
    * Whether an operation is a put with an unknown outcome whose value is never read. Such a put need not be linearized.
    */
-  #isIdle(one: RegisterOperation): boolean {
-    return one.return === null && one.do === 'put' && !this.#demand.isWanted(one.value)
+  #isIdle(operation: RegisterOperation): boolean {
+    return operation.return === null && operation.do === 'put' && !this.#demand.isWanted(operation.value)
   }
 
   /**
@@ -157,7 +157,7 @@ export class RegisterSearch {
    * taken.
    */
   #absorb(value: string | null, from: number): number {
-    return this.#takeAll((one) => observes(one, value), from)
+    return this.#takeAll((operation) => observes(operation, value), from)
   }
 
   /**
@@ -166,7 +166,11 @@ export class RegisterSearch {
    */
   #takeUnseen(next: number, from: number): number {
     return this.#takeAll(
-      (one, place) => place !== next && one.do === 'put' && one.return !== null && !this.#demand.isWanted(one.value),
+      (operation, position) =>
+        position !== next &&
+        operation.do === 'put' &&
+        operation.return !== null &&
+        !this.#demand.isWanted(operation.value),
       from,
     )
   }
@@ -175,14 +179,14 @@ export class RegisterSearch {
    * Repeatedly linearizes all eligible operations that satisfy `fits`, until none is left. Returns the furthest list
    * position taken.
    */
-  #takeAll(fits: (one: RegisterOperation, place: number) => boolean, from: number): number {
+  #takeAll(fits: (operation: RegisterOperation, position: number) => boolean, from: number): number {
     let furthest = from
     while (!this.#isOverBudget()) {
       const fitting = this.#fitting(fits)
       if (fitting.length === 0) return furthest
-      for (const place of fitting) {
-        this.#take(place)
-        furthest = Math.max(furthest, place)
+      for (const position of fitting) {
+        this.#take(position)
+        furthest = Math.max(furthest, position)
       }
     }
     return furthest
@@ -192,39 +196,43 @@ export class RegisterSearch {
    * Returns the positions of the operations that satisfy `fits` and were called before every remaining operation
    * returned.
    */
-  #fitting(fits: (one: RegisterOperation, place: number) => boolean): number[] {
-    const places: number[] = []
+  #fitting(fits: (operation: RegisterOperation, position: number) => boolean): number[] {
+    const positions: number[] = []
     let earliest = Number.POSITIVE_INFINITY
-    for (let place = this.#next[this.#head] as number; place !== this.#head; place = this.#next[place] as number) {
-      const one = this.#at(place)
-      if (one.call > earliest) break
+    for (
+      let position = this.#next[this.#head] as number;
+      position !== this.#head;
+      position = this.#next[position] as number
+    ) {
+      const operation = this.#at(position)
+      if (operation.call > earliest) break
       this.#visited++
-      if (fits(one, place)) places.push(place)
-      if (one.return !== null) earliest = Math.min(earliest, one.return)
+      if (fits(operation, position)) positions.push(position)
+      if (operation.return !== null) earliest = Math.min(earliest, operation.return)
     }
     this.blocked = Math.max(this.blocked, earliest)
-    return places
+    return positions
   }
 
-  #take(place: number): void {
-    const [before, after] = [this.#previous[place] as number, this.#next[place] as number]
+  #take(position: number): void {
+    const [before, after] = [this.#previous[position] as number, this.#next[position] as number]
     this.#next[before] = after
     this.#previous[after] = before
-    this.#demand.remove(this.#at(place))
-    if (this.#at(place).return !== null) this.#required--
-    this.#positions.push(place)
-    this.order.push(this.#byCall[place] as number)
+    this.#demand.remove(this.#at(position))
+    if (this.#at(position).return !== null) this.#required--
+    this.#positions.push(position)
+    this.order.push(this.#byCall[position] as number)
   }
 
   /** Backtracks: removes operations from `order` in reverse until it has `length` entries. */
   #undo(length: number): void {
     while (this.order.length > length) {
       this.order.pop()
-      const place = this.#positions.pop() as number
-      this.#next[this.#previous[place] as number] = place
-      this.#previous[this.#next[place] as number] = place
-      this.#demand.add(this.#at(place))
-      if (this.#at(place).return !== null) this.#required++
+      const position = this.#positions.pop() as number
+      this.#next[this.#previous[position] as number] = position
+      this.#previous[this.#next[position] as number] = position
+      this.#demand.add(this.#at(position))
+      if (this.#at(position).return !== null) this.#required++
     }
   }
 
@@ -233,28 +241,32 @@ export class RegisterSearch {
    * and the register's value if a remaining operation depends on it.
    */
   #configuration(value: string | null, furthest: number): string {
-    const left: number[] = []
-    for (let place = this.#next[this.#head] as number; place < furthest; place = this.#next[place] as number) {
-      left.push(place)
+    const remaining: number[] = []
+    for (
+      let position = this.#next[this.#head] as number;
+      position < furthest;
+      position = this.#next[position] as number
+    ) {
+      remaining.push(position)
     }
-    this.#visited += left.length
+    this.#visited += remaining.length
     const wanted = !this.#demand.isWanted(value) ? '-' : value === null ? '' : `=${value}`
-    return `${furthest}|${left.join(',')}|${wanted}`
+    return `${furthest}|${remaining.join(',')}|${wanted}`
   }
 }
 
 /** A get that never returned puts no constraint on the linearization. */
-function saysSomething({ do: verb, return: end }: RegisterOperation): boolean {
+function isRelevant({ do: verb, return: end }: RegisterOperation): boolean {
   return end !== null || verb !== 'get'
 }
 
 /** Whether an operation is valid on a register with this value and leaves the value unchanged. */
-function observes(one: RegisterOperation, value: string | null): boolean {
-  if (one.do === 'get') return one.value === value
-  return one.do === 'cas' && one.ok === false && one.expect !== value
+function observes(operation: RegisterOperation, value: string | null): boolean {
+  if (operation.do === 'get') return operation.value === value
+  return operation.do === 'cas' && operation.ok === false && operation.expect !== value
 }
 
 /** Whether an operation can write to a register that holds this value. */
-function changes(one: RegisterOperation, value: string | null): boolean {
-  return one.do === 'put' || (one.do === 'cas' && one.ok !== false && one.expect === value)
+function changes(operation: RegisterOperation, value: string | null): boolean {
+  return operation.do === 'put' || (operation.do === 'cas' && operation.ok !== false && operation.expect === value)
 }

@@ -1,6 +1,6 @@
 import type { RegisterOperation } from './registerOperation.ts'
-import { RegisterSearch } from './registerSearch.ts'
-import { ValueDemand } from './valueDemand.ts'
+import { LinearizationSearch } from './registerSearch.ts'
+import { RegisterValueUsage } from './valueDemand.ts'
 
 /**
  * Shrinks a non-linearizable history of one register to a minimal subset that is still not linearizable, as far as
@@ -11,23 +11,27 @@ import { ValueDemand } from './valueDemand.ts'
  * @param blocked Operations called after this time are not part of the violation (`LinearizationSearch.blocked`).
  * @param bound The total number of search states to try before returning the current subset.
  */
-export function smallestViolation(operations: readonly RegisterOperation[], blocked: number, bound: number): number[] {
+export function minimizeHistoryViolation(
+  operations: readonly RegisterOperation[],
+  blocked: number,
+  bound: number,
+): number[] {
   // Operations that were called later did not cause any attempt to fail.
   let kept = operations.flatMap(({ call }, i) => (call <= blocked ? [i] : []))
-  let left = bound
-  const fails = (some: readonly number[]) => {
-    if (left <= 0) return false
-    const search = new RegisterSearch(
-      some.map((i) => operations[i] as RegisterOperation),
-      left,
+  let budget = bound
+  const fails = (indices: readonly number[]) => {
+    if (budget <= 0) return false
+    const search = new LinearizationSearch(
+      indices.map((i) => operations[i] as RegisterOperation),
+      budget,
     )
     const verdict = search.run()
-    left -= search.spent
+    budget -= search.spent
     return verdict === false
   }
   const operation = (i: number) => operations[i] as RegisterOperation
-  const leaveOut = (canGo: (one: RegisterOperation) => boolean) => {
-    let candidates = kept.filter((i) => canGo(operation(i)))
+  const removeWherePossible = (isRemovable: (entry: RegisterOperation) => boolean) => {
+    let candidates = kept.filter((i) => isRemovable(operation(i)))
     for (let size = Math.ceil(candidates.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
       for (let start = 0; start < candidates.length; ) {
         const chunk = new Set(candidates.slice(start, start + size))
@@ -39,10 +43,10 @@ export function smallestViolation(operations: readonly RegisterOperation[], bloc
       }
     }
   }
-  leaveOut(changesNothing)
-  const demand = new ValueDemand(kept.map(operation))
-  leaveOut((one) => one.do === 'put' && !demand.isWanted(one.value))
+  removeWherePossible(changesNothing)
+  const demand = new RegisterValueUsage(kept.map(operation))
+  removeWherePossible((entry) => entry.do === 'put' && !demand.isWanted(entry.value))
   return kept
 }
 
-const changesNothing = (one: RegisterOperation) => one.do === 'get' || (one.do === 'cas' && one.ok === false)
+const changesNothing = (entry: RegisterOperation) => entry.do === 'get' || (entry.do === 'cas' && entry.ok === false)

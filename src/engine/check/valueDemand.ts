@@ -15,22 +15,22 @@ interface Counts {
 /**
  * Counts which values the remaining operations of a linearization search still read, and which they can still write.
  */
-export class ValueDemand {
+export class RegisterValueUsage {
   readonly #counts = new Map<string | null, Counts>()
   /** A failed compare-and-set depends on all values except one, so every value counts as possibly read. */
   readonly #isAnyWanted: boolean
 
   constructor(operations: readonly RegisterOperation[]) {
-    this.#isAnyWanted = operations.some((one) => one.do === 'cas' && one.ok === false)
-    for (const one of operations) this.add(one)
+    this.#isAnyWanted = operations.some((operation) => operation.do === 'cas' && operation.ok === false)
+    for (const operation of operations) this.add(operation)
   }
 
-  add(one: RegisterOperation): void {
-    this.#count(one, 1)
+  add(operation: RegisterOperation): void {
+    this.#count(operation, 1)
   }
 
-  remove(one: RegisterOperation): void {
-    this.#count(one, -1)
+  remove(operation: RegisterOperation): void {
+    this.#count(operation, -1)
   }
 
   isWanted(value: string | null): boolean {
@@ -53,14 +53,15 @@ export class ValueDemand {
     return this.#counts.get(value)?.lastRequiredReadCall ?? Number.NEGATIVE_INFINITY
   }
 
-  #count(one: RegisterOperation, by: 1 | -1): void {
-    if (one.do !== 'get' && !(one.do === 'cas' && one.ok === false)) this.#of(one.value).writes += by
-    if (one.do === 'put' || (one.do === 'cas' && one.ok === false)) return
-    const counts = this.#of(one.do === 'get' ? one.value : one.expect)
+  #count(operation: RegisterOperation, by: 1 | -1): void {
+    if (operation.do !== 'get' && !(operation.do === 'cas' && operation.ok === false))
+      this.#of(operation.value).writes += by
+    if (operation.do === 'put' || (operation.do === 'cas' && operation.ok === false)) return
+    const counts = this.#of(operation.do === 'get' ? operation.value : operation.expect)
     counts.possibleReads += by
-    if (one.return === null) return
+    if (operation.return === null) return
     counts.requiredReads += by
-    counts.lastRequiredReadCall = Math.max(counts.lastRequiredReadCall, one.call)
+    counts.lastRequiredReadCall = Math.max(counts.lastRequiredReadCall, operation.call)
   }
 
   #of(value: string | null): Counts {

@@ -1,9 +1,9 @@
-import type { Explored, Limit } from './explorer.ts'
+import type { ModelCheckResult, SearchLimit } from './explorer.ts'
 
 export const formatCount = (count: number, one: string, many = `${one}s`): string =>
   `${count.toLocaleString('en')} ${count === 1 ? one : many}`
 
-const LIMIT_REASONS: Readonly<Record<Limit, string>> = {
+const LIMIT_REASONS: Readonly<Record<SearchLimit, string>> = {
   states: 'the search reached its state limit',
   depth: 'the search reached its depth limit',
   memory: 'the search reached its memory limit',
@@ -12,7 +12,7 @@ const LIMIT_REASONS: Readonly<Record<Limit, string>> = {
 }
 
 /** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
-export function formatNoViolation(explored: Explored): string {
+export function formatNoViolation(explored: ModelCheckResult): string {
   const { outcome, states, limit, temporarilyFalse, waitsForTimers } = explored
   if (outcome !== 'holds') {
     const reason = limit === undefined ? 'the search is not finished' : LIMIT_REASONS[limit]

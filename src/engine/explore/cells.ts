@@ -1,10 +1,10 @@
-import type { Address, Behaviour, Context, OperationId, Role, TimerId } from '../kernel/role.ts'
+import type { Address, Behavior, HandlerContext, OperationId, Role, TimerId } from '../kernel/role.ts'
 import type { NodeStatus } from '../kernel/world.ts'
-import { nextState } from '../record/draft.ts'
+import { produceNextState } from '../record/draft.ts'
 import { canonicalText } from '../text/canonical.ts'
-import type { Exploring } from './exploring.ts'
-import { Interned } from './interned.ts'
-import { BYTES, type MemoryBudget } from './memoryBudget.ts'
+import type { ModelCheckSpec } from './exploring.ts'
+import { InternTable } from './interned.ts'
+import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 
 /** A message in flight. */
 export interface MessageInput<M> {
@@ -26,14 +26,14 @@ export interface TimerInput<T> {
 }
 
 /** An event that a node's handler receives. */
-export type Input<M, T, C> =
+export type HandlerInput<M, T, C> =
   | MessageInput<M>
   | TimerInput<T>
   | { readonly kind: 'command'; readonly to: number; readonly command: C }
   | { readonly kind: 'recover'; readonly to: number }
 
 /** Everything that belongs to one node in a model checker state: its status, its state and its pending timers. */
-export interface Cell<S> {
+export interface NodeSnapshot<S> {
   readonly status: NodeStatus | 'absent'
   readonly state: S | undefined
   /** The interned ids of the pending timers, in ascending order. */
@@ -43,72 +43,72 @@ export interface Cell<S> {
 }
 
 /** A handler's effect on a user operation: starting it or replying to it. */
-export type Deed =
+export type OperationEffect =
   | { readonly do: 'begin'; readonly operation: OperationId; readonly description: unknown }
   | { readonly do: 'reply'; readonly operation: OperationId; readonly result: unknown }
 
 /** The result of one input at one node, for one combination of random choices. */
-export interface LocalStep {
+export interface NodeTransition {
   /** A unique id of this transition. */
   readonly number: number
   /** The interned id of the node's snapshot after the transition. */
   readonly snapshot: number
   /** The interned ids of the sent messages, in sending order. */
   readonly sent: readonly number[]
-  readonly effects: readonly Deed[]
+  readonly effects: readonly OperationEffect[]
   /** The outcomes of `choose`, in call order. */
   readonly choices: readonly number[]
 }
 
 /** Timers that are set during a search get ids from this number upward. */
-const TIMERS = 2 ** 32
+const FIRST_TIMER_ID = 2 ** 32
 /** Operations that start during a search get ids that are greater than every other number in a state. */
-const OPERATIONS = 2 ** 40
-const OPERATIONS_OF_NODE = 2 ** 20
+const FIRST_OPERATION_ID = 2 ** 40
+const OPERATION_IDS_PER_NODE = 2 ** 20
 /**
  * Returns the id of the `count`th operation that a node starts during a search. The id does not depend on events at
  * other nodes.
  */
-export const operationName = (place: number, count: number): OperationId =>
-  OPERATIONS + place * OPERATIONS_OF_NODE + count
+export const checkerOperationId = (index: number, count: number): OperationId =>
+  FIRST_OPERATION_ID + index * OPERATION_IDS_PER_NODE + count
 
-export const isOperationName = (value: unknown): boolean => typeof value === 'number' && value > OPERATIONS
+export const isCheckerOperationId = (value: unknown): boolean => typeof value === 'number' && value > FIRST_OPERATION_ID
 
 /**
  * If a random choice has more outcomes than this, only the first is tried. Such choices are delays, and the model
  * checker does not model time.
  */
-export const MOST_CHOICES = 12
-const INPUTS = 2 ** 23
+export const MAX_CHOICE_OUTCOMES = 12
+const MAX_DISTINCT_INPUTS = 2 ** 23
 
 /**
  * Computes and caches the transitions of single nodes. A handler depends only on its node's snapshot and its input, so
  * it runs once for each such pair, and the result is reused in every global state.
  */
-export class Cells<S, M, T, C> {
-  readonly snapshots: Interned<Cell<S>>
-  readonly inputs: Interned<Input<M, T, C>>
+export class NodeTransitionCache<S, M, T, C> {
+  readonly snapshots: InternTable<NodeSnapshot<S>>
+  readonly inputs: InternTable<HandlerInput<M, T, C>>
   readonly memory: MemoryBudget
   readonly addresses: readonly Address[]
   readonly #nodeIndices: ReadonlyMap<Address, number>
-  readonly #behavior: Behaviour<S, M, T, C>
-  readonly #spec: Exploring<S, M, T>
-  readonly #steps = new Map<number, readonly LocalStep[]>()
+  readonly #behavior: Behavior<S, M, T, C>
+  readonly #spec: ModelCheckSpec<S, M, T>
+  readonly #steps = new Map<number, readonly NodeTransition[]>()
   #count = 0
 
   constructor(
-    behaviour: Behaviour<S, M, T, C>,
+    behavior: Behavior<S, M, T, C>,
     addresses: readonly Address[],
-    exploring: Exploring<S, M, T>,
+    spec: ModelCheckSpec<S, M, T>,
     memory: MemoryBudget,
   ) {
-    this.snapshots = new Interned(memory)
-    this.inputs = new Interned(memory)
+    this.snapshots = new InternTable(memory)
+    this.inputs = new InternTable(memory)
     this.memory = memory
-    this.#behavior = behaviour
+    this.#behavior = behavior
     this.addresses = addresses
-    this.#nodeIndices = new Map(addresses.map((address, place) => [address, place]))
-    this.#spec = exploring
+    this.#nodeIndices = new Map(addresses.map((address, index) => [address, index]))
+    this.#spec = spec
   }
 
   /** Returns the node's index in a state vector, or undefined for an unknown address. */
@@ -116,11 +116,11 @@ export class Cells<S, M, T, C> {
     return this.#nodeIndices.get(address)
   }
 
-  numberOf({ status, state, timers, begun }: Cell<S>): number {
-    const essence = state && this.#spec.canonicalState?.(state)
+  numberOf({ status, state, timers, begun }: NodeSnapshot<S>): number {
+    const canonical = state && this.#spec.canonicalState?.(state)
     const set = timers.filter((timer) => !this.#neverFires(timer)).sort((a, b) => a - b)
-    const cell = { status, state: essence ?? state, timers: set, begun }
-    return this.snapshots.numberOf(cell)
+    const snapshot = { status, state: canonical ?? state, timers: set, begun }
+    return this.snapshots.numberOf(snapshot)
   }
 
   #neverFires(timer: number): boolean {
@@ -131,24 +131,27 @@ export class Cells<S, M, T, C> {
   /**
    * Returns every possible transition of a node for this input. The list is empty if the node cannot receive the input.
    */
-  steps(cell: number, input: number): readonly LocalStep[] {
-    const key = cell * INPUTS + input
+  steps(snapshot: number, input: number): readonly NodeTransition[] {
+    const key = snapshot * MAX_DISTINCT_INPUTS + input
     let steps = this.#steps.get(key)
     if (steps === undefined) {
-      steps = this.#tryAll(this.snapshots.get(cell), this.inputs.get(input), input)
+      steps = this.#tryAll(this.snapshots.get(snapshot), this.inputs.get(input), input)
       this.#steps.set(key, steps)
       this.memory.allocate(
-        steps.reduce<number>((sum, { sent }) => sum + BYTES.localStep(sent.length), BYTES.cacheEntry),
+        steps.reduce<number>(
+          (sum, { sent }) => sum + ESTIMATED_HEAP_BYTES.localStep(sent.length),
+          ESTIMATED_HEAP_BYTES.cacheEntry,
+        ),
       )
     }
     return steps
   }
 
-  #tryAll(cell: Cell<S>, input: Input<M, T, C>, number: number): readonly LocalStep[] {
-    const steps = new Map<string, LocalStep>()
+  #tryAll(snapshot: NodeSnapshot<S>, input: HandlerInput<M, T, C>, number: number): readonly NodeTransition[] {
+    const steps = new Map<string, NodeTransition>()
     let choices: number[] | undefined = []
     while (choices !== undefined) {
-      const tried = this.#run(cell, input, number, choices)
+      const tried = this.#run(snapshot, input, number, choices)
       if (tried === undefined) return []
       const { step, counts } = tried
       const text = canonicalText([step.snapshot, step.sent, step.effects])
@@ -158,25 +161,25 @@ export class Cells<S, M, T, C> {
     return [...steps.values()]
   }
 
-  #run(cell: Cell<S>, input: Input<M, T, C>, number: number, given: readonly number[]) {
+  #run(snapshot: NodeSnapshot<S>, input: HandlerInput<M, T, C>, number: number, given: readonly number[]) {
     const { to } = input
     const self = this.addresses[to] as Address
-    let { status, state, timers, begun } = cell
+    let { status, state, timers, begun } = snapshot
     if (input.kind === 'command' && (status === 'absent' || status === 'stopped')) {
       state = this.#behavior.spawn(self, input.command)
       status = 'up'
     } else if (input.kind === 'recover' && status === 'crashed') status = 'up'
     else if (status !== 'up' || input.kind === 'recover') return undefined
     if (state === undefined) return undefined
-    const left = [...timers]
-    if (input.kind === 'timer') left.splice(left.indexOf(number), 1)
+    const pendingTimers = [...timers]
+    if (input.kind === 'timer') pendingTimers.splice(pendingTimers.indexOf(number), 1)
     const sent: number[] = []
-    const deeds: Deed[] = []
+    const effects: OperationEffect[] = []
     const { ignoresOperations } = this.#spec
     const choices: number[] = []
     const counts: number[] = []
     let stops = false
-    const context: Context<M, T> = {
+    const context: HandlerContext<M, T> = {
       self,
       send: (address, message) => {
         const receiver = this.#nodeIndices.get(address)
@@ -185,41 +188,45 @@ export class Cells<S, M, T, C> {
       },
       setTimer: (timer, _delay, kind) => {
         const set = this.inputs.numberOf({ kind: 'timer', to, timer, isForeground: kind === 'foreground' })
-        left.push(set)
-        return TIMERS + set
+        pendingTimers.push(set)
+        return FIRST_TIMER_ID + set
       },
       cancelTimer: (handle) => {
-        const place = left.findIndex((one) => one + TIMERS === handle || this.#handleOf(one) === handle)
-        if (place >= 0) left.splice(place, 1)
+        const index = pendingTimers.findIndex(
+          (one) => one + FIRST_TIMER_ID === handle || this.#handleOf(one) === handle,
+        )
+        if (index >= 0) pendingTimers.splice(index, 1)
       },
       choose: (count) => {
         const choice = given[choices.length] ?? 0
         choices.push(choice)
-        counts.push(count > MOST_CHOICES ? 1 : count)
+        counts.push(count > MAX_CHOICE_OUTCOMES ? 1 : count)
         return choice
       },
       begin: (description) => {
-        if (ignoresOperations) return operationName(to, 0)
+        if (ignoresOperations) return checkerOperationId(to, 0)
         begun++
-        const operation = operationName(to, begun)
-        deeds.push({ do: 'begin', operation, description })
+        const operation = checkerOperationId(to, begun)
+        effects.push({ do: 'begin', operation, description })
         return operation
       },
       reply: (operation, result) => {
-        if (!ignoresOperations) deeds.push({ do: 'reply', operation, result })
+        if (!ignoresOperations) effects.push({ do: 'reply', operation, result })
       },
       stop: () => {
         stops = true
       },
     }
-    const after = nextState(state, (draft) => handle(this.#behavior.role(self), draft, input, this.addresses, context))
+    const after = produceNextState(state, (draft) =>
+      handle(this.#behavior.role(self), draft, input, this.addresses, context),
+    )
     const next = {
       status: stops ? ('stopped' as const) : status,
       state: after,
-      timers: stops ? [] : left,
+      timers: stops ? [] : pendingTimers,
       begun,
     }
-    return { step: { snapshot: this.numberOf(next), sent, effects: deeds, choices }, counts }
+    return { step: { snapshot: this.numberOf(next), sent, effects, choices }, counts }
   }
 
   #handleOf(timer: number): TimerId | undefined {
@@ -231,9 +238,9 @@ export class Cells<S, M, T, C> {
 function handle<S, M, T, C>(
   role: Role<S, M, T, C>,
   draft: S,
-  input: Input<M, T, C>,
+  input: HandlerInput<M, T, C>,
   addresses: readonly Address[],
-  context: Context<M, T>,
+  context: HandlerContext<M, T>,
 ): void {
   switch (input.kind) {
     case 'message':

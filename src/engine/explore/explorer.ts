@@ -1,14 +1,23 @@
 import type { Address } from '../kernel/role.ts'
-import { BOUNDS, type Bounds } from './exploring.ts'
-import { BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
-import { RecoveryGraph } from './recoveryGraph.ts'
-import { eventNumber, HISTORY, type Kind, MOST_SPENT, PARTS, type Row, readEvent, spentOf } from './row.ts'
-import type { Rows } from './rows.ts'
-import type { Sameness } from './sameness.ts'
-import type { Script } from './script.ts'
-import { type Question, spaceOf } from './space.ts'
-import { StateSet } from './stateSet.ts'
-import type { Happening, Next, Successors } from './successors.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './exploring.ts'
+import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
+import { LivenessGraph } from './recoveryGraph.ts'
+import {
+  budgetUsed,
+  decodeTransition,
+  encodeTransition,
+  FIRST_SCRIPT_SLOT,
+  HISTORY_SLOT,
+  MAX_BUDGET_COUNT,
+  type StateVector,
+  type TransitionKind,
+} from './row.ts'
+import type { StateVectorCodec } from './rows.ts'
+import type { SymmetryReducer } from './sameness.ts'
+import type { CheckerScript } from './script.ts'
+import { createStateSpace, type ModelCheckQuery } from './space.ts'
+import { VisitedStateSet } from './stateSet.ts'
+import type { SuccessorGenerator, SuccessorState, TraceTransition } from './successors.ts'
 import { VerdictCache } from './verdictCache.ts'
 
 /** For each bound, the kind of transition that counts against it. */
@@ -18,10 +27,10 @@ const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', ro
  * Why a search has no verdict. `settling`: an operation never finished. `timers`: a liveness property depends on timers
  * that the bounds do not let fire.
  */
-export type Limit = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
+export type SearchLimit = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
 
 /** The result of a search so far. */
-export interface Explored {
+export interface ModelCheckResult {
   /**
    * `holds`: the search finished, and no run within the bounds on faults and timeouts violates the property.
    * `bounded`: the search stopped at a `limit`. `hasUnfinishedWork`: it was paused.
@@ -37,7 +46,7 @@ export interface Explored {
    * events.
    */
   readonly waitsForTimers?: true
-  readonly limit?: Limit
+  readonly limit?: SearchLimit
   /** A liveness property is false in some state, but the search has found no state in which it stays false. */
   readonly temporarilyFalse?: true
 }
@@ -45,17 +54,17 @@ export interface Explored {
 /** A state whose transitions are being tried. One state of a large system has thousands, so a search can pause here. */
 interface Expansion {
   readonly stateIndex: number
-  readonly row: Row
+  readonly row: StateVector
   /** The transitions, as two lists of the same length. */
-  readonly kinds: readonly Kind[]
+  readonly kinds: readonly TransitionKind[]
   readonly targets: readonly number[]
   tried: number
   isEnd: boolean
 }
 
 /** A sequence of transitions that starts at the initial state of a search. */
-export interface Way<M, T> {
-  readonly transitions: readonly Happening<M, T>[]
+export interface ModelCheckTrace<M, T> {
+  readonly transitions: readonly TraceTransition<M, T>[]
   /** The outcomes of `choose`, in call order. */
   readonly choices: readonly number[]
   /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
@@ -71,17 +80,17 @@ export interface Way<M, T> {
  * no timeout is pending either, periodic timers and failure detectors fire. Messages are lost and nodes crash as often
  * as the bounds allow. Messages in flight to a node that crashes are lost.
  */
-export class Explorer<S, M, T, C> {
-  readonly #query: Question<S, M, T, C>
-  #bounds: Bounds
+export class ModelChecker<S, M, T, C> {
+  readonly #query: ModelCheckQuery<S, M, T, C>
+  #bounds: ModelCheckBounds
   readonly #memory: MemoryBudget
-  readonly #script: Script
-  readonly #stateCodec: Rows<S, M, T, C>
-  readonly #successors: Successors<S, M, T, C>
-  readonly #symmetry: Sameness<S, M, T, C>
-  readonly #seen = new StateSet()
+  readonly #script: CheckerScript
+  readonly #stateCodec: StateVectorCodec<S, M, T, C>
+  readonly #successors: SuccessorGenerator<S, M, T, C>
+  readonly #symmetry: SymmetryReducer<S, M, T, C>
+  readonly #seen = new VisitedStateSet()
   /** The breadth-first queue, indexed like `#seen`. An entry is cleared when its state is expanded. */
-  readonly #queue: (Row | undefined)[] = []
+  readonly #queue: (StateVector | undefined)[] = []
   #nextToExpand = 0
   #expansion: Expansion | undefined
   /** Whether some path ended with work left that needs periodic timers, which the bounds do not let fire again. */
@@ -91,7 +100,7 @@ export class Explorer<S, M, T, C> {
   #violation: { readonly place: number; readonly property: string } | undefined
   readonly #verdicts: VerdictCache<S, M, T, C>
   /** Defined if the property is a liveness property. */
-  readonly #recovery: RecoveryGraph | undefined
+  readonly #recovery: LivenessGraph | undefined
   #wasFalse = false
   #isOutOfMemory = false
 
@@ -100,24 +109,24 @@ export class Explorer<S, M, T, C> {
    *
    * @param onWork called often, also during construction. It may throw a MemoryLimitError to end the search.
    */
-  constructor(question: Question<S, M, T, C>, onWork?: () => void) {
-    const { protocol, scenario, property, bounds } = question
-    const asked = protocol.suite.properties.filter(({ name, kind }) =>
+  constructor(query: ModelCheckQuery<S, M, T, C>, onWork?: () => void) {
+    const { protocol, scenario, property, bounds } = query
+    const properties = protocol.suite.properties.filter(({ name, kind }) =>
       property === undefined ? kind === 'always' : name === property,
     )
-    if (asked.length === 0) throw new Error(`Unknown invariant: ${property}`)
-    this.#query = question
-    this.#bounds = { ...BOUNDS, ...bounds }
+    if (properties.length === 0) throw new Error(`Unknown invariant: ${property}`)
+    this.#query = query
+    this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
     this.#memory = new MemoryBudget(this.#bounds.memory, onWork)
-    const { script, stateCodec, successors, symmetry } = spaceOf(question, this.#memory)
+    const { script, stateCodec, successors, symmetry } = createStateSpace(query, this.#memory)
     this.#script = script
     this.#stateCodec = stateCodec
     this.#successors = successors
     this.#symmetry = symmetry
-    this.#verdicts = new VerdictCache(question, asked, stateCodec, this.#memory)
-    if (asked.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
-      this.#recovery = new RecoveryGraph()
-      this.#isLimitedByTimers = question.areTimersStopped === true
+    this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
+    if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
+      this.#recovery = new LivenessGraph()
+      this.#isLimitedByTimers = query.areTimersStopped === true
       // The page shows every step, so a property that is false only during an operation is temporarily false too.
       successors.onIntermediate = (row) => {
         this.#wasFalse ||= this.#verdicts.findFalse(row) !== null
@@ -126,7 +135,7 @@ export class Explorer<S, M, T, C> {
     this.#add(this.#stateCodec.start, -1, 0)
   }
 
-  get progress(): Pick<Explored, 'states' | 'depth'> {
+  get progress(): Pick<ModelCheckResult, 'states' | 'depth'> {
     return { states: this.#seen.size, depth: this.#depth }
   }
 
@@ -134,7 +143,7 @@ export class Explorer<S, M, T, C> {
    * Searches until there is an outcome, or until `shouldPause` returns true. `shouldPause` is called after each
    * transition.
    */
-  search(shouldPause?: () => boolean): Explored {
+  search(shouldPause?: () => boolean): ModelCheckResult {
     if (this.#isOutOfMemory) return this.#result('bounded', 'memory')
     try {
       return this.#search(shouldPause)
@@ -145,7 +154,7 @@ export class Explorer<S, M, T, C> {
     }
   }
 
-  #search(shouldPause?: () => boolean): Explored {
+  #search(shouldPause?: () => boolean): ModelCheckResult {
     while (this.#violation === undefined) {
       if (this.#expansion !== undefined) {
         this.#tryNext(this.#expansion)
@@ -161,14 +170,14 @@ export class Explorer<S, M, T, C> {
       if (this.#depth >= this.#bounds.depth) return this.#result('bounded', 'depth')
       if (this.#seen.size >= this.#bounds.states) return this.#result('bounded', 'states')
       this.#queue[this.#nextToExpand] = undefined
-      this.#memory.release(BYTES.queuedRow(row.length))
+      this.#memory.release(ESTIMATED_HEAP_BYTES.queuedRow(row.length))
       this.#expansion = this.#beginExpansion(row, this.#nextToExpand++)
     }
     return this.#result('violated')
   }
 
   /** Returns the outcome once every reachable state has been expanded. */
-  #conclude(): Explored {
+  #conclude(): ModelCheckResult {
     if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
     if (this.#recovery === undefined) return this.#result('holds')
     const trapped = this.#recovery.findTrapped(['true', 'waiting'])
@@ -181,26 +190,26 @@ export class Explorer<S, M, T, C> {
   }
 
   /** Raises the depth and state limits, so that the search can resume where it stopped. */
-  raiseLimits(bounds: Pick<Bounds, 'depth' | 'states'>): void {
+  raiseLimits(bounds: Pick<ModelCheckBounds, 'depth' | 'states'>): void {
     this.#bounds = { ...this.#bounds, ...bounds }
   }
 
   /** Returns the shortest trace to a state that violates the property. */
-  counterexampleTrace(): Way<M, T> {
-    const happenings: Happening<M, T>[] = []
+  counterexampleTrace(): ModelCheckTrace<M, T> {
+    const transitions: TraceTransition<M, T>[] = []
     const choices: number[] = []
     let row = this.#stateCodec.start
     for (const event of this.#violation === undefined ? [] : this.#seen.pathTo(this.#violation.place)) {
-      const { kind, branch, what } = readEvent(event)
-      const next = this.#successors.after(row, kind, what)[branch] as Next
-      happenings.push(...this.#successors.describeTransitions(row, kind, what, next))
+      const { kind, branch, what } = decodeTransition(event)
+      const next = this.#successors.after(row, kind, what)[branch] as SuccessorState
+      transitions.push(...this.#successors.describeTransitions(row, kind, what, next))
       choices.push(...next.choices)
       row = next.row
     }
-    return { transitions: happenings, choices, addresses: this.#script.addresses }
+    return { transitions, choices, addresses: this.#script.addresses }
   }
 
-  #result(outcome: Explored['outcome'], limit?: Limit): Explored {
+  #result(outcome: ModelCheckResult['outcome'], limit?: SearchLimit): ModelCheckResult {
     const states = this.#seen.size
     if (this.#violation !== undefined) {
       const { place, property } = this.#violation
@@ -218,55 +227,59 @@ export class Explorer<S, M, T, C> {
     }
   }
 
-  #setViolation(place: number, property: string): void {
-    this.#violation ??= { place, property }
+  #setViolation(stateIndex: number, property: string): void {
+    this.#violation ??= { place: stateIndex, property }
     this.#memory.removeLimit()
   }
 
   /** Adds a state if it is new, and returns its index among the visited states. */
-  #add(row: Row, before: number, event: number): number {
+  #add(row: StateVector, before: number, event: number): number {
     const { size } = this.#seen
-    const place = this.#seen.add(this.#symmetry.hashOf(row), before, event)
-    if (place < size) return place
+    const stateIndex = this.#seen.add(this.#symmetry.hashOf(row), before, event)
+    if (stateIndex < size) return stateIndex
     // A copy has no spare capacity, which can be larger than the state vector itself.
     this.#queue.push(row.slice())
-    this.#memory.allocate(BYTES.state + BYTES.queuedRow(row.length))
+    this.#memory.allocate(ESTIMATED_HEAP_BYTES.state + ESTIMATED_HEAP_BYTES.queuedRow(row.length))
     const falseProperty = this.#verdicts.findFalse(row)
     if (falseProperty === null) this.#recovery?.addState('true')
-    else if (this.#recovery === undefined) this.#setViolation(place, falseProperty)
+    else if (this.#recovery === undefined) this.#setViolation(stateIndex, falseProperty)
     else {
       this.#wasFalse = true
       this.#recovery.addState(this.#query.areTimersStopped || this.#needsTimers(row) ? 'waiting' : 'false')
     }
-    return place
+    return stateIndex
   }
 
-  #beginExpansion(row: Row, place: number): Expansion | undefined {
+  #beginExpansion(row: StateVector, stateIndex: number): Expansion | undefined {
     // If the properties depend only on operation results, they cannot change after every operation has returned.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return undefined
-    const kinds: Kind[] = []
+    const kinds: TransitionKind[] = []
     const targets: number[] = []
-    this.#tryAll(row, (kind, what) => {
+    this.#tryAll(row, (kind, target) => {
       kinds.push(kind)
-      targets.push(what)
+      targets.push(target)
     })
-    return { stateIndex: place, row, kinds, targets, tried: 0, isEnd: true }
+    return { stateIndex, row, kinds, targets, tried: 0, isEnd: true }
   }
 
   #tryNext(expansion: Expansion): void {
     const { stateIndex, row, kinds, targets } = expansion
     const kind = kinds[expansion.tried]
     if (kind === undefined) return this.#endExpansion(expansion)
-    const what = targets[expansion.tried++] as number
-    const nexts = this.#successors.after(row, kind, what)
-    for (let branch = 0; branch < nexts.length; branch++) {
-      const next = this.#add((nexts[branch] as Next).row, stateIndex, eventNumber(kind, branch, what))
+    const target = targets[expansion.tried++] as number
+    const successors = this.#successors.after(row, kind, target)
+    for (let branch = 0; branch < successors.length; branch++) {
+      const next = this.#add(
+        (successors[branch] as SuccessorState).row,
+        stateIndex,
+        encodeTransition(kind, branch, target),
+      )
       // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
       if (next === stateIndex || kind === 'crash') continue
       expansion.isEnd = false
       if (this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true') continue
       this.#recovery.addEdge(stateIndex, next)
-      this.#memory.allocate(BYTES.edge)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
     }
   }
 
@@ -279,24 +292,24 @@ export class Explorer<S, M, T, C> {
   }
 
   /** Whether work is left for periodic timers that the bounds do not let fire again. */
-  #needsTimers(row: Row): boolean {
+  #needsTimers(row: StateVector): boolean {
     const isStopped = this.#stateCodec.timersOf(row).periodic.length > 0 && !this.#hasBudget(row, 'rounds')
     return isStopped && this.#query.protocol.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true
   }
 
-  #tryAll(row: Row, tryOne: (kind: Kind, what: number) => void): void {
+  #tryAll(row: StateVector, tryOne: (kind: TransitionKind, target: number) => void): void {
     const messages = row.slice(this.#stateCodec.messagesAt)
-    const own = messages.find((one) => this.#stateCodec.takesNoTime(one))
-    if (own !== undefined) return tryOne('deliver', own)
-    const different = messages.filter((message, i) => message !== messages[i - 1])
-    for (const message of different) tryOne('deliver', message)
-    if (this.#hasBudget(row, 'losses')) for (const message of different) tryOne('drop', message)
-    if (this.#hasBudget(row, 'duplicates')) for (const message of different) tryOne('duplicate', message)
+    const immediate = messages.find((one) => this.#stateCodec.takesNoTime(one))
+    if (immediate !== undefined) return tryOne('deliver', immediate)
+    const distinct = messages.filter((message, i) => message !== messages[i - 1])
+    for (const message of distinct) tryOne('deliver', message)
+    if (this.#hasBudget(row, 'losses')) for (const message of distinct) tryOne('drop', message)
+    if (this.#hasBudget(row, 'duplicates')) for (const message of distinct) tryOne('duplicate', message)
     const timers = this.#stateCodec.timersOf(row)
     for (const timer of timers.work) tryOne('fire', timer)
     this.#script.parts.forEach(({ node, actions }, part) => {
-      const isIdle = node === undefined || !this.#stateCodec.histories.isBusy(row[HISTORY] as number, node)
-      if ((row[PARTS + part] as number) < actions.length && isIdle) tryOne('act', part)
+      const isIdle = node === undefined || !this.#stateCodec.histories.isBusy(row[HISTORY_SLOT] as number, node)
+      if ((row[FIRST_SCRIPT_SLOT + part] as number) < actions.length && isIdle) tryOne('act', part)
     })
     for (const i of this.#script.may.keys()) tryOne('may', i)
     if (this.#hasBudget(row, 'crashes')) for (const i of this.#script.addresses.keys()) tryOne('crash', i)
@@ -308,15 +321,15 @@ export class Explorer<S, M, T, C> {
   }
 
   /** Whether the bound allows one more transition of its kind. */
-  #hasBudget(row: Row, bound: keyof typeof SPENT_ON): boolean {
-    return spentOf(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MOST_SPENT)
+  #hasBudget(row: StateVector, bound: keyof typeof SPENT_ON): boolean {
+    return budgetUsed(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MAX_BUDGET_COUNT)
   }
 
-  #isAllAnswered(row: Row): boolean {
-    const { operations } = this.#stateCodec.histories.get(row[HISTORY] as number)
+  #isAllAnswered(row: StateVector): boolean {
+    const { operations } = this.#stateCodec.histories.get(row[HISTORY_SLOT] as number)
     return (
       this.#script.may.length === 0 &&
-      this.#script.parts.every(({ actions }, part) => row[PARTS + part] === actions.length) &&
+      this.#script.parts.every(({ actions }, part) => row[FIRST_SCRIPT_SLOT + part] === actions.length) &&
       operations.length > 0 &&
       operations.every(({ returned_us }) => returned_us !== undefined)
     )

@@ -1,6 +1,6 @@
 import type { Address, OperationId } from '../kernel/role.ts'
-import type { Operation, World } from '../kernel/world.ts'
-import type { Action } from '../scenario/scenario.ts'
+import type { UserOperation, World } from '../kernel/world.ts'
+import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /**
  * Determines when a timer may fire in the model checker, which has no clock.
@@ -11,12 +11,12 @@ import type { Action } from '../scenario/scenario.ts'
  * heartbeats are delivered before any other event.
  * - `never`: the timer is irrelevant, such as a failure detector for a node that cannot fail.
  */
-export type Timing = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
+export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
-export interface Exploring<S, M, T> {
+export interface ModelCheckSpec<S, M, T> {
   /** By default, foreground timers are `timeout` and background timers are `periodic`. */
-  classifyTimer?(timer: T): Timing
+  classifyTimer?(timer: T): TimerCategory
   /** Whether a message is a heartbeat for the `watch` timers. */
   isHeartbeat?(message: M): boolean
   /**
@@ -32,27 +32,27 @@ export interface Exploring<S, M, T> {
   /** Returns the node's state without data that no longer matters, such as operations that have returned. */
   canonicalState?(state: S): S
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
-  relevantResult?(operation: Operation): unknown
+  relevantResult?(operation: UserOperation): unknown
   /** Whether the property depends only on node states, so the history of user operations is not tracked. */
   readonly ignoresOperations?: boolean
   /** Interchangeable nodes. Two states count as one if they differ only by a permutation of these nodes. */
   readonly symmetricNodes?: readonly Address[]
   /** Whether an unscripted action, such as a crash, may be tried in this state. By default, every action may. */
-  allows?(action: Action, world: World<S>): boolean
+  allows?(action: ScenarioAction, world: World<S>): boolean
   /**
    * Whether a scripted action only selects the order of events. Such actions are omitted, because the search tries
    * every order.
    */
-  isOrderingOnly?(action: Action): boolean
+  isOrderingOnly?(action: ScenarioAction): boolean
   /** Actions that may happen at any time, such as maintenance. Used if the scenario has no `may` field. */
-  readonly may?: readonly Action[]
+  readonly may?: readonly ScenarioAction[]
   /** A short description of `may`, for lists that are too long to show. */
   readonly mayDescription?: string
   /**
    * An action that stops all timers. Before the search starts, it is applied as a user action and all messages in
    * flight are delivered.
    */
-  readonly first?: Action
+  readonly first?: ScenarioAction
   /**
    * Whether each operation finishes before the next starts, so only the order of whole operations varies. Used if the
    * scenario has no `may` field.
@@ -72,7 +72,7 @@ export interface Exploring<S, M, T> {
 }
 
 /** The limits of a model checker search. */
-export interface Bounds {
+export interface ModelCheckBounds {
   /** The maximum number of transitions on one path. */
   readonly depth: number
   readonly states: number
@@ -86,7 +86,7 @@ export interface Bounds {
   readonly rounds: number
 }
 
-export const BOUNDS: Bounds = {
+export const DEFAULT_MODEL_CHECK_BOUNDS: ModelCheckBounds = {
   depth: 100,
   states: 1_000_000,
   memory: 2048,

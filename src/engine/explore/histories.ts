@@ -1,8 +1,8 @@
 import type { Address, OperationId } from '../kernel/role.ts'
-import type { Operation } from '../kernel/world.ts'
+import type { UserOperation } from '../kernel/world.ts'
 import { canonicalText } from '../text/canonical.ts'
-import type { Deed } from './cells.ts'
-import { Interned } from './interned.ts'
+import type { OperationEffect } from './cells.ts'
+import { InternTable } from './interned.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 
 /** An operation as the model checker stores it. */
@@ -11,37 +11,37 @@ interface Entry {
   readonly name: OperationId
   /** The operations that had returned when this operation started. */
   readonly after: readonly OperationId[]
-  readonly operation: Operation
+  readonly operation: UserOperation
 }
 
 /** The user operations and their results, in one of the orders that can produce them. */
-export interface History {
+export interface OperationHistorySnapshot {
   readonly entries: readonly Entry[]
-  readonly operations: readonly Operation[]
+  readonly operations: readonly UserOperation[]
 }
 
 /**
  * Interns the operation histories of all paths in a search. Two histories are equal if they have the same results and
  * the same operations returned before others started, because a client can observe nothing else.
  */
-export class Histories {
-  readonly #known: Interned<History>
+export class OperationHistoryTable {
+  readonly #known: InternTable<OperationHistorySnapshot>
   readonly start: number
 
-  readonly #relevantResult: (operation: Operation) => unknown
+  readonly #relevantResult: (operation: UserOperation) => unknown
 
   /** @param relevantResult Returns the part of an operation's result that matters later. */
   constructor(
-    operations: readonly Operation[],
+    operations: readonly UserOperation[],
     memory: MemoryBudget,
-    recalls: (operation: Operation) => unknown = ({ result, judgement }) => [result, judgement],
+    relevantResult: (operation: UserOperation) => unknown = ({ result, judgement }) => [result, judgement],
   ) {
-    this.#known = new Interned(memory)
-    this.#relevantResult = recalls
+    this.#known = new InternTable(memory)
+    this.#relevantResult = relevantResult
     this.start = this.numberOf(operations.map((operation) => ({ name: operation.id, after: [], operation })))
   }
 
-  get(history: number): History {
+  get(history: number): OperationHistorySnapshot {
     return this.#known.get(history)
   }
 
@@ -62,34 +62,34 @@ export class Histories {
   after(
     history: number,
     node: Address,
-    deeds: readonly Deed[],
-    judge: (operation: Operation, operations: readonly Operation[]) => unknown,
+    effects: readonly OperationEffect[],
+    evaluate: (operation: UserOperation, operations: readonly UserOperation[]) => unknown,
   ): number {
     let { entries } = this.get(history)
-    for (const deed of deeds) {
+    for (const effect of effects) {
       // Times are logical: they count all calls and returns so far.
       const returned = entries.filter(({ operation }) => operation.returned_us !== undefined)
       const now_us = entries.length + returned.length + 1
-      if (deed.do === 'begin') {
-        const operation: Operation = {
+      if (effect.do === 'begin') {
+        const operation: UserOperation = {
           id: entries.length + 1,
           node,
-          description: deed.description,
+          description: effect.description,
           invoked_us: now_us,
           returned_us: undefined,
           result: undefined,
           judgement: undefined,
         }
-        entries = [...entries, { name: deed.operation, after: returned.map(({ name }) => name), operation }]
+        entries = [...entries, { name: effect.operation, after: returned.map(({ name }) => name), operation }]
         continue
       }
-      const place = entries.findIndex(({ name }) => name === deed.operation)
-      const entry = entries[place]
+      const index = entries.findIndex(({ name }) => name === effect.operation)
+      const entry = entries[index]
       if (entry === undefined || entry.operation.returned_us !== undefined) continue
-      const answered: Operation = { ...entry.operation, returned_us: now_us, result: deed.result }
+      const answered: UserOperation = { ...entry.operation, returned_us: now_us, result: effect.result }
       const operations = entries.map(({ operation }) => operation)
-      const operation = { ...answered, judgement: judge(answered, operations) }
-      entries = entries.with(place, { ...entry, operation })
+      const operation = { ...answered, judgement: evaluate(answered, operations) }
+      entries = entries.with(index, { ...entry, operation })
     }
     return this.numberOf(entries)
   }

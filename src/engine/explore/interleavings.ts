@@ -1,17 +1,17 @@
 import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
-import type { Row } from './row.ts'
-import { type Question, type Space, spaceOf } from './space.ts'
-import { StateSet } from './stateSet.ts'
+import type { StateVector } from './row.ts'
+import { createStateSpace, type ModelCheckQuery, type StateSpace } from './space.ts'
+import { VisitedStateSet } from './stateSet.ts'
 
 /** The final result of a run in which no node has work left. Outcomes with the same `words` count as one. */
-export interface Ending {
+export interface InterleavingOutcome {
   readonly words: string
   readonly isWrong: boolean
 }
 
 /** An outcome with the interleavings that lead to it. */
-export interface Result extends Ending {
+export interface InterleavingGroup extends InterleavingOutcome {
   /** The number of interleavings. Undefined if the state graph has a cycle, which makes the number infinite. */
   readonly count: bigint | undefined
   /**
@@ -26,21 +26,21 @@ export interface Result extends Ending {
   readonly orders: readonly (readonly Address[])[]
 }
 
-export interface AllOrders {
+export interface InterleavingSummary {
   readonly states: number
   /** For each distance from the initial state, the number of states and how many of them are wrong outcomes. */
   readonly levels: readonly { readonly states: number; readonly wrong: number }[]
   readonly count: bigint | undefined
   readonly isListed: boolean
   /** The correct outcomes come first. */
-  readonly results: readonly Result[]
+  readonly results: readonly InterleavingGroup[]
 }
 
 interface State {
-  readonly row: Row
+  readonly row: StateVector
   readonly level: number
   readonly turns: { readonly node: Address; readonly to: State }[]
-  ending?: Ending
+  ending?: InterleavingOutcome
 }
 
 /**
@@ -48,15 +48,15 @@ interface State {
  * builds the whole state graph and counts its paths. So billions of interleavings cost only as much as their few
  * thousand states.
  */
-export class Interleavings<S, M, T, C> {
-  readonly #space: Space<S, M, T, C>
-  readonly #endingOf: (world: World<S>) => Ending
-  readonly #seen = new StateSet()
+export class InterleavingCounter<S, M, T, C> {
+  readonly #space: StateSpace<S, M, T, C>
+  readonly #endingOf: (world: World<S>) => InterleavingOutcome
+  readonly #seen = new VisitedStateSet()
   readonly #states: State[] = []
   #nextToExpand = 0
 
-  constructor(question: Question<S, M, T, C>, endingOf: (world: World<S>) => Ending) {
-    this.#space = spaceOf(question)
+  constructor(query: ModelCheckQuery<S, M, T, C>, endingOf: (world: World<S>) => InterleavingOutcome) {
+    this.#space = createStateSpace(query)
     this.#endingOf = endingOf
     this.#add(this.#space.stateCodec.start, -1, 0)
   }
@@ -84,33 +84,33 @@ export class Interleavings<S, M, T, C> {
     return this.#nextToExpand === this.states
   }
 
-  #add(row: Row, before: number, node: number): State {
-    const place = this.#seen.add(this.#space.symmetry.hashOf(row), before, node)
-    this.#states[place] ??= { row, level: (this.#states[before]?.level ?? -1) + 1, turns: [] }
-    return this.#states[place]
+  #add(row: StateVector, before: number, node: number): State {
+    const index = this.#seen.add(this.#space.symmetry.hashOf(row), before, node)
+    this.#states[index] ??= { row, level: (this.#states[before]?.level ?? -1) + 1, turns: [] }
+    return this.#states[index]
   }
 
   /**
    * Summarizes the outcomes after the search has finished. Lists every interleaving if there are at most `maxListed`.
    */
-  all(mostListed: number): AllOrders {
+  all(maxListed: number): InterleavingSummary {
     const states = this.#states
-    const flow = flowThrough(states)
+    const totals = countPaths(states)
     const ends = states.filter(({ ending }) => ending !== undefined)
     const sumOf = (some: readonly State[]) =>
-      flow && some.map((state) => flow.get(state) as Flow).reduce(added, NO_FLOW)
+      totals && some.map((state) => totals.get(state) as PathTotals).reduce(addTotals, ZERO_TOTALS)
     const count = sumOf(ends)?.count
-    const listed = count !== undefined && count <= mostListed ? [...waysFrom(states[0] as State, [])] : undefined
-    const results = [...new Set(ends.map(({ ending }) => ending?.words))].map((words): Result => {
-      const own = ends.filter(({ ending }) => ending?.words === words)
-      const first = own[0] as State
+    const listed = count !== undefined && count <= maxListed ? [...pathsFrom(states[0] as State, [])] : undefined
+    const results = [...new Set(ends.map(({ ending }) => ending?.words))].map((words): InterleavingGroup => {
+      const groupEnds = ends.filter(({ ending }) => ending?.words === words)
+      const first = groupEnds[0] as State
       const shortest = this.#seen.pathTo(states.indexOf(first)).map((node) => this.#space.stateCodec.address(node))
-      const sum = sumOf(own)
+      const sum = sumOf(groupEnds)
       return {
-        ...(first.ending as Ending),
+        ...(first.ending as InterleavingOutcome),
         count: sum?.count,
         chance: sum?.chance,
-        orders: listed?.filter(({ end }) => own.includes(end)).map(({ order }) => order) ?? [shortest],
+        orders: listed?.filter(({ end }) => groupEnds.includes(end)).map(({ order }) => order) ?? [shortest],
       }
     })
     results.sort(
@@ -126,35 +126,38 @@ export class Interleavings<S, M, T, C> {
   }
 }
 
-interface Flow {
+interface PathTotals {
   readonly count: bigint
   readonly chance: number
 }
 
-const NO_FLOW: Flow = { count: 0n, chance: 0 }
-const added = (a: Flow, b: Flow): Flow => ({ count: a.count + b.count, chance: a.chance + b.chance })
+const ZERO_TOTALS: PathTotals = { count: 0n, chance: 0 }
+const addTotals = (a: PathTotals, b: PathTotals): PathTotals => ({
+  count: a.count + b.count,
+  chance: a.chance + b.chance,
+})
 
 /**
  * Sums the number and probability of the paths to each state, in topological order. Returns undefined if the graph has
  * a cycle.
  */
-function flowThrough(states: readonly State[]): Map<State, Flow> | undefined {
-  const awaited = new Map<State, number>()
-  for (const { turns } of states) for (const { to } of turns) awaited.set(to, (awaited.get(to) ?? 0) + 1)
-  const sorted = states.filter((state) => !awaited.has(state))
-  const flow = new Map(sorted.map((start): [State, Flow] => [start, { count: 1n, chance: 1 }]))
+function countPaths(states: readonly State[]): Map<State, PathTotals> | undefined {
+  const inDegrees = new Map<State, number>()
+  for (const { turns } of states) for (const { to } of turns) inDegrees.set(to, (inDegrees.get(to) ?? 0) + 1)
+  const sorted = states.filter((state) => !inDegrees.has(state))
+  const totals = new Map(sorted.map((start): [State, PathTotals] => [start, { count: 1n, chance: 1 }]))
   for (const state of sorted) {
-    const { count, chance } = flow.get(state) as Flow
+    const { count, chance } = totals.get(state) as PathTotals
     for (const { to } of state.turns) {
-      flow.set(to, added(flow.get(to) ?? NO_FLOW, { count, chance: chance / state.turns.length }))
-      awaited.set(to, (awaited.get(to) as number) - 1)
-      if (awaited.get(to) === 0) sorted.push(to)
+      totals.set(to, addTotals(totals.get(to) ?? ZERO_TOTALS, { count, chance: chance / state.turns.length }))
+      inDegrees.set(to, (inDegrees.get(to) as number) - 1)
+      if (inDegrees.get(to) === 0) sorted.push(to)
     }
   }
-  return sorted.length === states.length ? flow : undefined
+  return sorted.length === states.length ? totals : undefined
 }
 
-function* waysFrom(state: State, order: Address[]): Generator<{ order: Address[]; end: State }> {
+function* pathsFrom(state: State, order: Address[]): Generator<{ order: Address[]; end: State }> {
   if (state.turns.length === 0) yield { order, end: state }
-  for (const { node, to } of state.turns) yield* waysFrom(to, [...order, node])
+  for (const { node, to } of state.turns) yield* pathsFrom(to, [...order, node])
 }

@@ -1,10 +1,10 @@
 import { canonicalText } from '../text/canonical.ts'
-import { BYTES, type MemoryBudget } from './memoryBudget.ts'
+import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 
 /**
  * Assigns small integer ids to values. Equal values get the same id, so a state can be stored as an array of integers.
  */
-export class Interned<V> {
+export class InternTable<V> {
   readonly values: V[] = []
   readonly #numbers = new Map<string, number>()
   readonly #memory: MemoryBudget | undefined
@@ -20,7 +20,7 @@ export class Interned<V> {
   numberOf(value: V, text: string = canonicalText(value)): number {
     const known = this.#numbers.get(text)
     if (known !== undefined) return known
-    this.#memory?.allocate(BYTES.interned(text.length))
+    this.#memory?.allocate(ESTIMATED_HEAP_BYTES.interned(text.length))
     const number = this.values.length
     this.#numbers.set(text, number)
     this.values.push(value)

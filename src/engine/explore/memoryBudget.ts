@@ -8,7 +8,7 @@ export class MemoryLimitError extends Error {
 const BYTES_PER_MB = 2 ** 20
 
 /** Upper estimates of the heap bytes that each kind of stored item takes in V8 on a 64-bit machine. */
-export const BYTES = {
+export const ESTIMATED_HEAP_BYTES = {
   /** The hash, parent and table slots of a state, with spare capacity for the arrays to double. */
   state: 100,
   edge: 32,

@@ -1,17 +1,17 @@
 import type { Address } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
-import type { LiveWorld, NodeStatus, Operation } from '../kernel/world.ts'
+import type { LiveWorld, NodeStatus, UserOperation } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
-import type { Cell } from './cells.ts'
+import type { NodeSnapshot } from './cells.ts'
 
 /** Presents a model checker state as a `World` and records which parts of it are read. */
-export class Moment<S> implements LiveWorld<S> {
+export class AccessTrackedWorld<S> implements LiveWorld<S> {
   readonly config: unknown
   readonly networkPartition: NetworkPartition | undefined
   readonly #now_us: Microseconds
   readonly #addresses: readonly Address[]
-  readonly #cells: ReadonlyMap<Address, Cell<S>>
-  readonly #operations: readonly Operation[]
+  readonly #cells: ReadonlyMap<Address, NodeSnapshot<S>>
+  readonly #operations: readonly UserOperation[]
   readonly #messages: () => readonly {
     readonly from: Address
     readonly to: Address
@@ -26,8 +26,8 @@ export class Moment<S> implements LiveWorld<S> {
     readonly config: unknown
     readonly now_us: Microseconds
     readonly networkPartition: NetworkPartition | undefined
-    readonly cells: ReadonlyMap<Address, Cell<S>>
-    readonly operations: readonly Operation[]
+    readonly cells: ReadonlyMap<Address, NodeSnapshot<S>>
+    readonly operations: readonly UserOperation[]
     readonly messages: () => readonly { from: Address; to: Address; message: unknown }[]
   }) {
     this.config = parts.config
@@ -56,7 +56,7 @@ export class Moment<S> implements LiveWorld<S> {
     return this.#addresses
   }
 
-  get operations(): readonly Operation[] {
+  get operations(): readonly UserOperation[] {
     return this.#operations
   }
 

@@ -4,7 +4,7 @@ import type { StepEvent } from '../kernel/tap.ts'
 import type { LiveWorld, World } from '../kernel/world.ts'
 
 /** The result of checking a property in one state. */
-export interface Verdict {
+export interface PropertyVerdict {
   readonly holds: boolean
   /** The nodes or keys at which the property is false. */
   readonly where?: readonly Address[]
@@ -16,35 +16,35 @@ export interface Verdict {
   readonly isVacuous?: true
 }
 
-export const HOLDS: Verdict = { holds: true }
+export const VERDICT_HOLDS: PropertyVerdict = { holds: true }
 
 /** Returns a verdict that is neither a success nor a violation. `why` is a short reason, such as "no gets yet". */
-export const undecided = (why: string): Verdict => ({ holds: false, outside: why, isUndecided: true })
+export const undecidedVerdict = (why: string): PropertyVerdict => ({ holds: false, outside: why, isUndecided: true })
 
 /** Returns the verdict for a statement about all keys, reads or nodes when there are none. */
-export const vacuous = (why: string): Verdict => ({ ...undecided(why), isVacuous: true })
+export const vacuousVerdict = (why: string): PropertyVerdict => ({ ...undecidedVerdict(why), isVacuous: true })
 
-export const UNDECIDED: Verdict = undecided('undecided')
+export const VERDICT_UNDECIDED: PropertyVerdict = undecidedVerdict('undecided')
 
 /** The verdict of a property that belongs to another protocol of the same lab. Results omit such properties. */
-export const NOT_APPLICABLE: Verdict = undecided('does not apply to this protocol')
+export const VERDICT_NOT_APPLICABLE: PropertyVerdict = undecidedVerdict('does not apply to this protocol')
 
 /**
  * The verdict while one action crashes several nodes, one per step. The crashes count as simultaneous, so the states
  * between them are not checked.
  */
-export const IN_BETWEEN: Verdict = undecided('not checked while nodes are crashing')
+export const VERDICT_DURING_CRASHES: PropertyVerdict = undecidedVerdict('not checked while nodes are crashing')
 
-export type Outcome = 'holds' | 'violated' | 'undecided'
+export type PropertyOutcome = 'holds' | 'violated' | 'undecided'
 
-export function outcomeOf({ holds, isUndecided }: Verdict): Outcome {
+export function outcomeOfVerdict({ holds, isUndecided }: PropertyVerdict): PropertyOutcome {
   if (isUndecided) return 'undecided'
   return holds ? 'holds' : 'violated'
 }
 
 /** Returns a verdict that holds if the list of offending nodes or keys is empty. */
-export function holdsUnless(where: readonly Address[]): Verdict {
-  return where.length === 0 ? HOLDS : { holds: false, where }
+export function holdsUnless(where: readonly Address[]): PropertyVerdict {
+  return where.length === 0 ? VERDICT_HOLDS : { holds: false, where }
 }
 
 /** An invariant or liveness property of the whole system. It is evaluated after every step. */
@@ -89,7 +89,11 @@ export interface VerdictChange {
 export type MilestoneRule = (change: VerdictChange) => Milestone | undefined
 
 /** Whether a verdict counts as a violation of the property in a run with this configuration. */
-export function isBroken({ kind, alwaysIn }: Property, { holds, outside }: Verdict, config: unknown): boolean {
+export function isPropertyViolated(
+  { kind, alwaysIn }: Property,
+  { holds, outside }: PropertyVerdict,
+  config: unknown,
+): boolean {
   return !holds && outside === undefined && (kind === 'always' || alwaysIn?.(config) === true)
 }
 
@@ -100,34 +104,34 @@ export function isBroken({ kind, alwaysIn }: Property, { holds, outside }: Verdi
 export interface PropertySuite<S> {
   readonly properties: readonly Property[]
   /** Returns the verdicts in the order of `properties`. */
-  check(world: World<S>): readonly Verdict[]
+  check(world: World<S>): readonly PropertyVerdict[]
   /** Returns the verdict of one property without evaluating the others. */
-  checkProperty(world: World<S>, name: string): Verdict
+  checkProperty(world: World<S>, name: string): PropertyVerdict
   /** Creates a checker that follows a run step by step, for systems so large that checking the whole state is slow. */
-  createIncrementalChecker?(world: LiveWorld<S>): RunningJudge
+  createIncrementalChecker?(world: LiveWorld<S>): IncrementalChecker
 }
 
 /**
  * Checks properties during a run, at a cost that depends only on what changed. It reports whether each property holds;
  * only `check` reports the offending nodes. Node states must not be mutated in place while it is in use.
  */
-export interface RunningJudge {
+export interface IncrementalChecker {
   /** Called when a message is sent. `ended` is called when the message is no longer in flight. */
   sent(message: unknown): void
   ended(message: unknown): void
   /** Returns the verdicts for the current state, without `where`. */
-  verdicts(): readonly Verdict[]
+  verdicts(): readonly PropertyVerdict[]
 }
 
 /** Creates a suite whose properties share one summary of the world, which `survey` computes. */
-export function propertySuite<S, V>(
+export function createPropertySuite<S, V>(
   survey: (world: World<S>) => V,
-  properties: readonly (Property & { readonly check: (survey: V) => Verdict })[],
-  follow?: (world: LiveWorld<S>) => RunningJudge,
+  properties: readonly (Property & { readonly check: (survey: V) => PropertyVerdict })[],
+  createIncrementalChecker?: (world: LiveWorld<S>) => IncrementalChecker,
 ): PropertySuite<S> {
   return {
     properties,
-    ...(follow === undefined ? {} : { createIncrementalChecker: follow }),
+    ...(createIncrementalChecker === undefined ? {} : { createIncrementalChecker }),
     check(world) {
       const view = survey(world)
       return properties.map((property) => property.check(view))

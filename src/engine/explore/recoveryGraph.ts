@@ -10,7 +10,7 @@ const NO_EDGE = -1
  * The transitions out of the states in which a liveness property is false. States without a successor are not enough to
  * tell whether the property can stay false: a run can also be trapped in a cycle.
  */
-export class RecoveryGraph {
+export class LivenessGraph {
   readonly #statuses: LivenessStatus[] = []
   /** The incoming edges of each state form a linked list. */
   readonly #firstEdge: number[] = []

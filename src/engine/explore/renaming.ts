@@ -1,25 +1,29 @@
 import type { Address } from '../kernel/role.ts'
-import type { Cells, Input } from './cells.ts'
-import type { Histories } from './histories.ts'
+import type { HandlerInput, NodeTransitionCache } from './cells.ts'
+import type { OperationHistoryTable } from './histories.ts'
 
 /**
  * At most this many symmetric nodes are permuted, because the number of permutations is the factorial of their count.
  */
-const MOST_ALIKE = 4
+const MAX_SYMMETRIC_NODES = 4
 
 /**
  * Applies one permutation of node addresses to the parts of a state. If the nodes are interchangeable, the permuted
  * state behaves like the original.
  */
-export class Renaming<S, M, T, C> {
+export class NodePermutation<S, M, T, C> {
   readonly #names: ReadonlyMap<Address, Address>
-  readonly #cells: Cells<S, M, T, C>
-  readonly #histories: Histories
+  readonly #cells: NodeTransitionCache<S, M, T, C>
+  readonly #histories: OperationHistoryTable
   readonly #known = { cells: [] as number[], inputs: [] as number[], histories: [] as number[] }
   /** The index of each node after the permutation. */
   readonly nodeIndices: readonly number[]
 
-  constructor(names: ReadonlyMap<Address, Address>, cells: Cells<S, M, T, C>, histories: Histories) {
+  constructor(
+    names: ReadonlyMap<Address, Address>,
+    cells: NodeTransitionCache<S, M, T, C>,
+    histories: OperationHistoryTable,
+  ) {
     this.#names = names
     this.#cells = cells
     this.#histories = histories
@@ -27,7 +31,7 @@ export class Renaming<S, M, T, C> {
   }
 
   cell(number: number): number {
-    return remembered(this.#known.cells, number, () => {
+    return memoized(this.#known.cells, number, () => {
       const { state, timers, ...rest } = this.#cells.snapshots.get(number)
       const renamed = timers.map((timer) => this.input(timer))
       return this.#cells.numberOf({ ...rest, state: this.#rename(state) as S | undefined, timers: renamed })
@@ -35,16 +39,16 @@ export class Renaming<S, M, T, C> {
   }
 
   input(number: number): number {
-    return remembered(this.#known.inputs, number, () => {
-      const input = this.#rename(this.#cells.inputs.get(number)) as Input<M, T, C>
-      const place = (at: number) => this.nodeIndices[at] as number
-      const moved = { ...input, to: place(input.to), ...('from' in input ? { from: place(input.from) } : {}) }
-      return this.#cells.inputs.numberOf(moved as Input<M, T, C>)
+    return memoized(this.#known.inputs, number, () => {
+      const input = this.#rename(this.#cells.inputs.get(number)) as HandlerInput<M, T, C>
+      const newIndex = (at: number) => this.nodeIndices[at] as number
+      const moved = { ...input, to: newIndex(input.to), ...('from' in input ? { from: newIndex(input.from) } : {}) }
+      return this.#cells.inputs.numberOf(moved as HandlerInput<M, T, C>)
     })
   }
 
   history(number: number): number {
-    return remembered(this.#known.histories, number, () => {
+    return memoized(this.#known.histories, number, () => {
       const { entries } = this.#histories.get(number)
       return this.#histories.numberOf(
         entries.map(({ operation, ...rest }) => ({
@@ -75,20 +79,20 @@ export class Renaming<S, M, T, C> {
 
 const byText = (a: unknown, b: unknown) => (String(a) < String(b) ? -1 : 1)
 
-function remembered(known: number[], number: number, find: () => number): number {
+function memoized(known: number[], number: number, find: () => number): number {
   const found = known[number] ?? find()
   known[number] = found
   return found
 }
 
 /** Returns the permutations of the symmetric nodes as address mappings, including the identity. */
-export function exchanges(alike: readonly Address[]): ReadonlyMap<Address, Address>[] {
-  const some = alike.slice(0, MOST_ALIKE)
-  return orders(some).map((order) => new Map(some.map((name, i) => [name, order[i] as Address])))
+export function addressPermutations(symmetricNodes: readonly Address[]): ReadonlyMap<Address, Address>[] {
+  const permuted = symmetricNodes.slice(0, MAX_SYMMETRIC_NODES)
+  return permutationsOf(permuted).map((order) => new Map(permuted.map((name, i) => [name, order[i] as Address])))
 }
 
 /** Returns all permutations of a short list. */
-export function orders<V>(things: readonly V[]): V[][] {
-  if (things.length === 0) return [[]]
-  return things.flatMap((first, i) => orders(things.toSpliced(i, 1)).map((rest) => [first, ...rest]))
+export function permutationsOf<V>(items: readonly V[]): V[][] {
+  if (items.length === 0) return [[]]
+  return items.flatMap((first, i) => permutationsOf(items.toSpliced(i, 1)).map((rest) => [first, ...rest]))
 }

@@ -1,36 +1,39 @@
-import type { Kernel, Pending } from '../kernel/kernel.ts'
+import type { Kernel, PendingKernelEvent } from '../kernel/kernel.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
-import { silentTap } from '../kernel/tap.ts'
-import { separates } from '../network/partition.ts'
-import { Run } from '../run/run.ts'
-import type { Action, Scenario } from '../scenario/scenario.ts'
+import { noopObserver } from '../kernel/tap.ts'
+import { partitionSeparates } from '../network/partition.ts'
+import { ScenarioRun } from '../run/run.ts'
+import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { canonicalText } from '../text/canonical.ts'
-import { isOperationName, operationName } from './cells.ts'
-import type { Way } from './explorer.ts'
-import type { Question } from './space.ts'
-import type { Happening } from './successors.ts'
+import { checkerOperationId, isCheckerOperationId } from './cells.ts'
+import type { ModelCheckTrace } from './explorer.ts'
+import type { ModelCheckQuery } from './space.ts'
+import type { TraceTransition } from './successors.ts'
 
 /**
  * Converts a model checker trace into a scenario. The scenario repeats the run up to the start of the search, and then
  * performs each transition as a user action. It ends there, so that no later event can repair the violation.
  */
-export function replayOf<S, M, T, C>(
-  question: Question<S, M, T, C>,
-  way: Way<M, T>,
+export function traceToScenario<S, M, T, C>(
+  query: ModelCheckQuery<S, M, T, C>,
+  trace: ModelCheckTrace<M, T>,
 ): { readonly scenario: Scenario; readonly steps: number } {
-  const { protocol, scenario, settles } = question
-  const { steps } = question.run.kernel
-  const planned = new Set(question.run.planned)
+  const { protocol, scenario, settles } = query
+  const { steps } = query.run.kernel
+  const planned = new Set(query.run.planned)
   const before = scenario.actions.filter((action) =>
     action.at_step === undefined ? !planned.has(action) : action.at_step < steps,
   )
-  const choices = way.choices.length === 0 ? [] : [...choicesUntil(question), ...way.choices]
+  const choices = trace.choices.length === 0 ? [] : [...choicesBeforeSearch(query), ...trace.choices]
   const start: Scenario = { ...scenario, actions: before, ...(choices.length > 0 ? { choices } : {}) }
   // The trace may continue past the scenario's end time.
-  const run = new Run(protocol, start.until_ms === undefined ? start : { ...start, until_ms: Number.MAX_SAFE_INTEGER })
+  const run = new ScenarioRun(
+    protocol,
+    start.until_ms === undefined ? start : { ...start, until_ms: Number.MAX_SAFE_INTEGER },
+  )
   run.toEnd(steps)
   const { kernel } = run
-  const actual = new Actual(kernel, way.addresses, protocol.label)
+  const translator = new TraceTranslator(kernel, trace.addresses, protocol.label)
   const actions = [...before]
   // Turn off random loss and duplication, because the trace lists all of its own faults.
   if (scenario.network.loss + scenario.network.duplication > 0) {
@@ -38,33 +41,33 @@ export function replayOf<S, M, T, C>(
     actions.push({ do: 'steady', at_step: steps })
   }
   /** An action that has no effect here produces no step, so it is omitted. */
-  const perform = (wanted: Action) => {
-    const action: Action = { ...wanted, at_step: kernel.steps }
+  const perform = (wanted: ScenarioAction) => {
+    const action: ScenarioAction = { ...wanted, at_step: kernel.steps }
     run.add(action, actions.length)
     if (!run.stepUserAction()) return
     actions.push(action)
     while (run.stepUserAction());
     while (settles === true && !run.isSettled && run.step());
   }
-  for (const happening of way.transitions) {
-    perform(actual.actionOf(happening))
+  for (const transition of trace.transitions) {
+    perform(translator.actionOf(transition))
     // The model checker permanently discards messages to a crashed or unreachable node, so the replay must drop them
     // too.
-    if (happening.do === 'act' && PARTS_NODES.includes(happening.action.do) && settles !== true)
-      for (const message of actual.lost()) perform({ do: 'drop', message })
+    if (transition.do === 'act' && DISCONNECTING_ACTIONS.includes(transition.action.do) && settles !== true)
+      for (const message of translator.lost()) perform({ do: 'drop', message })
   }
   return { scenario: { ...start, actions, until_ms: kernel.now_us / 1000 }, steps: kernel.steps }
 }
 
 /** After one of these actions, a message in flight may be unable to reach its receiver. */
-const PARTS_NODES = ['crash', 'fail', 'partition']
+const DISCONNECTING_ACTIONS = ['crash', 'fail', 'partition']
 
 /** Returns the random choices that the nodes made before the search started. */
-function choicesUntil<S, M, T, C>({ protocol, scenario, run }: Question<S, M, T, C>): number[] {
+function choicesBeforeSearch<S, M, T, C>({ protocol, scenario, run }: ModelCheckQuery<S, M, T, C>): number[] {
   const choices: number[] = []
-  const again = new Run(protocol, scenario)
-  again.kernel.attach({ ...silentTap<S>(), chose: (choice) => choices.push(choice) })
-  again.toEnd(run.kernel.steps)
+  const replay = new ScenarioRun(protocol, scenario)
+  replay.kernel.attach({ ...noopObserver<S>(), chose: (choice) => choices.push(choice) })
+  replay.toEnd(run.kernel.steps)
   return choices
 }
 
@@ -72,7 +75,7 @@ function choicesUntil<S, M, T, C>({ protocol, scenario, run }: Question<S, M, T,
  * Translates the model checker's messages, timers and operation ids to those of a real run, which numbers operations in
  * starting order.
  */
-class Actual<S, M, T, C> {
+class TraceTranslator<S, M, T, C> {
   readonly #kernel: Kernel<S, M, T, C>
   readonly #label: (message: M) => string
   readonly #first: number
@@ -85,14 +88,14 @@ class Actual<S, M, T, C> {
     this.#first = kernel.operations.length
   }
 
-  actionOf(happening: Happening<M, T>): Action {
-    switch (happening.do) {
+  actionOf(transition: TraceTransition<M, T>): ScenarioAction {
+    switch (transition.do) {
       case 'act':
-        return happening.action
+        return transition.action
       case 'fire':
-        return { do: 'fire', node: happening.node, timer: this.#translated(happening.timer) }
+        return { do: 'fire', node: transition.node, timer: this.#translated(transition.timer) }
       default:
-        return { do: happening.do, message: this.#find(happening) }
+        return { do: transition.do, message: this.#find(transition) }
     }
   }
 
@@ -103,7 +106,7 @@ class Actual<S, M, T, C> {
     this.#kernel.eachPending((event) => {
       if (event.kind !== 'message') return
       const isDown = this.#kernel.status(event.to) !== 'up'
-      if (isDown || separates(networkPartition, event.from, event.to)) lost.push(event.id)
+      if (isDown || partitionSeparates(networkPartition, event.from, event.to)) lost.push(event.id)
     })
     return lost
   }
@@ -113,21 +116,21 @@ class Actual<S, M, T, C> {
    * the model checker.
    */
   #find({ from, to, message }: { from: Address; to: Address; message: M }): number {
-    const between: Extract<Pending, { kind: 'message' }>[] = []
+    const between: Extract<PendingKernelEvent, { kind: 'message' }>[] = []
     this.#kernel.eachPending((event) => {
       if (event.kind === 'message' && event.from === from && event.to === to) between.push(event)
     })
     const text = canonicalText(this.#translated(message))
-    const words = this.#label(message)
+    const label = this.#label(message)
     const found =
       between.find((one) => canonicalText(one.message) === text) ??
-      between.find((one) => this.#label(one.message as M) === words)
-    if (found === undefined) throw new Error(`No message ${words} is in flight from ${from} to ${to}`)
+      between.find((one) => this.#label(one.message as M) === label)
+    if (found === undefined) throw new Error(`No message ${label} is in flight from ${from} to ${to}`)
     return found.id
   }
 
   #translated(value: unknown): unknown {
-    if (isOperationName(value)) return this.#operations.get(value as number) ?? value
+    if (isCheckerOperationId(value)) return this.#operations.get(value as number) ?? value
     if (typeof value !== 'object' || value === null) return value
     if (Array.isArray(value)) return value.map((item) => this.#translated(item))
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, this.#translated(inner)]))
@@ -141,7 +144,7 @@ class Actual<S, M, T, C> {
       operations.slice(this.#first).map(({ id, node }) => {
         const count = (counts.get(node) ?? 0) + 1
         counts.set(node, count)
-        return [operationName(this.#addresses.indexOf(node), count), id]
+        return [checkerOperationId(this.#addresses.indexOf(node), count), id]
       }),
     )
   }

@@ -1,42 +1,44 @@
 import type { Address } from '../kernel/role.ts'
-import { exchanges, Renaming } from './renaming.ts'
-import { CUT, HISTORY, type Row, SPENT } from './row.ts'
-import type { Rows } from './rows.ts'
-import { RowHash } from './stateSet.ts'
+import { addressPermutations, NodePermutation } from './renaming.ts'
+import { BUDGET_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './row.ts'
+import type { StateVectorCodec } from './rows.ts'
+import { StateVectorHash } from './stateSet.ts'
 
 /**
  * Symmetry reduction: hashes a state so that states that differ only by a permutation of interchangeable nodes get the
  * same hash.
  */
-export class Sameness<S, M, T, C> {
-  readonly #stateCodec: Rows<S, M, T, C>
-  readonly #permutations: readonly Renaming<S, M, T, C>[]
+export class SymmetryReducer<S, M, T, C> {
+  readonly #stateCodec: StateVectorCodec<S, M, T, C>
+  readonly #permutations: readonly NodePermutation<S, M, T, C>[]
 
   /** @param symmetricNodes The interchangeable nodes. */
-  constructor(rows: Rows<S, M, T, C>, alike: readonly Address[]) {
-    this.#stateCodec = rows
-    this.#permutations = exchanges(alike).map((names) => new Renaming(names, rows.nodeTransitions, rows.histories))
+  constructor(stateCodec: StateVectorCodec<S, M, T, C>, symmetricNodes: readonly Address[]) {
+    this.#stateCodec = stateCodec
+    this.#permutations = addressPermutations(symmetricNodes).map(
+      (names) => new NodePermutation(names, stateCodec.nodeTransitions, stateCodec.histories),
+    )
   }
 
   /** Returns the smallest hash over all permutations of the state. */
-  hashOf(row: Row): RowHash {
+  hashOf(vector: StateVector): StateVectorHash {
     const { partitions, nodesAt, messagesAt } = this.#stateCodec
     // A network partition names specific nodes, so the nodes are not interchangeable while it lasts.
-    if (this.#permutations.length <= 1 || partitions.get(row[CUT] as number) !== undefined) {
-      const hash = new RowHash()
-      for (let at = 0; at < row.length; at++) hash.add(Math.min(at, messagesAt), row[at] as number)
+    if (this.#permutations.length <= 1 || partitions.get(vector[PARTITION_SLOT] as number) !== undefined) {
+      const hash = new StateVectorHash()
+      for (let at = 0; at < vector.length; at++) hash.add(Math.min(at, messagesAt), vector[at] as number)
       return hash
     }
-    let least: RowHash | undefined
-    for (const renaming of this.#permutations) {
-      const hash = new RowHash()
-      hash.add(HISTORY, renaming.history(row[HISTORY] as number))
-      for (let at = SPENT; at < nodesAt; at++) hash.add(at, row[at] as number)
+    let smallest: StateVectorHash | undefined
+    for (const permutation of this.#permutations) {
+      const hash = new StateVectorHash()
+      hash.add(HISTORY_SLOT, permutation.history(vector[HISTORY_SLOT] as number))
+      for (let at = BUDGET_SLOT; at < nodesAt; at++) hash.add(at, vector[at] as number)
       for (let at = nodesAt; at < messagesAt; at++)
-        hash.add(nodesAt + (renaming.nodeIndices[at - nodesAt] as number), renaming.cell(row[at] as number))
-      for (let at = messagesAt; at < row.length; at++) hash.add(messagesAt, renaming.input(row[at] as number))
-      if (least === undefined || hash.isLess(least)) least = hash
+        hash.add(nodesAt + (permutation.nodeIndices[at - nodesAt] as number), permutation.cell(vector[at] as number))
+      for (let at = messagesAt; at < vector.length; at++) hash.add(messagesAt, permutation.input(vector[at] as number))
+      if (smallest === undefined || hash.isLess(smallest)) smallest = hash
     }
-    return least as RowHash
+    return smallest as StateVectorHash
   }
 }

@@ -1,26 +1,26 @@
 import type { Protocol } from '../run/protocol.ts'
-import { instructionsOf, type Run } from '../run/run.ts'
+import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { Cells } from './cells.ts'
-import { BOUNDS, type Bounds } from './exploring.ts'
+import { NodeTransitionCache } from './cells.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './exploring.ts'
 import { MemoryBudget } from './memoryBudget.ts'
-import { Rows } from './rows.ts'
-import { Sameness } from './sameness.ts'
-import { Script } from './script.ts'
-import { Successors } from './successors.ts'
+import { StateVectorCodec } from './rows.ts'
+import { SymmetryReducer } from './sameness.ts'
+import { CheckerScript } from './script.ts'
+import { SuccessorGenerator } from './successors.ts'
 
 /** The input of a model check. */
-export interface Question<S, M, T, C> {
+export interface ModelCheckQuery<S, M, T, C> {
   readonly protocol: Protocol<S, M, T, C>
   readonly scenario: Scenario
   /**
    * The run, paused at the step where the search starts. The search first lets the nodes finish starting. The caller
    * must not advance the run.
    */
-  readonly run: Run<S, M, T, C>
+  readonly run: ScenarioRun<S, M, T, C>
   /** The name of the property to check. By default, all invariants are checked. */
   readonly property?: string
-  readonly bounds?: Partial<Bounds>
+  readonly bounds?: Partial<ModelCheckBounds>
   /** Whether each action finishes before the next starts, so that only the order of whole operations varies. */
   readonly settles?: boolean
   /** Whether the timers were stopped before the search. If so, liveness properties cannot be decided. */
@@ -28,29 +28,34 @@ export interface Question<S, M, T, C> {
 }
 
 /** The states that are reachable from a run, with everything that a search needs to traverse them. */
-export interface Space<S, M, T, C> {
-  readonly script: Script
-  readonly stateCodec: Rows<S, M, T, C>
-  readonly successors: Successors<S, M, T, C>
-  readonly symmetry: Sameness<S, M, T, C>
+export interface StateSpace<S, M, T, C> {
+  readonly script: CheckerScript
+  readonly stateCodec: StateVectorCodec<S, M, T, C>
+  readonly successors: SuccessorGenerator<S, M, T, C>
+  readonly symmetry: SymmetryReducer<S, M, T, C>
 }
 
-export function spaceOf<S, M, T, C>(question: Question<S, M, T, C>, memory = new MemoryBudget()): Space<S, M, T, C> {
-  const { protocol, scenario, run, property, bounds, settles = false } = question
-  const exploring = protocol.modelCheckSpec?.(scenario, property, { ...BOUNDS, ...bounds }) ?? {}
+export function createStateSpace<S, M, T, C>(
+  query: ModelCheckQuery<S, M, T, C>,
+  memory = new MemoryBudget(),
+): StateSpace<S, M, T, C> {
+  const { protocol, scenario, run, property, bounds, settles = false } = query
+  const spec = protocol.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
   const { kernel } = run
   // The nodes' startup steps cannot be postponed, so they run before the search.
   while (run.isIntervening) run.step()
-  const planned = run.planned.filter((action) => exploring.isOrderingOnly?.(action) !== true)
-  const script = new Script(planned, scenario.may ?? [], kernel.addresses, (action) =>
-    Array.from(instructionsOf(action, protocol, scenario, kernel), (one) => ('node' in one ? [one.node] : [])).flat(),
+  const planned = run.planned.filter((action) => spec.isOrderingOnly?.(action) !== true)
+  const script = new CheckerScript(planned, scenario.may ?? [], kernel.addresses, (action) =>
+    Array.from(instructionsForAction(action, protocol, scenario, kernel), (one) =>
+      'node' in one ? [one.node] : [],
+    ).flat(),
   )
-  const cells = new Cells(protocol.behavior(scenario), script.addresses, exploring, memory)
-  const rows = new Rows(cells, kernel, script, exploring)
+  const nodeTransitions = new NodeTransitionCache(protocol.behavior(scenario), script.addresses, spec, memory)
+  const stateCodec = new StateVectorCodec(nodeTransitions, kernel, script, spec)
   return {
     script,
-    stateCodec: rows,
-    successors: new Successors(protocol, scenario, exploring, script, rows, settles),
-    symmetry: new Sameness(rows, exploring.symmetricNodes ?? []),
+    stateCodec,
+    successors: new SuccessorGenerator(protocol, scenario, spec, script, stateCodec, settles),
+    symmetry: new SymmetryReducer(stateCodec, spec.symmetricNodes ?? []),
   }
 }

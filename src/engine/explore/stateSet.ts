@@ -2,21 +2,21 @@
  * A 64-bit hash of a state vector. It sums a hash of each (index, number) pair, so numbers added with the same index
  * may come in any order.
  */
-export class RowHash {
+export class StateVectorHash {
   low = 0
   high = 0
 
-  add(place: number, number: number): void {
-    let a = Math.imul(number + 0x9e3779b9, 0x85ebca6b) ^ Math.imul(place + 1, 0xc2b2ae35)
+  add(index: number, number: number): void {
+    let a = Math.imul(number + 0x9e3779b9, 0x85ebca6b) ^ Math.imul(index + 1, 0xc2b2ae35)
     a = Math.imul(a ^ (a >>> 15), 0x2c1b3c6d)
     a = Math.imul(a ^ (a >>> 12), 0x297a2d39)
-    let b = Math.imul(a ^ number, 0x1b873593) ^ (place << 20)
+    let b = Math.imul(a ^ number, 0x1b873593) ^ (index << 20)
     b = Math.imul(b ^ (b >>> 16), 0xcc9e2d51)
     this.low = (this.low + (a ^ (a >>> 15))) | 0
     this.high = (this.high + (b ^ (b >>> 13))) | 0
   }
 
-  isLess(than: RowHash): boolean {
+  isLess(than: StateVectorHash): boolean {
     return this.low < than.low || (this.low === than.low && this.high < than.high)
   }
 }
@@ -25,7 +25,7 @@ export class RowHash {
  * The visited states. Each is stored as a 64-bit hash, with the transition that first reached it. Two states with the
  * same hash count as one. Among a million states, the chance of a collision is about one in thirty million.
  */
-export class StateSet {
+export class VisitedStateSet {
   #size = 0
   #low = new Int32Array(1024)
   #high = new Int32Array(1024)
@@ -40,28 +40,28 @@ export class StateSet {
   }
 
   /** Returns the index of a state. A new state is appended and gets the highest index. */
-  add({ low, high }: RowHash, before: number, event: number): number {
+  add({ low, high }: StateVectorHash, parent: number, event: number): number {
     const mask = this.#table.length - 1
     let slot = low & mask
     for (let found = this.#table[slot] as number; found !== 0; found = this.#table[slot] as number) {
       if (this.#low[found - 1] === low && this.#high[found - 1] === high) return found - 1
       slot = (slot + 1) & mask
     }
-    const place = this.#size++
-    if (place === this.#low.length) this.#grow()
-    this.#low[place] = low
-    this.#high[place] = high
-    this.#parent[place] = before
-    this.#event[place] = event
-    this.#table[slot] = place + 1
+    const index = this.#size++
+    if (index === this.#low.length) this.#grow()
+    this.#low[index] = low
+    this.#high[index] = high
+    this.#parent[index] = parent
+    this.#event[index] = event
+    this.#table[slot] = index + 1
     if (this.#size * 2 > this.#table.length) this.#rehash()
-    return place
+    return index
   }
 
   /** Returns the transitions from the initial state to this state, in order. */
-  pathTo(place: number): number[] {
+  pathTo(index: number): number[] {
     const events: number[] = []
-    for (let at = place; (this.#parent[at] as number) >= 0; at = this.#parent[at] as number)
+    for (let at = index; (this.#parent[at] as number) >= 0; at = this.#parent[at] as number)
       events.push(this.#event[at] as number)
     return events.reverse()
   }
@@ -81,10 +81,10 @@ export class StateSet {
   #rehash(): void {
     const table = new Int32Array(4 * this.#table.length)
     const mask = table.length - 1
-    for (let place = 0; place < this.#size; place++) {
-      let slot = (this.#low[place] as number) & mask
+    for (let index = 0; index < this.#size; index++) {
+      let slot = (this.#low[index] as number) & mask
       while (table[slot] !== 0) slot = (slot + 1) & mask
-      table[slot] = place + 1
+      table[slot] = index + 1
     }
     this.#table = table
   }

@@ -1,11 +1,11 @@
 import { formatCount } from './answer.ts'
-import { BOUNDS, type Bounds } from './exploring.ts'
-import type { Question } from './space.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './exploring.ts'
+import type { ModelCheckQuery } from './space.ts'
 
 /** The bounds of a search, which are reported with every result. */
-export interface StatedBounds {
+export interface ReportedSearchBounds {
   /** The general bounds and the protocol's own bounds, such as `terms`. */
-  readonly values: Bounds & Readonly<Record<string, number>>
+  readonly values: ModelCheckBounds & Readonly<Record<string, number>>
   /**
    * A sentence about the bounds that select the runs to check. It omits the limits on states, depth and memory, which
    * matter only when reached.
@@ -15,9 +15,11 @@ export interface StatedBounds {
 
 const CRASH_VERBS = ['crash', 'fail']
 
-export function statedBoundsOf<S, M, T, C>(question: Omit<Question<S, M, T, C>, 'run'>): StatedBounds {
-  const { protocol, scenario, property, settles, areTimersStopped } = question
-  const bounds = { ...BOUNDS, ...question.bounds }
+export function describeSearchBounds<S, M, T, C>(
+  query: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
+): ReportedSearchBounds {
+  const { protocol, scenario, property, settles, areTimersStopped } = query
+  const bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...query.bounds }
   const {
     ownBounds = [],
     restrictions = [],

@@ -1,66 +1,66 @@
-import { BYTES, type MemoryBudget } from './memoryBudget.ts'
-import { isBroken, type Property } from './property.ts'
-import { HISTORY, type Row } from './row.ts'
-import type { Rows } from './rows.ts'
-import type { Question } from './space.ts'
-import { RowHash, StateSet } from './stateSet.ts'
+import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
+import { isPropertyViolated, type Property } from './property.ts'
+import { HISTORY_SLOT, type StateVector } from './row.ts'
+import type { StateVectorCodec } from './rows.ts'
+import type { ModelCheckQuery } from './space.ts'
+import { StateVectorHash, VisitedStateSet } from './stateSet.ts'
 
 /** Evaluates properties once for all states that differ only in parts that the properties do not read. */
 export class VerdictCache<S, M, T, C> {
-  readonly #query: Question<S, M, T, C>
+  readonly #query: ModelCheckQuery<S, M, T, C>
   readonly #properties: readonly Property[]
-  readonly #stateCodec: Rows<S, M, T, C>
+  readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #memory: MemoryBudget
   /** A verdict is the name of the first property that is false, or null if none is. */
   readonly #byHistory = new Map<number, string | null>()
-  readonly #nodeStates = new StateSet()
+  readonly #nodeStates = new VisitedStateSet()
   /** Indexed like `#nodeStates`. Undefined: the verdict depends on the messages in flight too. */
   readonly #byNodes: (string | null | undefined)[] = []
 
   constructor(
-    question: Question<S, M, T, C>,
+    query: ModelCheckQuery<S, M, T, C>,
     properties: readonly Property[],
-    rows: Rows<S, M, T, C>,
+    stateCodec: StateVectorCodec<S, M, T, C>,
     memory: MemoryBudget,
   ) {
-    this.#query = question
+    this.#query = query
     this.#properties = properties.map((property) => ({ ...property, kind: 'always' }))
-    this.#stateCodec = rows
+    this.#stateCodec = stateCodec
     this.#memory = memory
   }
 
   /** Whether the properties are known to hold because of the history of operations alone. */
-  holdsByHistory(row: Row): boolean {
-    return this.#byHistory.get(row[HISTORY] as number) === null
+  holdsByHistory(vector: StateVector): boolean {
+    return this.#byHistory.get(vector[HISTORY_SLOT] as number) === null
   }
 
   /** Returns the name of the first property that is false in a state, or null. */
-  findFalse(row: Row): string | null {
-    const history = row[HISTORY] as number
+  findFalse(vector: StateVector): string | null {
+    const history = vector[HISTORY_SLOT] as number
     const byHistory = this.#byHistory.get(history)
     if (byHistory !== undefined) return byHistory
-    const index = this.#indexOfNodes(row)
+    const index = this.#indexOfNodes(vector)
     const byNodes = this.#byNodes[index]
     if (byNodes !== undefined) return byNodes
     const { protocol, scenario } = this.#query
-    const moment = this.#stateCodec.worldOf(row)
+    const world = this.#stateCodec.worldOf(vector)
     const verdict =
       this.#properties.find((property) =>
-        isBroken(property, protocol.suite.checkProperty(moment, property.name), scenario.config),
+        isPropertyViolated(property, protocol.suite.checkProperty(world, property.name), scenario.config),
       )?.name ?? null
-    if (moment.wereMessagesRead) return verdict
-    if (moment.wereNodesRead) this.#byNodes[index] = verdict
+    if (world.wereMessagesRead) return verdict
+    if (world.wereNodesRead) this.#byNodes[index] = verdict
     else this.#byHistory.set(history, verdict)
     return verdict
   }
 
-  #indexOfNodes(row: Row): number {
-    const hash = new RowHash()
-    for (let at = 0; at < this.#stateCodec.messagesAt; at++) hash.add(at, row[at] as number)
+  #indexOfNodes(vector: StateVector): number {
+    const hash = new StateVectorHash()
+    for (let at = 0; at < this.#stateCodec.messagesAt; at++) hash.add(at, vector[at] as number)
     const index = this.#nodeStates.add(hash, -1, 0)
     if (index === this.#byNodes.length) {
       this.#byNodes.push(undefined)
-      this.#memory.allocate(BYTES.state)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES.state)
     }
     return index
   }

@@ -7,16 +7,16 @@ import type { Address } from './role.ts'
  * array has at most a few entries per node. Larger integers, such as hashed identifiers, use a typed-array hash table,
  * which needs one memory access where a Map needs several. Strings and all other numbers use a Map.
  */
-export class AddressBook {
+export class NodeAddressIndex {
   /** Maps an address to its node index plus one. Zero means that there is no such node. */
   #table = new Int32Array(64)
-  readonly #sparse = new NumberTable()
+  readonly #sparse = new Uint32HashTable()
   readonly #others = new Map<Address, number>()
 
   /** Returns the node's index, or undefined if there is no such node. */
   find(address: Address): number | undefined {
     const table = this.#table
-    if (!isWord(address)) return this.#others.get(address)
+    if (!isUint32(address)) return this.#others.get(address)
     if (address < table.length) {
       const entry = table[address] as number
       if (entry > 0) return entry - 1
@@ -26,7 +26,7 @@ export class AddressBook {
 
   /** Registers the address of a node. Indices must be consecutive, starting at 0. */
   add(address: Address, index: number): void {
-    if (!isWord(address)) this.#others.set(address, index)
+    if (!isUint32(address)) this.#others.set(address, index)
     else if (this.#isForTable(address, index)) this.#table[address] = index + 1
     else this.#sparse.add(address, index)
   }
@@ -42,7 +42,7 @@ export class AddressBook {
   }
 }
 
-function isWord(address: Address): address is number {
+function isUint32(address: Address): address is number {
   return typeof address === 'number' && address >>> 0 === address
 }
 
@@ -50,7 +50,7 @@ function isWord(address: Address): address is number {
  * A hash table from unsigned 32-bit integers to small integers. It uses open addressing with linear probing and is at
  * most half full. Each key may be added only once. A key and its value are adjacent, so one memory access loads both.
  */
-class NumberTable {
+class Uint32HashTable {
   /** Pairs of a key and its value plus one. A stored value of zero marks a free slot. */
   #entries = new Int32Array(128)
   #count = 0

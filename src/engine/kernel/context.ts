@@ -1,8 +1,8 @@
-import type { Address, Context, Explanation, Note, OperationId, TimerId } from './role.ts'
+import type { Address, HandlerContext, OperationId, StepExplanation, StepNote, TimerId } from './role.ts'
 import type { Microseconds } from './time.ts'
 
 /** The kernel operations that handlers can trigger. `at` and `from` are node indices in `addresses`. */
-export interface Effects<M, T> {
+export interface KernelEffects<M, T> {
   send(from: number, to: Address, message: M): void
   setTimer(at: number, timer: T, delay_us: Microseconds, kind: 'foreground' | 'background'): TimerId
   cancelTimer(id: TimerId): void
@@ -11,16 +11,16 @@ export interface Effects<M, T> {
   reply(id: OperationId, result: unknown): void
 }
 
-/** A kernel's single, reused `Context`. Before each step, the kernel points it at the node whose handler runs. */
-export class KernelContext<M, T> implements Context<M, T> {
+/** A kernel's single, reused `HandlerContext`. Before each step, the kernel points it at the node whose handler runs. */
+export class KernelContext<M, T> implements HandlerContext<M, T> {
   self: Address = 0
   index = 0
   stopping = false
-  explain: ((words: Explanation) => void) | undefined = undefined
-  announce: ((note: Note) => void) | undefined = undefined
-  readonly #kernel: Effects<M, T>
+  explain: ((explanation: StepExplanation) => void) | undefined = undefined
+  announce: ((note: StepNote) => void) | undefined = undefined
+  readonly #kernel: KernelEffects<M, T>
 
-  constructor(kernel: Effects<M, T>) {
+  constructor(kernel: KernelEffects<M, T>) {
     this.#kernel = kernel
   }
 

@@ -19,7 +19,7 @@ export interface PendingEvent {
 const TIME_BITS = 53
 
 /** The events of a bucket with at most this many entries are about to be executed. */
-const FEW = 32
+const SMALL_BUCKET_SIZE = 32
 
 const UNKNOWN = Number.NaN
 
@@ -171,14 +171,14 @@ export class EventQueue {
     let bucket = buckets[number] as EventBucket
     while (bucket.length === 0) bucket = buckets[++number] as EventBucket
     const { dues, slots, length } = bucket
-    const base = slim(bucket.earliest())
+    const base = asSmallInteger(bucket.earliest())
     this.#base = base
     bucket.length = 0
     for (let i = 0; i < length; i++) {
       const due = dues[i] as number
       const slot = slots[i] as number
       // Checking a few slots in a row lets the CPU load them from memory in parallel.
-      if (length <= FEW && this.#slots.isCancelled(slot)) this.#slots.release(slot)
+      if (length <= SMALL_BUCKET_SIZE && this.#slots.isCancelled(slot)) this.#slots.release(slot)
       else (buckets[bucketNumber(due, base)] as EventBucket).add(due, slot)
     }
     if (!this.#isSeqIncreasing) this.#sortReady()
@@ -235,7 +235,7 @@ export class EventQueue {
  * number read from a Float64Array is a heap object, and a recording that stores the number would keep that object
  * alive.
  */
-function slim(time: Microseconds): Microseconds {
+function asSmallInteger(time: Microseconds): Microseconds {
   const integer = time | 0
   return integer === time ? integer : time
 }

@@ -1,5 +1,5 @@
 import type { NetworkPartition } from '../network/partition.ts'
-import type { Address, Note } from './role.ts'
+import type { Address, StepNote } from './role.ts'
 import type { Microseconds } from './time.ts'
 
 /**
@@ -12,7 +12,7 @@ export type MessageId = number
  * An external input to the kernel, from a scenario action or a user action. Each instruction is one recorded step, like
  * the delivery of a message.
  */
-export type Instruction<C> =
+export type KernelInstruction<C> =
   | {
       readonly do: 'command'
       readonly node: Address
@@ -23,7 +23,7 @@ export type Instruction<C> =
       readonly beside?: Address | undefined
     }
   /** `note` is the narration of the crash, for example when it is one of several simultaneous crashes. */
-  | { readonly do: 'crash'; readonly node: Address; readonly note?: Note }
+  | { readonly do: 'crash'; readonly node: Address; readonly note?: StepNote }
   | { readonly do: 'recover'; readonly node: Address }
   | { readonly do: 'partition'; readonly groups: NetworkPartition }
   | { readonly do: 'heal' }

@@ -1,20 +1,20 @@
-import { Network, type NetworkConfig } from '../network/network.ts'
-import type { Transit } from '../network/transit.ts'
+import { type NetworkConfig, SimulatedNetwork } from '../network/network.ts'
+import type { TransitDelays } from '../network/transit.ts'
 import { canonicalText } from '../text/canonical.ts'
-import { AddressBook } from './addressBook.ts'
-import { type Effects, KernelContext } from './context.ts'
+import { NodeAddressIndex } from './addressBook.ts'
+import { KernelContext, type KernelEffects } from './context.ts'
 import { EventKind, EventQueue, type PendingEvent } from './eventQueue.ts'
-import type { Instruction, MessageId } from './instruction.ts'
-import { type Judge, OperationLog } from './operationLog.ts'
+import type { KernelInstruction, MessageId } from './instruction.ts'
+import { type OperationEvaluator, OperationLog } from './operationLog.ts'
 import { RandomStreams } from './random.ts'
-import type { Address, Behaviour, Note, OperationId, TimerId } from './role.ts'
+import type { Address, Behavior, OperationId, StepNote, TimerId } from './role.ts'
 import { maxPendingEvents, PendingEventLimitError } from './runLimit.ts'
-import { StatusTable } from './statusTable.ts'
-import type { LossReason, Tap } from './tap.ts'
+import { NodeStatusTable } from './statusTable.ts'
+import type { KernelObserver, LossReason } from './tap.ts'
 import type { Microseconds } from './time.ts'
 import { TimerIndex } from './timerIndex.ts'
-import { TouchLog } from './touchLog.ts'
-import type { LiveWorld, NodeStatus, Operation } from './world.ts'
+import { TouchedNodeLog } from './touchLog.ts'
+import type { LiveWorld, NodeStatus, UserOperation } from './world.ts'
 
 /**
  * The discrete-event simulator. It holds the nodes, the pending events, the virtual clock and the network.
@@ -22,24 +22,24 @@ import type { LiveWorld, NodeStatus, Operation } from './world.ts'
  * It executes one event at a time in `(dueAt, seq)` order, and each event affects one node. The same behavior, seed and
  * instructions always produce the same run.
  */
-export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
+export class Kernel<S, M, T, C> implements LiveWorld<S>, KernelEffects<M, T> {
   now_us: Microseconds = 0
   /** Number of steps executed. */
   steps = 0
   readonly addresses: Address[] = []
   config: unknown
-  readonly #behavior: Behaviour<S, M, T, C>
-  readonly #evaluateResult: Judge<S> | undefined
+  readonly #behavior: Behavior<S, M, T, C>
+  readonly #evaluateResult: OperationEvaluator<S> | undefined
   readonly #queue = new EventQueue()
   readonly #timers = new TimerIndex(this.#queue)
   readonly #streams: RandomStreams
-  readonly #network: Network
+  readonly #network: SimulatedNetwork
   readonly #context: KernelContext<M, T>
-  readonly #addressIndex = new AddressBook()
+  readonly #addressIndex = new NodeAddressIndex()
   readonly #states: S[] = []
-  readonly #statuses = new StatusTable()
+  readonly #statuses = new NodeStatusTable()
   readonly #log = new OperationLog()
-  readonly #touched = new TouchLog()
+  readonly #touched = new TouchedNodeLog()
   /** The predetermined outcomes of the first calls to `choose`. */
   readonly #choices: readonly number[]
   #chosen = 0
@@ -48,24 +48,24 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   /** The sender of the last message handled. It is cached because most messages are replies to that sender. */
   #sender: Address | undefined
   #senderIndex = 0
-  #observer: Tap<S> | undefined
+  #observer: KernelObserver<S> | undefined
 
   /**
    * @param evaluateResult Called at the moment when an operation returns.
    * @param choices The outcomes of the first random choices. Later choices depend on the seed.
    */
   constructor(
-    behaviour: Behaviour<S, M, T, C>,
+    behavior: Behavior<S, M, T, C>,
     network: NetworkConfig,
     seed: number,
-    judge?: Judge<S>,
+    evaluateResult?: OperationEvaluator<S>,
     choices: readonly number[] = [],
   ) {
     this.#choices = choices
-    this.#behavior = behaviour
-    this.#evaluateResult = judge
+    this.#behavior = behavior
+    this.#evaluateResult = evaluateResult
     this.#streams = new RandomStreams(seed)
-    this.#network = new Network(network, this.#streams)
+    this.#network = new SimulatedNetwork(network, this.#streams)
     this.#context = new KernelContext(this)
   }
 
@@ -81,7 +81,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return index === undefined ? undefined : this.#statuses.get(index)
   }
 
-  get operations(): readonly Operation[] {
+  get operations(): readonly UserOperation[] {
     return this.#log.operations
   }
 
@@ -98,14 +98,14 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     const end = node === undefined ? undefined : this.#addressIndex.find(node)
     const messages: unknown[] = []
     this.#queue.forEach(({ kind, from, to, payload }) => {
-      const isMeant = node === undefined || from === end || to === end
-      if (kind === EventKind.message && isMeant) messages.push(payload)
+      const involvesNode = node === undefined || from === end || to === end
+      if (kind === EventKind.message && involvesNode) messages.push(payload)
     })
     return messages
   }
 
   /** Visits every message in flight and every pending timer, in no particular order. */
-  eachPending(visit: (event: Pending) => void): void {
+  eachPending(visit: (event: PendingKernelEvent) => void): void {
     this.#queue.forEach(({ kind, from, to, payload, handle, seq, dueAt }) => {
       const receiver = this.addresses[to] as Address
       if (kind === EventKind.message)
@@ -152,10 +152,10 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   }
 
   /** Attaches an observer for all later steps. `adopt` may replace each node's state with an equal, shared object. */
-  attach(tap: Tap<S>, adopt?: (index: number, state: S) => S): void {
-    this.#observer = tap
-    this.#context.explain = tap.explain && ((words) => tap.explain?.(words))
-    this.#context.announce = tap.announce && ((note) => tap.announce?.(note))
+  attach(observer: KernelObserver<S>, adopt?: (index: number, state: S) => S): void {
+    this.#observer = observer
+    this.#context.explain = observer.explain && ((explanation) => observer.explain?.(explanation))
+    this.#context.announce = observer.announce && ((note) => observer.announce?.(note))
     if (adopt) {
       for (let i = 0; i < this.#states.length; i++) this.#states[i] = adopt(i, this.#states[i] as S)
     }
@@ -204,7 +204,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
    * Executes an instruction immediately, as one step. Returns false if it produces no step, for example because its
    * node or message no longer exists.
    */
-  execute(instruction: Instruction<C>): boolean {
+  execute(instruction: KernelInstruction<C>): boolean {
     switch (instruction.do) {
       case 'command':
         return this.#command(instruction)
@@ -293,13 +293,13 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return true
   }
 
-  #command({ node: address, command, beside }: Extract<Instruction<C>, { do: 'command' }>): boolean {
+  #command({ node: address, command, beside }: Extract<KernelInstruction<C>, { do: 'command' }>): boolean {
     let index = this.#addressIndex.find(address)
     const status = index === undefined ? undefined : this.#statuses.get(index)
     // A command that can create a node also restarts a node that has stopped.
-    const begins = status === undefined || status === 'stopped'
-    const spawned = begins ? this.#behavior.spawn(address, command) : undefined
-    if (begins ? spawned === undefined : status !== 'up') return false
+    const isStarting = status === undefined || status === 'stopped'
+    const spawned = isStarting ? this.#behavior.spawn(address, command) : undefined
+    if (isStarting ? spawned === undefined : status !== 'up') return false
     this.#observer?.stepBegins({
       kind: 'command',
       node: address,
@@ -310,7 +310,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     })
     if (beside !== undefined) this.#network.join(address, beside)
     if (index === undefined) index = this.addNode(address, spawned as S)
-    else if (begins) this.#setStatus(index, 'up')
+    else if (isStarting) this.#setStatus(index, 'up')
     const context = this.#enter(index, address)
     const role = this.#behavior.role(address)
     if (this.#observer === undefined) role.onCommand(this.#states[index] as S, command, context)
@@ -319,7 +319,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return true
   }
 
-  #crashOrRecover(kind: 'crash' | 'recover', address: Address, note?: Note): boolean {
+  #crashOrRecover(kind: 'crash' | 'recover', address: Address, note?: StepNote): boolean {
     const index = this.#addressIndex.find(address)
     const before = kind === 'crash' ? 'up' : 'crashed'
     if (index === undefined || this.#statuses.get(index) !== before) return false
@@ -340,7 +340,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     return true
   }
 
-  #applyMessageInstruction(instruction: Extract<Instruction<C>, { message: MessageId }>): boolean {
+  #applyMessageInstruction(instruction: Extract<KernelInstruction<C>, { message: MessageId }>): boolean {
     const found = this.#queue.find(instruction.message)
     if (found?.kind !== EventKind.message) return false
     const { handle, to, from, dueAt } = found
@@ -388,7 +388,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
   }
 
   #record(index: number, handler: (draft: S) => void): void {
-    this.#states[index] = (this.#observer as Tap<S>).handle(index, this.#states[index] as S, handler)
+    this.#states[index] = (this.#observer as KernelObserver<S>).handle(index, this.#states[index] as S, handler)
   }
 
   #enter(index: number, address: Address): KernelContext<M, T> {
@@ -429,15 +429,15 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
     const id = this.#enqueue(receiver, from, dueAt, message)
     this.#observer?.sent(id, sender, to, message, dueAt)
     if (!local && this.#network.duplicates()) {
-      const again = this.now_us + this.#transitTime(message, this.#network.duplicateTransit, sender, to)
-      const copy = this.#enqueue(receiver, from, again, message)
-      this.#observer?.sent(copy, sender, to, message, again, id)
+      const duplicateDueAt = this.now_us + this.#transitTime(message, this.#network.duplicateTransit, sender, to)
+      const copy = this.#enqueue(receiver, from, duplicateDueAt, message)
+      this.#observer?.sent(copy, sender, to, message, duplicateDueAt, id)
     }
   }
 
-  #transitTime(message: M, transit: Transit, from: Address, to: Address): Microseconds {
-    const behaviour = this.#behavior
-    return behaviour.transit === undefined ? transit.delay() : behaviour.transit(message, transit, from, to)
+  #transitTime(message: M, transit: TransitDelays, from: Address, to: Address): Microseconds {
+    const behavior = this.#behavior
+    return behavior.transit === undefined ? transit.delay() : behavior.transit(message, transit, from, to)
   }
 
   setTimer(at: number, timer: T, delay_us: Microseconds, kind: 'foreground' | 'background'): TimerId {
@@ -514,7 +514,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, Effects<M, T> {
 }
 
 /** A message in flight or a pending timer. */
-export type Pending =
+export type PendingKernelEvent =
   | {
       readonly kind: 'message'
       readonly id: MessageId

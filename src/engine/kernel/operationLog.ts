@@ -1,18 +1,18 @@
 import type { Address, OperationId } from './role.ts'
 import type { Microseconds } from './time.ts'
-import type { LiveWorld, Operation } from './world.ts'
+import type { LiveWorld, UserOperation } from './world.ts'
 
 /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
-export type Judge<S> = (operation: Operation, world: LiveWorld<S>) => unknown
+export type OperationEvaluator<S> = (operation: UserOperation, world: LiveWorld<S>) => unknown
 
 /** The user operations of a run, in invocation order. */
 export class OperationLog {
-  readonly operations: Operation[] = []
+  readonly operations: UserOperation[] = []
   /** The number of operations that were discarded before the first entry of `operations`. */
   #discardedCount = 0
 
-  begin(node: Address, description: unknown, invoked_us: Microseconds): Operation {
-    const operation: Operation = {
+  begin(node: Address, description: unknown, invoked_us: Microseconds): UserOperation {
+    const operation: UserOperation = {
       id: this.#discardedCount + this.operations.length + 1,
       node,
       description,
@@ -33,15 +33,15 @@ export class OperationLog {
     id: OperationId,
     result: unknown,
     returned_us: Microseconds,
-    judge: Judge<S> | undefined,
+    evaluate: OperationEvaluator<S> | undefined,
     world: LiveWorld<S>,
-  ): Operation | undefined {
-    const place = id - 1 - this.#discardedCount
-    const pending = this.operations[place]
+  ): UserOperation | undefined {
+    const index = id - 1 - this.#discardedCount
+    const pending = this.operations[index]
     if (pending === undefined || pending.returned_us !== undefined) return undefined
     // The fields are copied one by one, because an object spread would take as long as the rest of the step.
     const { node, description, invoked_us } = pending
-    const returned: Operation = {
+    const returned: UserOperation = {
       id,
       node,
       description,
@@ -50,8 +50,8 @@ export class OperationLog {
       result,
       judgement: undefined,
     }
-    const operation = judge === undefined ? returned : { ...returned, judgement: judge(returned, world) }
-    this.operations[place] = operation
+    const operation = evaluate === undefined ? returned : { ...returned, judgement: evaluate(returned, world) }
+    this.operations[index] = operation
     return operation
   }
 

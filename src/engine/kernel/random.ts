@@ -7,14 +7,14 @@ import type { RandomGenerator } from 'pure-rand/types/RandomGenerator'
  * Each purpose has its own random stream, so that adding a fault to a scenario does not change the delays or the
  * workload for the same seed.
  */
-export type Purpose = 'latency' | 'loss' | 'duplication' | 'workload' | 'choices'
+export type RandomStreamPurpose = 'latency' | 'loss' | 'duplication' | 'workload' | 'choices'
 
 /** One seeded stream of random numbers. */
 export class RandomStream {
   readonly #generator: RandomGenerator
 
-  constructor(seed: number, purpose: Purpose) {
-    this.#generator = xoroshiro128plus(mix(seed, purpose))
+  constructor(seed: number, purpose: RandomStreamPurpose) {
+    this.#generator = xoroshiro128plus(deriveSeed(seed, purpose))
     // Similar seeds give similar initial states, so the first numbers are discarded.
     for (let i = 0; i < 32; i++) this.#generator.next()
   }
@@ -49,7 +49,7 @@ export class RandomStreams {
  * Derives a 32-bit seed from the scenario's seed (up to 2^53) and the stream's purpose, using FNV-1a and a final bit
  * mix.
  */
-function mix(seed: number, purpose: string): number {
+function deriveSeed(seed: number, purpose: string): number {
   let hash = 0x811c9dc5
   const text = `${seed}/${purpose}`
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)

@@ -1,4 +1,4 @@
-import type { Transit } from '../network/transit.ts'
+import type { TransitDelays } from '../network/transit.ts'
 import type { Milestone } from './milestone.ts'
 import type { Microseconds } from './time.ts'
 
@@ -15,7 +15,7 @@ export type OperationId = number
  * A piece of a narration sentence. The page draws `node` as a node chip, `call` as a message capsule, `key` as a
  * diamond, `change` highlighted and `wrong` in red. The command line prints all of them as plain text.
  */
-export type Segment =
+export type SentenceSegment =
   | string
   /** `label` is shown in place of the address. */
   | { readonly node: Address; readonly label?: string }
@@ -24,10 +24,10 @@ export type Segment =
   | { readonly change: string }
   | { readonly wrong: string }
 
-export type Sentence = readonly Segment[]
+export type Sentence = readonly SentenceSegment[]
 
 /** A handler's description of what it is doing. Every field is optional, and the notes of one step are combined. */
-export interface Note extends Explanation {
+export interface StepNote extends StepExplanation {
   /** Marks the step on the timeline. Protocols create milestones with `defineMilestones`. */
   milestone?: Milestone
   /**
@@ -37,7 +37,7 @@ export interface Note extends Explanation {
 }
 
 /** The part of a note that is needed only when the step is displayed. */
-export interface Explanation {
+export interface StepExplanation {
   /**
    * The pseudocode line that is running, as `procedure.line`. The listing highlights the last line that a step reports.
    */
@@ -56,7 +56,7 @@ export interface Explanation {
  * The effects available to a handler. It has no access to the clock or to randomness other than `choose`. A role
  * depends only on its own state and its input, so replaying the same inputs gives the same run.
  */
-export interface Context<M, T> {
+export interface HandlerContext<M, T> {
   /** The node that the handler runs on. */
   readonly self: Address
   /** Sends a message. The network decides whether and when it arrives. A message to the node itself has no delay. */
@@ -80,12 +80,12 @@ export interface Context<M, T> {
    * Describes the running code, for the listing and the narration. Undefined while the step is not being displayed.
    * Call it as `ctx.explain?.({...})`, so that the argument is evaluated only when needed.
    */
-  explain?(words: Explanation & { milestone?: never; routine?: never }): void
+  explain?(explanation: StepExplanation & { milestone?: never; routine?: never }): void
   /**
    * Like `explain`, for a note with a milestone or the `routine` flag. The recorder receives these notes during the
    * run, because the timeline needs them.
    */
-  announce?(note: Note): void
+  announce?(note: StepNote): void
 }
 
 /**
@@ -93,15 +93,15 @@ export interface Context<M, T> {
  * send messages and set timers. They must not keep a reference to `state` or `ctx` after they return.
  */
 export interface Role<S, M, T, C> {
-  onMessage(state: S, message: M, from: Address, ctx: Context<M, T>): void
-  onTimer(state: S, timer: T, ctx: Context<M, T>): void
-  onCommand(state: S, command: C, ctx: Context<M, T>): void
+  onMessage(state: S, message: M, from: Address, ctx: HandlerContext<M, T>): void
+  onTimer(state: S, timer: T, ctx: HandlerContext<M, T>): void
+  onCommand(state: S, command: C, ctx: HandlerContext<M, T>): void
   /** Runs when the node recovers from a crash. The node keeps its state, but its timers were canceled. */
-  onRecover?(state: S, ctx: Context<M, T>): void
+  onRecover?(state: S, ctx: HandlerContext<M, T>): void
 }
 
 /** The part of a protocol that the kernel needs to run it. */
-export interface Behaviour<S, M, T, C> {
+export interface Behavior<S, M, T, C> {
   /** Returns the role of a node. */
   role(address: Address): Role<S, M, T, C>
   /**
@@ -113,7 +113,7 @@ export interface Behaviour<S, M, T, C> {
    * message's size or path, or each leg of a request may have its own distribution. Not called for a message that a
    * node sends to itself.
    */
-  transit?(message: M, network: Transit, from: Address, to: Address): Microseconds
+  transit?(message: M, network: TransitDelays, from: Address, to: Address): Microseconds
   /**
    * Whether a message is periodic maintenance, such as a heartbeat. Like a background timer, such a message does not
    * prevent the run from settling. The result must always be the same for the same message.
@@ -125,8 +125,8 @@ export interface Behaviour<S, M, T, C> {
  * A template tag that builds a sentence from text, segments and other sentences:
  * say`${nodeSegment(50)} sends ${callSegment('notify(50)')}`.
  */
-export function say(strings: TemplateStringsArray, ...values: (Segment | Sentence | number)[]): Sentence {
-  const sentence: Segment[] = []
+export function say(strings: TemplateStringsArray, ...values: (SentenceSegment | Sentence | number)[]): Sentence {
+  const sentence: SentenceSegment[] = []
   strings.forEach((text, i) => {
     if (text !== '') sentence.push(text)
     const value = values[i]
@@ -138,18 +138,18 @@ export function say(strings: TemplateStringsArray, ...values: (Segment | Sentenc
   return sentence
 }
 
-function isSentence(value: Segment | Sentence): value is Sentence {
+function isSentence(value: SentenceSegment | Sentence): value is Sentence {
   return Array.isArray(value)
 }
 
-export const node = (address: Address): Segment => ({ node: address })
-export const call = (text: string): Segment => ({ call: text })
-export const key = (address: Address): Segment => ({ key: address })
-export const change = (text: string): Segment => ({ change: text })
-export const wrong = (text: string): Segment => ({ wrong: text })
+export const nodeSegment = (address: Address): SentenceSegment => ({ node: address })
+export const callSegment = (text: string): SentenceSegment => ({ call: text })
+export const keySegment = (address: Address): SentenceSegment => ({ key: address })
+export const changeSegment = (text: string): SentenceSegment => ({ change: text })
+export const errorSegment = (text: string): SentenceSegment => ({ wrong: text })
 
 /** Converts a sentence to plain text, for the command line, the ARIA live region and search. */
-export function plain(sentence: Sentence): string {
+export function sentenceToText(sentence: Sentence): string {
   return sentence
     .map((segment) => {
       if (typeof segment === 'string') return segment

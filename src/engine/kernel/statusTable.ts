@@ -6,7 +6,7 @@ const UP = STATUSES.indexOf('up')
 /**
  * The status of every node, by node index. It uses one byte per node, because every message delivery reads a status.
  */
-export class StatusTable {
+export class NodeStatusTable {
   #codes = new Uint8Array(64)
   #count = 0
 

@@ -1,7 +1,7 @@
-import type { Instruction, MessageId } from './instruction.ts'
-import type { Address, Explanation, Note } from './role.ts'
+import type { KernelInstruction, MessageId } from './instruction.ts'
+import type { Address, StepExplanation, StepNote } from './role.ts'
 import type { Microseconds } from './time.ts'
-import type { NodeStatus, Operation } from './world.ts'
+import type { NodeStatus, UserOperation } from './world.ts'
 
 /** The kind of event that a step executes. `lost` is the arrival of a message that cannot be delivered. */
 export type StepKind =
@@ -9,7 +9,7 @@ export type StepKind =
   | 'lost'
   | 'timer'
   | 'command'
-  | Exclude<Instruction<never>['do'], 'command' | 'fire' | 'steady'>
+  | Exclude<KernelInstruction<never>['do'], 'command' | 'fire' | 'steady'>
 
 /** The reason why a message is not delivered. */
 export type LossReason = 'network' | 'partition' | 'receiverDown' | 'dropped'
@@ -33,15 +33,15 @@ export interface StepEvent {
  * Hooks that the kernel calls during a run. The recorder is one such observer. Without an observer, handlers mutate
  * node states in place and nothing is recorded.
  */
-export interface Tap<S> {
+export interface KernelObserver<S> {
   stepBegins(event: StepEvent): void
   stepEnds(): void
   /** Runs a handler on a draft of `state` and returns the next state. */
   handle(node: number, state: S, handler: (draft: S) => void): S
   /** If this hook is absent, the arguments of `ctx.explain?.(…)` are not evaluated. */
-  explain?(words: Explanation): void
+  explain?(explanation: StepExplanation): void
   /** If this hook is absent, the arguments of `ctx.announce?.(…)` are not evaluated. */
-  announce?(note: Note): void
+  announce?(note: StepNote): void
   /** Called when a handler makes a random choice. */
   chose?(choice: number): void
   spawned(node: number, address: Address, state: S): void
@@ -65,11 +65,11 @@ export interface Tap<S> {
   /** `seq` is the same number as `StepEvent.timerSeq` when the timer fires. */
   timerSet(seq: number, node: Address, timer: unknown, dueAt: Microseconds): void
   timerCancelled(seq: number): void
-  operationChanged(operation: Operation): void
+  operationChanged(operation: UserOperation): void
 }
 
 /** Returns an observer that runs handlers in place and ignores all events. Override the hooks that you need. */
-export function silentTap<S>(): Tap<S> {
+export function noopObserver<S>(): KernelObserver<S> {
   const ignore = () => {}
   return {
     handle(_node, state, handler) {

@@ -6,7 +6,7 @@ import type { Microseconds } from './time.ts'
 export type NodeStatus = 'up' | 'crashed' | 'stopped'
 
 /** A request that a user made to the system, such as a lookup or a put. */
-export interface Operation {
+export interface UserOperation {
   readonly id: OperationId
   /** The node that received the request. */
   readonly node: Address
@@ -21,7 +21,7 @@ export interface Operation {
 }
 
 /** Finds an operation by its id. The ids may have gaps if the list covers only one part of a composed protocol. */
-export function operationIn(operations: readonly Operation[], id: OperationId): Operation | undefined {
+export function findOperationById(operations: readonly UserOperation[], id: OperationId): UserOperation | undefined {
   const inPlace = operations[id - 1]
   return inPlace?.id === id ? inPlace : operations.findLast((one) => one.id === id)
 }
@@ -37,7 +37,7 @@ export interface World<S> {
   state(address: Address): S | undefined
   /** Returns a node's status, or undefined if there is no such node. */
   status(address: Address): NodeStatus | undefined
-  readonly operations: readonly Operation[]
+  readonly operations: readonly UserOperation[]
   readonly networkPartition: NetworkPartition | undefined
   /**
    * Returns the messages in flight, in no particular order. If `node` is given, returns only the messages from or to

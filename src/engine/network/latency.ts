@@ -2,7 +2,7 @@ import type { RandomStream } from '../kernel/random.ts'
 import { fromMilliseconds, type Microseconds } from '../kernel/time.ts'
 
 /** A distribution of one-way delays. All time parameters are in milliseconds. */
-export type Latency =
+export type LatencyDistribution =
   | number
   | { readonly kind: 'uniform'; readonly min: number; readonly max: number }
   | { readonly kind: 'exponential'; readonly mean: number }
@@ -22,7 +22,7 @@ const MAX_DELAY_ms = 1e7
 /** Draws delays from one distribution. A constant delay draws no random number. */
 export type LatencySampler = (random: RandomStream) => Microseconds
 
-export function latencySampler(latency: Latency): LatencySampler {
+export function latencySampler(latency: LatencyDistribution): LatencySampler {
   if (typeof latency === 'number') {
     const constant = fromMilliseconds(latency)
     return () => constant
@@ -32,7 +32,7 @@ export function latencySampler(latency: Latency): LatencySampler {
 }
 
 /** Returns a function that draws raw delays in milliseconds, without rounding or an upper limit. */
-export function delaySampler(latency: Latency): (random: RandomStream) => number {
+export function delaySampler(latency: LatencyDistribution): (random: RandomStream) => number {
   if (typeof latency === 'number') return () => latency
   switch (latency.kind) {
     case 'uniform': {

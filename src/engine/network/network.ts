@@ -1,13 +1,13 @@
 import type { RandomStream, RandomStreams } from '../kernel/random.ts'
 import type { Address } from '../kernel/role.ts'
-import { type Latency, type LatencySampler, latencySampler } from './latency.ts'
-import { type NetworkPartition, separates } from './partition.ts'
-import type { Transit } from './transit.ts'
+import { type LatencyDistribution, type LatencySampler, latencySampler } from './latency.ts'
+import { type NetworkPartition, partitionSeparates } from './partition.ts'
+import type { TransitDelays } from './transit.ts'
 
 /** A scenario's network settings. */
 export interface NetworkConfig {
   /** One-way delay of every message. */
-  readonly latency_ms: Latency
+  readonly latency_ms: LatencyDistribution
   /** Probability that a message is lost, 0..1. */
   readonly loss: number
   /** Probability that a message arrives a second time, 0..1. */
@@ -17,14 +17,14 @@ export interface NetworkConfig {
 export const DEFAULT_NETWORK: NetworkConfig = { latency_ms: 10, loss: 0, duplication: 0 }
 
 /** Decides for each message whether it arrives, how often, and when. */
-export class Network {
+export class SimulatedNetwork {
   /** The source of delays for original messages. */
-  readonly transit: Transit
+  readonly transit: TransitDelays
   /**
    * The source of delays for duplicates. It uses the duplication stream, so duplicates do not change the delays of
    * other messages.
    */
-  readonly duplicateTransit: Transit
+  readonly duplicateTransit: TransitDelays
   #config: NetworkConfig
   readonly #sampler: LatencySampler
   readonly #random: RandomStreams
@@ -38,7 +38,7 @@ export class Network {
     this.duplicateTransit = this.#transitWith(random.duplication)
   }
 
-  #transitWith(stream: RandomStream): Transit {
+  #transitWith(stream: RandomStream): TransitDelays {
     return { delay: () => this.#sampler(stream), draw: (sampler) => sampler(stream) }
   }
 
@@ -82,6 +82,6 @@ export class Network {
 
   /** Whether the current partition prevents `a` and `b` from communicating. */
   separates(a: Address, b: Address): boolean {
-    return separates(this.#networkPartition, a, b)
+    return partitionSeparates(this.#networkPartition, a, b)
   }
 }

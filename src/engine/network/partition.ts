@@ -22,7 +22,7 @@ export function groupsByNode(partition: NetworkPartition): ReadonlyMap<Address, 
 }
 
 /** Whether the link between `a` and `b` is down. A node can always reach itself. */
-export function separates(partition: NetworkPartition | undefined, a: Address, b: Address): boolean {
+export function partitionSeparates(partition: NetworkPartition | undefined, a: Address, b: Address): boolean {
   if (partition === undefined || a === b) return false
   const groups = groupsByNode(partition)
   const groupsOfB = groups.get(b)
@@ -30,7 +30,7 @@ export function separates(partition: NetworkPartition | undefined, a: Address, b
 }
 
 /** Whether some node is in more than one group. */
-export function hasOverlap(partition: NetworkPartition): boolean {
+export function hasOverlappingGroups(partition: NetworkPartition): boolean {
   return [...groupsByNode(partition).values()].some((groups) => groups.length > 1)
 }
 
@@ -38,7 +38,7 @@ export function hasOverlap(partition: NetworkPartition): boolean {
 export function* brokenLinks(partition: NetworkPartition): Generator<readonly [Address, Address]> {
   const nodes = [...groupsByNode(partition).keys()]
   for (const [i, a] of nodes.entries()) {
-    for (const b of nodes.slice(i + 1)) if (separates(partition, a, b)) yield [a, b]
+    for (const b of nodes.slice(i + 1)) if (partitionSeparates(partition, a, b)) yield [a, b]
   }
 }
 

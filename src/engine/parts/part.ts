@@ -1,11 +1,11 @@
-import type { Address, Context } from '../kernel/role.ts'
-import type { Operation, World } from '../kernel/world.ts'
+import type { Address, HandlerContext } from '../kernel/role.ts'
+import type { UserOperation, World } from '../kernel/world.ts'
 
 /**
  * One of several protocols that run together in one kernel. Each part uses its own local addresses, which may be the
  * same as those of another part.
  */
-export interface Part {
+export interface ProtocolPart {
   readonly name: string
   /** Converts a local address to the kernel's address. */
   toGlobal(local: Address): Address
@@ -16,7 +16,7 @@ export interface Part {
 }
 
 /** Wraps every message in a composed protocol. */
-export interface Envelope {
+export interface PartEnvelope {
   /** The kind of the wrapped message. Event names are derived from it. */
   readonly kind: string
   /** The name of the receiver's part. */
@@ -27,37 +27,38 @@ export interface Envelope {
 }
 
 /** A handler context that can also send commands to other parts. */
-export interface PartContext<M, T> extends Context<M, T> {
-  handOver(part: Part, to: Address, command: { readonly do: string }): void
+export interface PartContext<M, T> extends HandlerContext<M, T> {
+  handOver(part: ProtocolPart, to: Address, command: { readonly do: string }): void
 }
 
-const locals = new WeakMap<Operation, Operation>()
+const localOperations = new WeakMap<UserOperation, UserOperation>()
 
 /** Returns the operation with its node's local address. The id is unchanged, so the ids within one part have gaps. */
-export function localOperation(part: Part, operation: Operation): Operation {
-  const local = locals.get(operation) ?? { ...operation, node: part.toLocal(operation.node) as Address }
-  locals.set(operation, local)
+export function toPartOperation(part: ProtocolPart, operation: UserOperation): UserOperation {
+  const local = localOperations.get(operation) ?? { ...operation, node: part.toLocal(operation.node) as Address }
+  localOperations.set(operation, local)
   return local
 }
 
 /** Returns a view of the world that contains only one part, for that part's properties and results. */
-export function worldOf<S>(part: Part, world: World<unknown>): World<S> {
-  const own = (addresses: readonly Address[]) => addresses.flatMap((address) => part.toLocal(address) ?? [])
-  let operations: readonly Operation[] | undefined
+export function worldOfPart<S>(part: ProtocolPart, world: World<unknown>): World<S> {
+  const toLocalAddresses = (addresses: readonly Address[]) =>
+    addresses.flatMap((address) => part.toLocal(address) ?? [])
+  let operations: readonly UserOperation[] | undefined
   return {
     now_us: world.now_us,
-    addresses: own(world.addresses),
-    networkPartition: world.networkPartition?.map(own),
+    addresses: toLocalAddresses(world.addresses),
+    networkPartition: world.networkPartition?.map(toLocalAddresses),
     state: (local) => world.state(part.toGlobal(local)) as S | undefined,
     status: (local) => world.status(part.toGlobal(local)),
     get operations() {
       operations ??= world.operations
         .filter(({ node }) => part.toLocal(node) !== undefined)
-        .map((one) => localOperation(part, one))
+        .map((one) => toPartOperation(part, one))
       return operations
     },
     messagesInFlight: (local) =>
-      (world.messagesInFlight(local === undefined ? undefined : part.toGlobal(local)) as Envelope[])
+      (world.messagesInFlight(local === undefined ? undefined : part.toGlobal(local)) as PartEnvelope[])
         .filter((envelope) => envelope.part === part.name && !envelope.isHandover)
         .map(({ body }) => body),
   }

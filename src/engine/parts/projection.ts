@@ -1,20 +1,20 @@
-import { type Address, type Note, plain, type Sentence } from '../kernel/role.ts'
+import { type Address, type Sentence, type StepNote, sentenceToText } from '../kernel/role.ts'
 import type { StepEvent } from '../kernel/tap.ts'
-import { type Names, narrate } from '../record/narrate.ts'
-import { type Explainer, RecordedStep } from '../record/recordedStep.ts'
+import { type NarrationLabels, narrateStep } from '../record/narrate.ts'
+import { RecordedStep, type StepExplainer } from '../record/recordedStep.ts'
 import { type OperationRecord, Recording } from '../record/recording.ts'
-import { isRoutine, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
-import { type Envelope, localOperation, type Part } from './part.ts'
+import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
+import { type PartEnvelope, type ProtocolPart, toPartOperation } from './part.ts'
 
 /** Selects the part of a composed run to display. */
-export interface Share {
-  readonly part: Part
+export interface PartSelection {
+  readonly part: ProtocolPart
   /** If the part contains several systems, returns whether a message or timer belongs to the selected system. */
   readonly has?: (input: unknown) => boolean
 }
 
 /** Within one part, a step of another part appears only as time passing. */
-const ELSEWHERE: StepEvent = {
+const OTHER_PART_EVENT: StepEvent = {
   kind: 'advance',
   node: null,
   from: null,
@@ -23,19 +23,20 @@ const ELSEWHERE: StepEvent = {
   timerSeq: null,
 }
 
-export const isElsewhere = (event: StepEvent): boolean => event instanceof RecordedStep && event.event === ELSEWHERE
+export const isOtherPartEvent = (event: StepEvent): boolean =>
+  event instanceof RecordedStep && event.event === OTHER_PART_EVENT
 
 /**
  * Projects the recording of a composed run onto one part. The result uses the part's local addresses, messages and
  * pseudocode lines, and shows each handover as a command. Steps, messages and operations keep their numbers, so a
  * cursor refers to the same moment in both recordings. The verdicts are also unchanged.
  */
-export class Projection implements Explainer<unknown> {
+export class PartProjection implements StepExplainer<unknown> {
   readonly #whole: Recording<unknown>
   readonly #own: Recording<unknown>
-  readonly #part: Part
-  readonly #has: Share['has']
-  readonly #names: Names
+  readonly #part: ProtocolPart
+  readonly #has: PartSelection['has']
+  readonly #names: NarrationLabels
   readonly #nodes: readonly Address[]
   readonly #read = { messages: 0, timers: 0, operations: 0 }
   /** The records that had not ended when they were copied, and so may need an update. */
@@ -45,7 +46,7 @@ export class Projection implements Explainer<unknown> {
     operations: [],
   }
 
-  constructor(whole: Recording<unknown>, { part, has }: Share, names: Names) {
+  constructor(whole: Recording<unknown>, { part, has }: PartSelection, names: NarrationLabels) {
     this.#whole = whole
     this.#part = part
     this.#has = has
@@ -72,10 +73,10 @@ export class Projection implements Explainer<unknown> {
     return own
   }
 
-  notesOf(step: RecordedStep<unknown>): readonly Note[] {
+  notesOf(step: RecordedStep<unknown>): readonly StepNote[] {
     const original = this.#whole.step(step.index) as Step<unknown>
-    if (!isElsewhere(step) || !step.isRoutine) return original.notes.map((note) => innerNote(this.#part, note))
-    const [first] = plain(narrate(original, this.#names)).split(/\.(?: |$)/)
+    if (!isOtherPartEvent(step) || !step.isRoutine) return original.notes.map((note) => toLocalNote(this.#part, note))
+    const [first] = sentenceToText(narrateStep(original, this.#names)).split(/\.(?: |$)/)
     return [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }]
   }
 
@@ -90,7 +91,7 @@ export class Projection implements Explainer<unknown> {
       Object.assign(record, { dueAt_us, endStep, lost }, earlierPlans && { earlierPlans })
     }
     for (const record of this.#whole.messages.slice(this.#read.messages)) {
-      const { part, body, isHandover } = record.message as Envelope
+      const { part, body, isHandover } = record.message as PartEnvelope
       if (part !== this.#part.name || isHandover || this.#has?.(body) === false) continue
       const own = { ...record, from: this.#toLocal(record.from), to: this.#toLocal(record.to), message: body }
       this.#own.addMessage(own)
@@ -118,9 +119,9 @@ export class Projection implements Explainer<unknown> {
     const begun = all.slice(this.#read.operations).filter(({ operation }) => this.#nodes.includes(operation.node))
     const open = [...this.#open.operations, ...begun]
     for (const { operation, invokedStep } of begun)
-      this.#own.setOperation(localOperation(this.#part, operation), invokedStep)
+      this.#own.setOperation(toPartOperation(this.#part, operation), invokedStep)
     for (const { operation, returnedStep } of open)
-      this.#own.setOperation(localOperation(this.#part, operation), returnedStep)
+      this.#own.setOperation(toPartOperation(this.#part, operation), returnedStep)
     this.#read.operations = all.length
     this.#open.operations = open.filter(({ returnedStep }) => returnedStep === Infinity)
   }
@@ -128,7 +129,7 @@ export class Projection implements Explainer<unknown> {
   #readStep(step: Step<unknown>): void {
     const sent = step.sent.filter((id) => this.#own.message(id) !== undefined)
     const event = this.#eventOf(step, sent.length > 0)
-    const isHere = event !== ELSEWHERE
+    const isHere = event !== OTHER_PART_EVENT
     const own = new RecordedStep(
       event,
       step.index,
@@ -141,9 +142,9 @@ export class Projection implements Explainer<unknown> {
       group.flatMap((node) => this.#part.toLocal(node) ?? []),
     )
     // The nodes of a machine crash one after another, and the step of the last crash narrates all of them.
-    const isTold = isHere || (step.kind === 'crash' && step.milestone !== undefined)
-    own.isRoutine = !isTold || isRoutine(step)
-    if (isTold) own.milestone = step.milestone
+    const isNarrated = isHere || (step.kind === 'crash' && step.milestone !== undefined)
+    own.isRoutine = !isNarrated || isRoutineStep(step)
+    if (isNarrated) own.milestone = step.milestone
     if (isHere) {
       const { before, after, statusBefore, statusAfter, lost } = step
       Object.assign(own, {
@@ -162,15 +163,15 @@ export class Projection implements Explainer<unknown> {
   }
 
   #eventOf({ kind, node, from, input, messageId, timerSeq }: StepEvent, sends: boolean): StepEvent {
-    if (node !== null && !this.#nodes.includes(node)) return ELSEWHERE
+    if (node !== null && !this.#nodes.includes(node)) return OTHER_PART_EVENT
     const event = { kind, node: node === null ? null : this.#toLocal(node), from, input, messageId, timerSeq }
     const record = messageId === null ? undefined : this.#own.message(messageId)
     if (record !== undefined) return { ...event, from: record.from, input: record.message }
-    const isMeant = sends || this.#has === undefined
+    const isSelected = sends || this.#has === undefined
     if (messageId === null)
-      return isMeant || (kind !== 'timer' && kind !== 'command') || this.#has?.(input) ? event : ELSEWHERE
-    if (kind !== 'message' || !isMeant) return ELSEWHERE
-    const { kind: verb, body } = input as Envelope
+      return isSelected || (kind !== 'timer' && kind !== 'command') || this.#has?.(input) ? event : OTHER_PART_EVENT
+    if (kind !== 'message' || !isSelected) return OTHER_PART_EVENT
+    const { kind: verb, body } = input as PartEnvelope
     return {
       ...event,
       kind: 'command',
@@ -181,7 +182,7 @@ export class Projection implements Explainer<unknown> {
   }
 }
 
-function innerNote(part: Part, note: Note): Note {
+function toLocalNote(part: ProtocolPart, note: StepNote): StepNote {
   const { line, says, sends } = note
   const renamed = (sentence: Sentence) =>
     sentence.map((one) =>

@@ -1,11 +1,11 @@
 /** Two versions of a value, or of the part of it that differs. */
-export interface Difference {
+export interface ValueDifference {
   readonly before: unknown
   readonly after: unknown
 }
 
 /** A value with more nested entries than this is too large to compare by reading both versions. */
-const LARGE = 500
+const MAX_SMALL_VALUE_LEAVES = 500
 
 /** Whether two values serialize to the same JSON. Shared objects are not traversed. */
 export function isSameData(a: unknown, b: unknown): boolean {
@@ -21,20 +21,20 @@ export function isSameData(a: unknown, b: unknown): boolean {
  * entries are reduced recursively. Returns undefined if both versions are small or have different types, because the
  * full versions then show the change best.
  */
-export function differingEntries(before: unknown, after: unknown): Difference | undefined {
+export function differingEntries(before: unknown, after: unknown): ValueDifference | undefined {
   if (!isCompound(before) || !isCompound(after) || Array.isArray(before) !== Array.isArray(after)) return undefined
   if (!isLarge(before) && !isLarge(after)) return undefined
   const found = { before: {} as Record<string, unknown>, after: {} as Record<string, unknown> }
-  const [old, now] = Array.isArray(before) ? movedApart(before, after as unknown as unknown[]) : [before, after]
+  const [old, current] = Array.isArray(before) ? trimCommonEnds(before, after as unknown as unknown[]) : [before, after]
   for (const name in old) {
-    if (!(name in now)) found.before[name] = old[name]
-    else if (!isSameData(old[name], now[name])) {
-      const inner = differingEntries(old[name], now[name])
+    if (!(name in current)) found.before[name] = old[name]
+    else if (!isSameData(old[name], current[name])) {
+      const inner = differingEntries(old[name], current[name])
       found.before[name] = inner === undefined ? old[name] : inner.before
-      found.after[name] = inner === undefined ? now[name] : inner.after
+      found.after[name] = inner === undefined ? current[name] : inner.after
     }
   }
-  for (const name in now) if (!(name in old)) found.after[name] = now[name]
+  for (const name in current) if (!(name in old)) found.after[name] = current[name]
   return found
 }
 
@@ -43,26 +43,26 @@ type Compound = Readonly<Record<string, unknown>>
 const isCompound = (value: unknown): value is Compound => typeof value === 'object' && value !== null
 
 function isLarge(value: unknown): boolean {
-  let left = LARGE
+  let remaining = MAX_SMALL_VALUE_LEAVES
   const count = (part: unknown): void => {
     if (!isCompound(part)) {
-      left--
+      remaining--
       return
     }
     for (const name in part) {
-      if (left < 0) return
+      if (remaining < 0) return
       count(part[name])
     }
   }
   count(value)
-  return left < 0
+  return remaining < 0
 }
 
 /**
  * Returns two lists as records keyed by index, without their common prefix. If the lengths differ, the common suffix is
  * removed too, because it has only shifted.
  */
-function movedApart(before: readonly unknown[], after: readonly unknown[]): [Compound, Compound] {
+function trimCommonEnds(before: readonly unknown[], after: readonly unknown[]): [Compound, Compound] {
   let start = 0
   const shorter = Math.min(before.length, after.length)
   while (start < shorter && isSameData(before[start], after[start])) start++
@@ -70,7 +70,7 @@ function movedApart(before: readonly unknown[], after: readonly unknown[]): [Com
   if (before.length !== after.length) {
     while (moved < shorter - start && isSameData(before.at(-1 - moved), after.at(-1 - moved))) moved++
   }
-  const places = (list: readonly unknown[]): Compound =>
+  const byIndex = (list: readonly unknown[]): Compound =>
     Object.fromEntries(list.slice(start, list.length - moved).map((entry, i) => [start + i, entry]))
-  return [places(before), places(after)]
+  return [byIndex(before), byIndex(after)]
 }

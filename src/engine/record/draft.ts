@@ -21,7 +21,9 @@ class Draft {
   constructor(base: Container) {
     this.base = base
     // A proxy behaves as an array only if its target is an array.
-    this.proxy = (Array.isArray(base) ? new Proxy([this], ofLists) : new Proxy(this, ofRecords)) as unknown as Container
+    this.proxy = (Array.isArray(base)
+      ? new Proxy([this], arrayProxyHandler)
+      : new Proxy(this, objectProxyHandler)) as unknown as Container
   }
 
   get current(): Container {
@@ -31,19 +33,19 @@ class Draft {
   read(key: PropertyKey): unknown {
     const value = this.current[key]
     // A value that this handler wrote is not shared, so it needs no draft.
-    if (!isShared(value) || this.#written?.has(key)) return value
+    if (!needsDraft(value) || this.#written?.has(key)) return value
     const known = this.#children?.get(key)
     if (known !== undefined) return known.proxy
-    const part = new Draft(value)
+    const child = new Draft(value)
     this.#children ??= new Map()
-    this.#children.set(key, part)
-    return part.proxy
+    this.#children.set(key, child)
+    return child.proxy
   }
 
   write(key: PropertyKey, value: unknown): void {
     const { current } = this
-    const part = this.#children?.get(key)
-    const old = part !== undefined && current[key] === part.base ? part.proxy : current[key]
+    const child = this.#children?.get(key)
+    const old = child !== undefined && current[key] === child.base ? child.proxy : current[key]
     if (value !== old || (value === undefined && !(key in current))) this.#change(key)[key] = value
   }
 
@@ -55,15 +57,15 @@ class Draft {
   finish(): Container {
     if (this.#isFinished) return this.current
     this.#isFinished = true
-    for (const [key, part] of this.#children ?? []) {
-      const after = part.finish()
+    for (const [key, child] of this.#children ?? []) {
+      const after = child.finish()
       // Skip a child that is no longer at this key. It was either removed or moved to another key, which the next loop
       // handles.
-      if (after !== part.base && this.current[key] === part.base) this.#copied()[key] = after
+      if (after !== child.base && this.current[key] === child.base) this.#copied()[key] = after
     }
     for (const key of this.#written ?? []) {
       const value = this.current[key]
-      if (isShared(value)) this.#copied()[key] = withoutDrafts(value)
+      if (needsDraft(value)) this.#copied()[key] = withoutDrafts(value)
     }
     return this.current
   }
@@ -82,7 +84,7 @@ class Draft {
 }
 
 /** Whether a value is a mutable object that may be shared. Frozen objects need no draft. */
-function isShared(value: unknown): value is Container {
+function needsDraft(value: unknown): value is Container {
   return typeof value === 'object' && value !== null && !Object.isFrozen(value)
 }
 
@@ -111,8 +113,8 @@ function handlerFor<T extends object>(draftOf: (target: T) => Draft): ProxyHandl
   }
 }
 
-const ofRecords = handlerFor((draft: Draft) => draft)
-const ofLists = handlerFor(([draft]: Draft[]) => draft as Draft)
+const objectProxyHandler = handlerFor((draft: Draft) => draft)
+const arrayProxyHandler = handlerFor(([draft]: Draft[]) => draft as Draft)
 
 /** Returns the draft behind a proxy, or undefined if the value is not a draft proxy. */
 function draftOf(value: object): Draft | undefined {
@@ -130,7 +132,7 @@ function withoutDrafts(value: Container): Container {
   if (draft !== undefined) return draft.finish()
   const clean = (key: PropertyKey) => {
     const inner = value[key]
-    if (!isShared(inner)) return
+    if (!needsDraft(inner)) return
     const after = withoutDrafts(inner)
     if (after !== inner) value[key] = after
   }
@@ -146,7 +148,7 @@ function withoutDrafts(value: Container): Container {
  * The top level is copied, which is cheaper than a proxy for a few fields. Nested arrays and objects become
  * copy-on-write drafts. Frozen values are passed to the handler directly.
  */
-export function nextState<S>(state: S, handler: (draft: S) => void): S {
+export function produceNextState<S>(state: S, handler: (draft: S) => void): S {
   const before = state as Container
   const after: Container = { ...before }
   let fields = 0
@@ -154,7 +156,7 @@ export function nextState<S>(state: S, handler: (draft: S) => void): S {
   for (const field in after) {
     fields++
     const value = after[field]
-    if (!isShared(value)) continue
+    if (!needsDraft(value)) continue
     hasDrafts = true
     after[field] = new Draft(value).proxy
   }
@@ -163,7 +165,7 @@ export function nextState<S>(state: S, handler: (draft: S) => void): S {
   for (const field in after) {
     fields--
     const value = after[field]
-    const now = hasDrafts && isShared(value) ? withoutDrafts(value) : value
+    const now = hasDrafts && needsDraft(value) ? withoutDrafts(value) : value
     if (now !== value) after[field] = now
     if (now !== before[field] || (now === undefined && !(field in before))) isChanged = true
   }

@@ -1,53 +1,53 @@
-import type { Address, Behaviour, Context, Note, Sentence } from '../kernel/role.ts'
-import { nextState } from './draft.ts'
-import type { Explainer, RecordedStep } from './recordedStep.ts'
+import type { Address, Behavior, HandlerContext, Sentence, StepNote } from '../kernel/role.ts'
+import { produceNextState } from './draft.ts'
+import type { RecordedStep, StepExplainer } from './recordedStep.ts'
 
-const NO_NOTES: readonly Note[] = []
+const NO_NOTES: readonly StepNote[] = []
 
 /**
  * Recomputes a step's notes by rerunning its handler on the recorded state. A role depends only on its state, its input
  * and the values that the kernel returned (random choices and operation ids), so it produces the same notes again. The
  * rerun has no side effects.
  */
-export class Repetition<S, M, T, C> implements Explainer<S> {
-  readonly #behavior: Behaviour<S, M, T, C>
+export class RerunExplainer<S, M, T, C> implements StepExplainer<S> {
+  readonly #behavior: Behavior<S, M, T, C>
   /** Caches the most recently requested step, because views request its notes repeatedly. */
-  #last: { readonly step: RecordedStep<S>; readonly notes: readonly Note[] } | undefined
+  #last: { readonly step: RecordedStep<S>; readonly notes: readonly StepNote[] } | undefined
 
-  constructor(behaviour: Behaviour<S, M, T, C>) {
-    this.#behavior = behaviour
+  constructor(behavior: Behavior<S, M, T, C>) {
+    this.#behavior = behavior
   }
 
-  notesOf(step: RecordedStep<S>): readonly Note[] {
+  notesOf(step: RecordedStep<S>): readonly StepNote[] {
     if (step.before === undefined) return NO_NOTES
     if (this.#last?.step !== step) this.#last = { step, notes: this.#repeat(step, step.before) }
     return this.#last.notes
   }
 
-  #repeat(step: RecordedStep<S>, before: S): readonly Note[] {
+  #repeat(step: RecordedStep<S>, before: S): readonly StepNote[] {
     let notes = NO_NOTES
-    nextState(before, (draft) => {
-      notes = handleAgain(this.#behavior, step, draft)
+    produceNextState(before, (draft) => {
+      notes = rerunHandler(this.#behavior, step, draft)
     })
-    return step.remark === undefined ? notes : withRemark(notes, step.remark)
+    return step.remark === undefined ? notes : appendRemark(notes, step.remark)
   }
 }
 
 /** The inputs of a handler, other than its state. */
-export type Handled = Pick<RecordedStep<unknown>, 'kind' | 'node' | 'from' | 'input'> & {
+export type HandlerInvocation = Pick<RecordedStep<unknown>, 'kind' | 'node' | 'from' | 'input'> & {
   readonly answers?: readonly number[] | undefined
 }
 
 /** Runs a handler, which may mutate `state`, and returns its notes. Sent messages go only to the `send` callback. */
-export function handleAgain<S, M, T, C>(
-  behaviour: Behaviour<S, M, T, C>,
-  { kind, node, from, input, answers }: Handled,
+export function rerunHandler<S, M, T, C>(
+  behavior: Behavior<S, M, T, C>,
+  { kind, node, from, input, answers }: HandlerInvocation,
   state: S,
   send?: (to: Address, message: M) => void,
-): readonly Note[] {
-  const notes: Note[] = []
-  const role = behaviour.role(node as Address)
-  const ctx = { ...listening<M, T>(node as Address, notes, answers ?? []), ...(send && { send }) }
+): readonly StepNote[] {
+  const notes: StepNote[] = []
+  const role = behavior.role(node as Address)
+  const ctx = { ...noteCollectingContext<M, T>(node as Address, notes, answers ?? []), ...(send && { send }) }
   if (kind === 'timer') role.onTimer(state, input as T, ctx)
   else if (kind === 'command') role.onCommand(state, input as C, ctx)
   else if (kind === 'recover') role.onRecover?.(state, ctx)
@@ -56,11 +56,15 @@ export function handleAgain<S, M, T, C>(
 }
 
 /** Returns a context that collects notes and has no other effects. */
-function listening<M, T>(self: Address, notes: Note[], answers: readonly number[]): Context<M, T> {
+function noteCollectingContext<M, T>(
+  self: Address,
+  notes: StepNote[],
+  answers: readonly number[],
+): HandlerContext<M, T> {
   const ignore = () => {}
   const given = answers.values()
   const answer = () => given.next().value ?? 0
-  const listen = (note: Note) => void notes.push(note)
+  const listen = (note: StepNote) => void notes.push(note)
   return {
     self,
     send: ignore,
@@ -76,7 +80,7 @@ function listening<M, T>(self: Address, notes: Note[], answers: readonly number[
 }
 
 /** Appends a remark (see `Protocol.remark`) to the last note that has a `says` clause. */
-export function withRemark(notes: readonly Note[], remark: Sentence): Note[] {
+export function appendRemark(notes: readonly StepNote[], remark: Sentence): StepNote[] {
   const last = notes.findLastIndex(({ says }) => says !== undefined)
   return notes.map((note, i) => (i === last ? { ...note, says: [...(note.says ?? []), ...remark] } : note))
 }

@@ -1,19 +1,19 @@
-import type { Verdict } from '../explore/property.ts'
+import type { PropertyVerdict } from '../explore/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
-import type { NodeStatus, Operation, World } from '../kernel/world.ts'
+import type { NodeStatus, UserOperation, World } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { MessageRecord, Step, TimerRecord } from './step.ts'
 
 /** The lookups that a frame needs from a recording. */
-export interface Recorded<S> {
+export interface FrameSource<S> {
   /** The state fields that views omit when they show a step's changes. */
   readonly bookkeeping: readonly string[]
   readonly config?: unknown
-  readonly initialVerdicts: readonly Verdict[]
+  readonly initialVerdicts: readonly PropertyVerdict[]
   /** Checks a world from scratch. Present if the recorded verdicts do not list the offending nodes. */
-  check?(world: World<S>): readonly Verdict[]
+  check?(world: World<S>): readonly PropertyVerdict[]
   readonly timers: readonly TimerRecord[]
   /** All messages, in sending order. */
   readonly messages: readonly MessageRecord[]
@@ -23,7 +23,7 @@ export interface Recorded<S> {
   addressesAt(cursor: number): readonly Address[]
   stateAt(address: Address, cursor: number): S | undefined
   statusAt(address: Address, cursor: number): NodeStatus | undefined
-  operationsAt(cursor: number): readonly Operation[]
+  operationsAt(cursor: number): readonly UserOperation[]
   /** Returns the step in which an operation returned, or `Infinity` while it is pending. */
   returnedStep(id: OperationId): number
   inFlightAt(cursor: number): readonly MessageRecord[]
@@ -31,19 +31,19 @@ export interface Recorded<S> {
 
 /** The world after `cursor` steps of a recording. Nothing is copied: each node's state is looked up on demand. */
 export class Frame<S> implements World<S> {
-  readonly recording: Recorded<S>
+  readonly recording: FrameSource<S>
   readonly cursor: number
   /** Whether views may show what the next step does. False while the user is predicting that step. */
   readonly revealsFuture: boolean
   #addresses: readonly Address[] | undefined
-  #operations: readonly Operation[] | undefined
+  #operations: readonly UserOperation[] | undefined
   #inFlight: readonly MessageRecord[] | undefined
-  #verdicts: readonly Verdict[] | undefined
+  #verdicts: readonly PropertyVerdict[] | undefined
 
-  constructor(recording: Recorded<S>, cursor: number, foretells = true) {
+  constructor(recording: FrameSource<S>, cursor: number, revealsFuture = true) {
     this.recording = recording
     this.cursor = cursor
-    this.revealsFuture = foretells
+    this.revealsFuture = revealsFuture
   }
 
   /** The step that led to this frame. Undefined at the start. */
@@ -78,7 +78,7 @@ export class Frame<S> implements World<S> {
     return this.recording.statusAt(address, this.cursor)
   }
 
-  get operations(): readonly Operation[] {
+  get operations(): readonly UserOperation[] {
     this.#operations ??= this.recording.operationsAt(this.cursor)
     return this.#operations
   }
@@ -88,22 +88,23 @@ export class Frame<S> implements World<S> {
   }
 
   /** The verdicts in this frame, including the offending nodes. */
-  get verdicts(): readonly Verdict[] {
+  get verdicts(): readonly PropertyVerdict[] {
     this.#verdicts ??= this.#withOffenders(this.last?.verdicts ?? this.recording.initialVerdicts)
     return this.#verdicts
   }
 
-  #withOffenders(verdicts: readonly Verdict[]): readonly Verdict[] {
+  #withOffenders(verdicts: readonly PropertyVerdict[]): readonly PropertyVerdict[] {
     const { check } = this.recording
-    const isOpen = ({ holds, outside, where }: Verdict) => !holds && outside === undefined && where === undefined
-    if (check === undefined || !verdicts.some(isOpen)) return verdicts
+    const lacksOffenders = ({ holds, outside, where }: PropertyVerdict) =>
+      !holds && outside === undefined && where === undefined
+    if (check === undefined || !verdicts.some(lacksOffenders)) return verdicts
     const found = check(this)
-    return verdicts.map((verdict, i) => (isOpen(verdict) ? { ...verdict, where: found[i]?.where } : verdict))
+    return verdicts.map((verdict, i) => (lacksOffenders(verdict) ? { ...verdict, where: found[i]?.where } : verdict))
   }
 
   messagesInFlight(node?: Address): readonly unknown[] {
-    const isMeant = ({ from, to }: MessageRecord) => node === undefined || from === node || to === node
-    return this.inFlight.filter(isMeant).map((record) => record.message)
+    const involvesNode = ({ from, to }: MessageRecord) => node === undefined || from === node || to === node
+    return this.inFlight.filter(involvesNode).map((record) => record.message)
   }
 
   /** The messages in flight, in sending order. */

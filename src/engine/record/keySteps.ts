@@ -1,5 +1,5 @@
 import { eventNames } from '../run/eventNames.ts'
-import type { Beat } from '../scenario/scenario.ts'
+import type { ScenarioKeyStep } from '../scenario/scenario.ts'
 import { numberMilestones } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
 
@@ -11,7 +11,7 @@ import type { Recording } from './recording.ts'
  */
 export function resolveKeySteps(
   recording: Recording<unknown>,
-  keySteps: readonly Beat[],
+  keySteps: readonly ScenarioKeyStep[],
   byEvent: boolean,
 ): (number | undefined)[] {
   const steps = new Map<string, number>()
@@ -30,7 +30,10 @@ export function resolveKeySteps(
 }
 
 /** Returns one warning for each key step that a complete recording does not reach. */
-export function unresolvedKeyStepWarnings(recording: Recording<unknown>, keySteps: readonly Beat[]): string[] {
+export function unresolvedKeyStepWarnings(
+  recording: Recording<unknown>,
+  keySteps: readonly ScenarioKeyStep[],
+): string[] {
   const steps = resolveKeySteps(recording, keySteps, true)
   return keySteps.flatMap(({ at }, i) =>
     steps[i] === undefined

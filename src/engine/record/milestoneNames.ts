@@ -1,4 +1,4 @@
-import { namer } from '../run/eventNames.ts'
+import { createNameNumberer } from '../run/eventNames.ts'
 import type { RecordedMilestone } from './recording.ts'
 
 /** The milestones of a recording that have been numbered so far, and how often each name has occurred. */
@@ -16,7 +16,7 @@ const numbered = new WeakMap<readonly RecordedMilestone[], Numbered>()
 export function numberMilestones(all: readonly RecordedMilestone[]): readonly RecordedMilestone[] {
   const known = numbered.get(all) ?? {
     milestones: [],
-    numberId: namer(),
+    numberId: createNameNumberer(),
     numberLabel: labelNumberer(),
     numberReleasedLabel: labelNumberer(),
   }

@@ -1,11 +1,19 @@
-import { type Address, call, type Note, node, plain, type Sentence, say } from '../kernel/role.ts'
+import {
+  type Address,
+  callSegment,
+  nodeSegment,
+  type Sentence,
+  type StepNote,
+  say,
+  sentenceToText,
+} from '../kernel/role.ts'
 import type { LossReason, StepEvent } from '../kernel/tap.ts'
-import { brokenLinks, hasOverlap, type NetworkPartition } from '../network/partition.ts'
-import type { Procedure } from '../run/protocol.ts'
+import { brokenLinks, hasOverlappingGroups, type NetworkPartition } from '../network/partition.ts'
+import type { ListingProcedure } from '../run/protocol.ts'
 import type { MessageRecord, Step } from './step.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
-export interface Names {
+export interface NarrationLabels {
   label(message: unknown): string
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */
   describeEvent?(event: StepEvent): string | undefined
@@ -16,7 +24,7 @@ export interface Names {
   explainLoss?(message: unknown, from: Address): Sentence | undefined
 }
 
-const LOST: Readonly<Record<LossReason, string>> = {
+const LOSS_DESCRIPTIONS: Readonly<Record<LossReason, string>> = {
   network: 'lost in the network',
   partition: 'blocked by the network partition',
   receiverDown: 'the receiver is down',
@@ -24,47 +32,47 @@ const LOST: Readonly<Record<LossReason, string>> = {
 }
 
 /** Returns the full narration of a step: the node's decision, followed by the messages that it sends. */
-export function narrate<S>(step: Step<S>, names: Names): Sentence {
-  const says = saysOf(step, names)
+export function narrateStep<S>(step: Step<S>, labels: NarrationLabels): Sentence {
+  const says = saysOf(step, labels)
   const sends = sendsOf(step)
-  if (sends === undefined) return says === undefined ? whatHappened(step, names) : [...says, '.']
+  if (sends === undefined) return says === undefined ? defaultNarration(step, labels) : [...says, '.']
   if (says === undefined) return [...subject(step.node as Address), ' ', ...sends, '.']
   return [...says, '. It ', ...sends, '.']
 }
 
 /** Returns the narration of a step's decision, without the messages that it sends and without a final period. */
-export function narrateArrival<S>(step: Step<S>, names: Names): Sentence | undefined {
-  return saysOf(step, names)
+export function narrateArrival<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined {
+  return saysOf(step, labels)
 }
 
 /** Returns the narration as plain text, for the command line and the ARIA live region. */
-export function narratePlainly<S>(step: Step<S>, names: Names): string {
-  return plain(narrate(step, names))
+export function narrateStepAsText<S>(step: Step<S>, labels: NarrationLabels): string {
+  return sentenceToText(narrateStep(step, labels))
 }
 
-function saysOf<S>(step: Step<S>, names: Names): Sentence | undefined {
-  const said = joined(step.notes, 'says', '. ')
+function saysOf<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined {
+  const said = joinClauses(step.notes, 'says', '. ')
   if (said !== undefined) return said
   return step.kind === 'message' || step.kind === 'command' || step.kind === 'timer'
     ? undefined
-    : withoutStop(whatHappened(step, names))
+    : withoutPeriod(defaultNarration(step, labels))
 }
 
 function sendsOf<S>(step: Step<S>): Sentence | undefined {
-  return joined(step.notes, 'sends', ' and ')
+  return joinClauses(step.notes, 'sends', ' and ')
 }
 
 /** Returns a generic sentence, including its period, for a step that no role explains. */
-function whatHappened<S>(step: Step<S>, names: Names): Sentence {
+function defaultNarration<S>(step: Step<S>, labels: NarrationLabels): Sentence {
   const at = step.node as Address
-  const message = () => describeMessage(names.label(step.input), step.from as Address)
+  const message = () => describeMessage(labels.label(step.input), step.from as Address)
   switch (step.kind) {
     case 'message':
-      return say`${subject(at)} receives the message ${quoted(names.label(step.input))}.`
+      return say`${subject(at)} receives the message ${quoted(labels.label(step.input))}.`
     case 'lost':
-      return whatLossMeans(step, names)
+      return narrateLoss(step, labels)
     case 'timer':
-      return say`A timer fires at ${named(at)}.`
+      return say`A timer fires at ${nodeWithNoun(at)}.`
     case 'command':
       return say`${subject(at)} starts an action of the scenario.`
     case 'crash':
@@ -88,22 +96,22 @@ function whatHappened<S>(step: Step<S>, names: Names): Sentence {
   }
 }
 
-function whatLossMeans<S>(step: Step<S>, names: Names): Sentence {
+function narrateLoss<S>(step: Step<S>, labels: NarrationLabels): Sentence {
   const from = step.from as Address
-  const lost = say`${describeMessage(names.label(step.input), from)} is lost, because ${whyNot(step)}.`
-  const means = names.explainLoss?.(step.input, from)
-  return means === undefined ? lost : [...lost, ' ', ...means, '.']
+  const lost = say`${describeMessage(labels.label(step.input), from)} is lost, because ${describeLossReason(step)}.`
+  const consequence = labels.explainLoss?.(step.input, from)
+  return consequence === undefined ? lost : [...lost, ' ', ...consequence, '.']
 }
 
 /** Removes the final period, so that another clause can follow. */
-function withoutStop(sentence: Sentence): Sentence {
+function withoutPeriod(sentence: Sentence): Sentence {
   const last = sentence[sentence.length - 1]
   return typeof last === 'string' ? [...sentence.slice(0, -1), last.replace(/\.$/, '')] : sentence
 }
 
 /** Explains why a message cannot be delivered when it arrives. */
-function whyNot<S>(step: Step<S>): Sentence {
-  const at = named(step.node as Address)
+function describeLossReason<S>(step: Step<S>): Sentence {
+  const at = nodeWithNoun(step.node as Address)
   return step.lost === 'partition' ? say`a network partition separates it from ${at}` : say`${at} is down`
 }
 
@@ -113,24 +121,25 @@ const IDENTIFIER = /^(\w|\w*\d\w*)$/
 const ROLE_NAME = /^(client|reader|writer|master|namenode|jobtracker)$/
 
 /** Returns a node with its noun or article: "node S1", "the writer". A proper name such as Hadoop needs neither. */
-export function named(address: Address, isSentenceStart = false): Sentence {
+export function nodeWithNoun(address: Address, isSentenceStart = false): Sentence {
   if (typeof address === 'number' || IDENTIFIER.test(address))
-    return [isSentenceStart ? 'Node ' : 'node ', node(address)]
-  if (ROLE_NAME.test(address)) return [isSentenceStart ? 'The ' : 'the ', node(address)]
-  return [node(address)]
+    return [isSentenceStart ? 'Node ' : 'node ', nodeSegment(address)]
+  if (ROLE_NAME.test(address)) return [isSentenceStart ? 'The ' : 'the ', nodeSegment(address)]
+  return [nodeSegment(address)]
 }
 
-const subject = (address: Address): Sentence => named(address, true)
+const subject = (address: Address): Sentence => nodeWithNoun(address, true)
 
 /** A label such as 1 or ok is quoted, so that it does not read as part of the sentence. A call needs no quotes. */
-const quoted = (label: string): Sentence => (/[("“]/.test(label) ? [call(label)] : ['“', call(label), '”'])
+const quoted = (label: string): Sentence =>
+  /[("“]/.test(label) ? [callSegment(label)] : ['“', callSegment(label), '”']
 
 /** A message as the subject of a sentence: The message “1” from the writer. */
 export const describeMessage = (label: string, from: Address): Sentence =>
-  say`The message ${quoted(label)} from ${named(from)}`
+  say`The message ${quoted(label)} from ${nodeWithNoun(from)}`
 
 /** Joins the `says` or `sends` clauses of the notes. Returns undefined if there are none. */
-function joined(notes: readonly Note[], kind: 'says' | 'sends', between: string): Sentence | undefined {
+function joinClauses(notes: readonly StepNote[], kind: 'says' | 'sends', between: string): Sentence | undefined {
   let sentence: Sentence | undefined
   for (const { [kind]: clause } of notes) {
     if (clause !== undefined) sentence = sentence === undefined ? clause : [...sentence, between, ...clause]
@@ -139,12 +148,12 @@ function joined(notes: readonly Note[], kind: 'says' | 'sends', between: string)
 }
 
 /** Returns the reason why a message was lost, or undefined if it was delivered or is still in flight. */
-export function lossWords(record: MessageRecord): string | undefined {
-  return record.lost && LOST[record.lost]
+export function describeMessageLoss(record: MessageRecord): string | undefined {
+  return record.lost && LOSS_DESCRIPTIONS[record.lost]
 }
 
 /** Finds a pseudocode line by its id, and returns it with its procedure. */
-export function findLine(listing: readonly Procedure[], id: string) {
+export function findListingLine(listing: readonly ListingProcedure[], id: string) {
   for (const procedure of listing) {
     const line = procedure.lines.find((candidate) => candidate.id === id)
     if (line !== undefined) return { procedure, line }
@@ -155,14 +164,14 @@ export function findLine(listing: readonly Procedure[], id: string) {
 const MAX_NAMED_LINKS = 3
 
 function narratePartition(partition: NetworkPartition): Sentence {
-  if (!hasOverlap(partition))
+  if (!hasOverlappingGroups(partition))
     return say`A network partition splits the nodes into ${partition.length} groups. Messages between the groups are lost.`
   const links: Sentence[] = []
   for (const [a, b] of brokenLinks(partition)) {
     if (links.length === MAX_NAMED_LINKS) {
       return say`The network splits into ${partition.length} overlapping groups. Nodes can communicate only within a group.`
     }
-    links.push(say`${node(a)}–${node(b)}`)
+    links.push(say`${nodeSegment(a)}–${nodeSegment(b)}`)
   }
   const list = links.flatMap((link, i) => (i === 0 ? link : [', ', ...link]))
   if (links.length === 0)

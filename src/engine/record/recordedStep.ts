@@ -1,7 +1,7 @@
-import type { Verdict } from '../explore/property.ts'
+import type { PropertyVerdict } from '../explore/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
-import type { Note, Sentence } from '../kernel/role.ts'
+import type { Sentence, StepNote } from '../kernel/role.ts'
 import type { LossReason, StepEvent } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus } from '../kernel/world.ts'
@@ -11,8 +11,8 @@ import type { Step } from './step.ts'
 const NO_MESSAGES: readonly MessageId[] = []
 
 /** Computes the notes of a recorded step on demand. */
-export interface Explainer<S> {
-  notesOf(step: RecordedStep<S>): readonly Note[]
+export interface StepExplainer<S> {
+  notesOf(step: RecordedStep<S>): readonly StepNote[]
 }
 
 /**
@@ -27,7 +27,7 @@ export class RecordedStep<S> implements Step<S> {
   before: S | undefined = undefined
   after: S | undefined = undefined
   sent: readonly MessageId[] = NO_MESSAGES
-  verdicts: readonly Verdict[] = []
+  verdicts: readonly PropertyVerdict[] = []
   isRoutine = false
   declare statusBefore: NodeStatus | undefined
   declare statusAfter: NodeStatus | undefined
@@ -39,14 +39,14 @@ export class RecordedStep<S> implements Step<S> {
   declare answers: number[] | undefined
   /** The text from `Protocol.remark` that is appended to the step's notes. */
   declare remark: Sentence | undefined
-  #notes: readonly Note[] | Explainer<S>
+  #notes: readonly StepNote[] | StepExplainer<S>
 
   constructor(
     event: StepEvent,
     index: number,
     time_us: Microseconds,
     causedBy: number | null,
-    explainer: Explainer<S>,
+    explainer: StepExplainer<S>,
   ) {
     this.event = event
     this.index = index
@@ -79,7 +79,7 @@ export class RecordedStep<S> implements Step<S> {
     return this.event.timerSeq
   }
 
-  get notes(): readonly Note[] {
+  get notes(): readonly StepNote[] {
     return 'notesOf' in this.#notes ? this.#notes.notesOf(this) : this.#notes
   }
 
@@ -89,7 +89,7 @@ export class RecordedStep<S> implements Step<S> {
   }
 
   /** Stores notes that cannot be recomputed, because no handler produced them. */
-  setNotes(notes: readonly Note[]): void {
+  setNotes(notes: readonly StepNote[]): void {
     this.#notes = notes
   }
 }

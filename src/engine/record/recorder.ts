@@ -1,32 +1,32 @@
-import { IN_BETWEEN, type RunningJudge, type Verdict } from '../explore/property.ts'
+import { type IncrementalChecker, type PropertyVerdict, VERDICT_DURING_CRASHES } from '../explore/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
-import type { Address, Note } from '../kernel/role.ts'
-import type { LossReason, StepEvent, Tap } from '../kernel/tap.ts'
+import type { Address, StepNote } from '../kernel/role.ts'
+import type { KernelObserver, LossReason, StepEvent } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
-import type { Operation } from '../kernel/world.ts'
+import type { UserOperation } from '../kernel/world.ts'
 import { TraceHash } from '../run/hash.ts'
 import type { Protocol } from '../run/protocol.ts'
-import { type RunResult, summarize } from '../run/result.ts'
-import { Run } from '../run/run.ts'
+import { buildRunResult, type SimulationResult } from '../run/result.ts'
+import { ScenarioRun } from '../run/run.ts'
 import type { SkippedAction } from '../run/skippedActions.ts'
 import {
+  type InvariantViolation,
   isViolation,
   listViolations,
-  type Violation,
   type ViolationOptions,
   wantsViolations,
 } from '../run/violations.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { nextState } from './draft.ts'
-import { Repetition } from './explainer.ts'
-import { type Explainer, RecordedStep } from './recordedStep.ts'
+import { produceNextState } from './draft.ts'
+import { RerunExplainer } from './explainer.ts'
+import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
 import { rejectSharedState } from './sharedState.ts'
-import { hasRoutine, type MessageRecord } from './step.ts'
+import { hasRoutineNote, type MessageRecord } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The starting point of a branch: the first `cursor` steps of another recording. */
-export interface Fork<S> {
+export interface RecordingFork<S> {
   readonly recording: Recording<S>
   readonly cursor: number
 }
@@ -42,32 +42,32 @@ export class Recorder<S, M, T, C> {
   readonly recording: Recording<S>
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
-  readonly #run: Run<S, M, T, C>
-  readonly #explainer: Explainer<S>
+  readonly #run: ScenarioRun<S, M, T, C>
+  readonly #explainer: StepExplainer<S>
   /** The step that is being recorded. */
   #step: RecordedStep<S> | undefined
   /** The current step's message, if it has one. */
   #message: MessageRecord | undefined
   /** The notes that the current step announced. */
-  #notes: Note[] = []
+  #notes: StepNote[] = []
   #sent: MessageId[] | undefined
   #touched = -1
   /** The operation that the current step completed. */
-  #answered: Operation | undefined
+  #answered: UserOperation | undefined
   /** Whether the current step started an operation. */
   #hasStartedOperation = false
-  #verdicts: readonly Verdict[]
+  #verdicts: readonly PropertyVerdict[]
   /** The most recent verdicts that were actually computed, rather than skipped during simultaneous crashes. */
-  #lastChecked: readonly Verdict[]
+  #lastChecked: readonly PropertyVerdict[]
   #topologyChange: StepEvent | undefined
-  readonly #verdictsDuringCrashes: readonly Verdict[]
-  readonly #incrementalChecker: RunningJudge | undefined
+  readonly #verdictsDuringCrashes: readonly PropertyVerdict[]
+  readonly #incrementalChecker: IncrementalChecker | undefined
 
-  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: Fork<S>) {
+  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: RecordingFork<S>) {
     this.#protocol = protocol
     this.#scenario = scenario
-    this.#run = new Run(protocol, scenario)
-    this.#explainer = new Repetition(protocol.behavior(scenario))
+    this.#run = new ScenarioRun(protocol, scenario)
+    this.#explainer = new RerunExplainer(protocol.behavior(scenario))
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.bookkeeping)
@@ -87,9 +87,9 @@ export class Recorder<S, M, T, C> {
       kernel.attach(this.#createObserver(), (index) => past.state(kernel.addresses[index] as Address) as S)
     }
     this.#incrementalChecker = protocol.suite.createIncrementalChecker?.(kernel)
-    this.#verdictsDuringCrashes = protocol.suite.properties.map(() => IN_BETWEEN)
+    this.#verdictsDuringCrashes = protocol.suite.properties.map(() => VERDICT_DURING_CRASHES)
     this.#verdicts = this.recording.steps.at(-1)?.verdicts ?? this.recording.initialVerdicts
-    this.#lastChecked = lastJudged(this.recording)
+    this.#lastChecked = lastCheckedVerdicts(this.recording)
     this.#topologyChange = this.recording.steps.findLast(changesTopology)
   }
 
@@ -102,10 +102,10 @@ export class Recorder<S, M, T, C> {
   }
 
   /** Returns the result of the recorded run. It equals the result of `simulate` for the same scenario. */
-  result(options: ViolationOptions = {}): RunResult {
+  result(options: ViolationOptions = {}): SimulationResult {
     const hash = new TraceHash()
     for (const step of this.recording.steps) hash.add(step.time_us, step)
-    return summarize(this.#protocol, this.#scenario, this.#run, hash.end(this.#run.kernel), () =>
+    return buildRunResult(this.#protocol, this.#scenario, this.#run, hash.end(this.#run.kernel), () =>
       wantsViolations(options, this.recording.frame(0).addresses.length) ? this.#violations() : null,
     )
   }
@@ -115,14 +115,14 @@ export class Recorder<S, M, T, C> {
     return this.#run.skippedActions(this.recording.complete)
   }
 
-  #violations(): Violation[] {
+  #violations(): InvariantViolation[] {
     const { initialVerdicts, steps } = this.recording
     return listViolations(this.#protocol.suite.properties, (_, i) =>
       isViolation(initialVerdicts[i]) ? 0 : steps.find(({ verdicts }) => isViolation(verdicts[i]))?.index,
     )
   }
 
-  #createObserver(): Tap<S> {
+  #createObserver(): KernelObserver<S> {
     const { recording } = this
     const { kernel } = this.#run
     const current = () => kernel.steps + 1
@@ -133,7 +133,7 @@ export class Recorder<S, M, T, C> {
         this.#step = new RecordedStep(event, current(), kernel.now_us, this.#causeOf(event), this.#explainer)
       },
       handle: (node, state, handler) => {
-        const next = nextState(state, handler)
+        const next = produceNextState(state, handler)
         this.#touched = node
         step().before = state
         step().after = next
@@ -182,7 +182,7 @@ export class Recorder<S, M, T, C> {
         const record = recording.timer(seq)
         if (record !== undefined) record.endStep = current()
       },
-      operationChanged: (operation: Operation) => {
+      operationChanged: (operation: UserOperation) => {
         recording.setOperation(operation, current())
         this.#hasStartedOperation ||= operation.returned_us === undefined
         if (operation.returned_us === undefined) step().recordKernelAnswer(operation.id)
@@ -236,7 +236,7 @@ export class Recorder<S, M, T, C> {
     const isChanged = this.#touched >= 0 && (before !== after || statusAfter !== undefined)
     if (isChanged) this.recording.changeNode(this.#touched, step)
     step.isRoutine =
-      hasRoutine(this.#notes) || (step.kind === 'lost' && this.#protocol.isLossRoutine?.(step.input as M) === true)
+      hasRoutineNote(this.#notes) || (step.kind === 'lost' && this.#protocol.isLossRoutine?.(step.input as M) === true)
     // Simultaneous crashes are checked only after the last crash. Operations and lost messages can also change a
     // verdict.
     const verdictsBefore = this.#lastChecked
@@ -284,15 +284,15 @@ export class Recorder<S, M, T, C> {
 }
 
 /** Returns the verdicts of the last step that was not in the middle of simultaneous crashes. */
-function lastJudged(recording: Recording<unknown>): readonly Verdict[] {
-  const step = recording.steps.findLast(({ verdicts }) => verdicts[0] !== IN_BETWEEN)
+function lastCheckedVerdicts(recording: Recording<unknown>): readonly PropertyVerdict[] {
+  const step = recording.steps.findLast(({ verdicts }) => verdicts[0] !== VERDICT_DURING_CRASHES)
   return step?.verdicts ?? recording.initialVerdicts
 }
 
 /** Compares verdicts, so that consecutive steps with equal verdicts can share one array. */
-function sameVerdicts(now: readonly Verdict[], before: readonly Verdict[]): boolean {
+function sameVerdicts(now: readonly PropertyVerdict[], before: readonly PropertyVerdict[]): boolean {
   return now.every((verdict, i) => {
-    const { holds, where, outside } = before[i] as Verdict
+    const { holds, where, outside } = before[i] as PropertyVerdict
     return verdict.holds === holds && verdict.outside === outside && sameList(verdict.where ?? [], where ?? [])
   })
 }

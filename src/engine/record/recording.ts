@@ -1,10 +1,10 @@
-import type { Verdict } from '../explore/property.ts'
+import type { PropertyVerdict } from '../explore/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
-import type { NodeStatus, Operation, World } from '../kernel/world.ts'
-import { Frame, type Recorded } from './frame.ts'
-import { isRoutine, type MessageRecord, type Step, type TimerRecord } from './step.ts'
+import type { NodeStatus, UserOperation, World } from '../kernel/world.ts'
+import { Frame, type FrameSource } from './frame.ts'
+import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from './step.ts'
 
 /** The recorded history of one node. */
 interface NodeHistory<S> {
@@ -23,10 +23,10 @@ export interface OperationRecord {
   readonly invokedStep: number
   /** `Infinity` while the operation is pending. */
   readonly returnedStep: number
-  readonly operation: Operation
+  readonly operation: UserOperation
 }
 
-type OperationHistory = { -readonly [F in keyof OperationRecord]: OperationRecord[F] }
+type MutableOperationRecord = { -readonly [F in keyof OperationRecord]: OperationRecord[F] }
 
 /** A milestone with the step at which it occurs. */
 export interface RecordedMilestone extends Milestone {
@@ -37,7 +37,7 @@ export interface RecordedMilestone extends Milestone {
  * A recorded run. Each step stores only its own changes, so its cost does not depend on the number of nodes. A node's
  * state at any step is found by binary search in the steps that changed that node.
  */
-export class Recording<S> implements Recorded<S> {
+export class Recording<S> implements FrameSource<S> {
   readonly steps: Step<S>[] = []
   readonly messages: MessageRecord[] = []
   readonly timers: TimerRecord[] = []
@@ -46,13 +46,13 @@ export class Recording<S> implements Recorded<S> {
   readonly verdictChanges: Step<S>[] = []
   readonly bookkeeping: readonly string[]
   config: unknown
-  initialVerdicts: readonly Verdict[] = []
-  check?(world: World<S>): readonly Verdict[]
+  initialVerdicts: readonly PropertyVerdict[] = []
+  check?(world: World<S>): readonly PropertyVerdict[]
   /** Whether the recording reaches the end of the run. */
   complete = false
   readonly #nodes: NodeHistory<S>[] = []
   readonly #indexOf = new Map<Address, number>()
-  readonly #operations: OperationHistory[] = []
+  readonly #operations: MutableOperationRecord[] = []
   /** Maps the number of a message or timer to its index in `messages` or `timers`. */
   readonly #recordIndices: number[] = []
   /** For each step, the index in `messages` of the oldest message still in flight after that step. */
@@ -103,11 +103,11 @@ export class Recording<S> implements Recorded<S> {
   }
 
   /** Returns the world after `cursor` steps. Throws a RangeError if `cursor` is outside 0..length. */
-  frame(cursor: number, foretells = true): Frame<S> {
+  frame(cursor: number, revealsFuture = true): Frame<S> {
     if (!Number.isInteger(cursor) || cursor < 0 || cursor > this.length) {
       throw new RangeError(`Step ${cursor} does not exist; the recording has ${this.length} steps`)
     }
-    return new Frame(this, cursor, foretells)
+    return new Frame(this, cursor, revealsFuture)
   }
 
   message(id: MessageId): MessageRecord | undefined {
@@ -145,7 +145,7 @@ export class Recording<S> implements Recorded<S> {
     return this.#operation(id)?.returnedStep ?? Number.POSITIVE_INFINITY
   }
 
-  operationsAt(cursor: number): Operation[] {
+  operationsAt(cursor: number): UserOperation[] {
     return this.#operations
       .filter((history) => history.invokedStep <= cursor)
       .map(({ operation, returnedStep }) =>
@@ -160,16 +160,16 @@ export class Recording<S> implements Recorded<S> {
     const found: MessageRecord[] = []
     for (let i = this.#oldestInFlight[cursor] ?? 0; i <= last; i++) {
       const record = this.messages[i] as MessageRecord
-      if (record.endStep > cursor) found.push(asPlanned(record, cursor))
+      if (record.endStep > cursor) found.push(asScheduledAt(record, cursor))
     }
     return found
   }
 
   // ---- Written by the recorder
 
-  addNode(address: Address, state: S, made: number): void {
+  addNode(address: Address, state: S, createdStep: number): void {
     this.#indexOf.set(address, this.#nodes.length)
-    this.#nodes.push({ address, createdStep: made, state, changes: [], statuses: [[made, 'up']] })
+    this.#nodes.push({ address, createdStep, state, changes: [], statuses: [[createdStep, 'up']] })
   }
 
   /** Records that a step changed the node with this index. */
@@ -191,7 +191,7 @@ export class Recording<S> implements Recorded<S> {
     this.timers.push(record)
   }
 
-  setOperation(operation: Operation, step: number): void {
+  setOperation(operation: UserOperation, step: number): void {
     const history = this.#operation(operation.id)
     if (history === undefined) {
       this.#operations.push({ invokedStep: step, returnedStep: Number.POSITIVE_INFINITY, operation })
@@ -203,7 +203,7 @@ export class Recording<S> implements Recorded<S> {
 
   endStep(step: Step<S>): void {
     this.steps.push(step)
-    if (!isRoutine(step)) this.#stops.push(step.index)
+    if (!isRoutineStep(step)) this.#stops.push(step.index)
     if (step.milestone !== undefined) this.milestones.push({ ...step.milestone, step: step.index })
     const { verdictChanges } = this
     const before =
@@ -229,7 +229,7 @@ export class Recording<S> implements Recorded<S> {
     for (const record of this.messages) {
       if (record.sentStep > cursor) break
       copy.addMessage(
-        record.endStep <= cursor ? record : { ...asPlanned(record, cursor), endStep: Infinity, lost: undefined },
+        record.endStep <= cursor ? record : { ...asScheduledAt(record, cursor), endStep: Infinity, lost: undefined },
       )
     }
     for (const timer of this.timers) {
@@ -261,7 +261,7 @@ export class Recording<S> implements Recorded<S> {
   }
 
   /** Uses binary search, because operation ids have gaps in one part of a composed protocol. */
-  #operation(id: OperationId): OperationHistory | undefined {
+  #operation(id: OperationId): MutableOperationRecord | undefined {
     const all = this.#operations
     const found = all[lastAtMost(all, id, ({ operation }) => operation.id)]
     return found?.operation.id === id ? found : undefined
@@ -275,7 +275,7 @@ export class Recording<S> implements Recorded<S> {
 }
 
 /** Returns the message with the arrival time that it had after `cursor` steps, ignoring later delays. */
-function asPlanned(record: MessageRecord, cursor: number): MessageRecord {
+function asScheduledAt(record: MessageRecord, cursor: number): MessageRecord {
   const plans = record.earlierPlans ?? []
   const next = plans.findIndex(({ untilStep }) => cursor < untilStep)
   if (next < 0) return record

@@ -1,7 +1,7 @@
-import type { Verdict } from '../explore/property.ts'
+import type { PropertyVerdict } from '../explore/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
-import type { Address, Note } from '../kernel/role.ts'
+import type { Address, StepNote } from '../kernel/role.ts'
 import type { LossReason, StepEvent } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus } from '../kernel/world.ts'
@@ -13,7 +13,7 @@ export interface Step<S> extends StepEvent {
   readonly index: number
   readonly time_us: Microseconds
   /** The notes that the handler produced, in order. */
-  readonly notes: readonly Note[]
+  readonly notes: readonly StepNote[]
   /** Whether a note marks the step as routine. If present, it avoids computing the notes. */
   readonly isRoutine?: boolean
   /** The node's state before the step. It shares unchanged parts with `after`. Both are undefined if no handler ran. */
@@ -36,11 +36,11 @@ export interface Step<S> extends StepEvent {
   readonly action: number | undefined
   readonly networkPartition: NetworkPartition | undefined
   /** The verdicts after this step, in the order of the protocol's properties. */
-  readonly verdicts: readonly Verdict[]
+  readonly verdicts: readonly PropertyVerdict[]
 }
 
 /** A field of a node's state that a step changed. */
-export interface Change {
+export interface StateFieldChange {
   readonly node: Address
   readonly field: string
   readonly before: unknown
@@ -77,10 +77,10 @@ export interface TimerRecord {
 }
 
 /** Returns the fields that a step changed, including its node's status. */
-export function changesOf<S>(step: Step<S>): Change[] {
+export function stateChangesOf<S>(step: Step<S>): StateFieldChange[] {
   const { node } = step
   if (node === null) return []
-  const changes: Change[] = []
+  const changes: StateFieldChange[] = []
   if (step.statusAfter !== step.statusBefore) {
     changes.push({
       node,
@@ -102,13 +102,13 @@ export function changesOf<S>(step: Step<S>): Change[] {
   return changes
 }
 
-export function hasRoutine(notes: readonly Note[]): boolean {
+export function hasRoutineNote(notes: readonly StepNote[]): boolean {
   return notes.some((note) => note.routine === true)
 }
 
 /** Whether a step is routine, so the step controls skip it. A step with a milestone is never routine. */
-export function isRoutine<S>(step: Step<S>): boolean {
-  return step.milestone === undefined && (step.isRoutine ?? hasRoutine(step.notes))
+export function isRoutineStep<S>(step: Step<S>): boolean {
+  return step.milestone === undefined && (step.isRoutine ?? hasRoutineNote(step.notes))
 }
 
 /** Returns the id of the last pseudocode line that the step reported. */

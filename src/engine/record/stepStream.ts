@@ -1,20 +1,20 @@
-import type { RunningJudge, Verdict } from '../explore/property.ts'
+import type { IncrementalChecker, PropertyVerdict } from '../explore/property.ts'
 import type { MessageId } from '../kernel/instruction.ts'
-import type { Note } from '../kernel/role.ts'
-import type { LossReason, StepEvent, Tap } from '../kernel/tap.ts'
+import type { StepNote } from '../kernel/role.ts'
+import type { KernelObserver, LossReason, StepEvent } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
-import type { NodeStatus, Operation } from '../kernel/world.ts'
+import type { NodeStatus, UserOperation } from '../kernel/world.ts'
 import { TraceHash } from '../run/hash.ts'
-import { delaysIn } from '../run/outline.ts'
+import { findDelayedArrivals } from '../run/outline.ts'
 import type { Protocol } from '../run/protocol.ts'
-import { type RunResult, summarize } from '../run/result.ts'
-import { Run } from '../run/run.ts'
+import { buildRunResult, type SimulationResult } from '../run/result.ts'
+import { ScenarioRun } from '../run/run.ts'
 import type { SkippedAction } from '../run/skippedActions.ts'
 import type { ViolationOptions } from '../run/violations.ts'
 import { trackViolations, type ViolationTracker } from '../run/violationTracker.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { nextState } from './draft.ts'
-import { withRemark } from './explainer.ts'
+import { produceNextState } from './draft.ts'
+import { appendRemark } from './explainer.ts'
 import type { MessageRecord, Step } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
@@ -38,7 +38,7 @@ export interface StreamedStep<S> {
 export class StepStream<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
-  readonly #run: Run<S, M, T, C>
+  readonly #run: ScenarioRun<S, M, T, C>
   readonly #hash = new TraceHash()
   /** The final arrival times of the messages that the scenario delays. */
   readonly #delays: ReadonlyMap<MessageId, Microseconds>
@@ -48,13 +48,13 @@ export class StepStream<S, M, T, C> {
   readonly #statuses = new Map<number, NodeStatus>()
   /** Whether any property has a `restored` milestone. If so, properties must be checked during the run. */
   readonly #hasRestorable: boolean
-  readonly #incrementalChecker: RunningJudge | undefined
+  readonly #incrementalChecker: IncrementalChecker | undefined
   readonly #tracker: ViolationTracker<S>
-  #verdicts: readonly Verdict[]
+  #verdicts: readonly PropertyVerdict[]
   #done: StreamedStep<S> | undefined
   // The event of the current step.
   #event: StepEvent | undefined
-  #notes: Note[] = []
+  #notes: StepNote[] = []
   #sent: SentMessage[] = []
   #before: S | undefined
   #after: S | undefined
@@ -63,13 +63,13 @@ export class StepStream<S, M, T, C> {
   #topologyChange: StepEvent | undefined
   #causedBy: number | null = null
   #lost: LossReason | undefined
-  #answered: Operation | undefined
+  #answered: UserOperation | undefined
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, options: ViolationOptions = {}) {
     this.#protocol = protocol
     this.#scenario = scenario
-    this.#delays = delaysIn(protocol, scenario)
-    this.#run = new Run(protocol, scenario)
+    this.#delays = findDelayedArrivals(protocol, scenario)
+    this.#run = new ScenarioRun(protocol, scenario)
     this.#hasRestorable = protocol.suite.properties.some(({ restored }) => restored !== undefined)
     this.#tracker = trackViolations(protocol, scenario, this.#run, options)
     this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))
@@ -85,9 +85,9 @@ export class StepStream<S, M, T, C> {
   }
 
   /** Returns the result of the finished run. It equals the result of `simulate` for the same scenario. */
-  result(): RunResult {
+  result(): SimulationResult {
     const hash = this.#hash.end(this.#run.kernel)
-    return summarize(this.#protocol, this.#scenario, this.#run, hash, this.#tracker.violations)
+    return buildRunResult(this.#protocol, this.#scenario, this.#run, hash, this.#tracker.violations)
   }
 
   /** Returns the actions that had no effect on the finished run. */
@@ -95,16 +95,16 @@ export class StepStream<S, M, T, C> {
     return this.#run.skippedActions(true)
   }
 
-  #createObserver(): Tap<S> {
+  #createObserver(): KernelObserver<S> {
     const { kernel } = this.#run
     return {
       stepBegins: (event) => this.#begin(event),
       handle: (_node, state, handler) => {
         this.#before = state
-        this.#after = nextState(state, handler)
+        this.#after = produceNextState(state, handler)
         return this.#after
       },
-      explain: (words) => this.#notes.push(words),
+      explain: (sentence) => this.#notes.push(sentence),
       announce: (note) => this.#notes.push(note),
       spawned: () => {
         this.#statusAfter = 'up'
@@ -201,11 +201,11 @@ export class StepStream<S, M, T, C> {
   }
 
   /** Returns the step's notes, with the protocol's remark appended if the step completed an operation. */
-  #notesWithRemark(): readonly Note[] {
+  #notesWithRemark(): readonly StepNote[] {
     const { remark } = this.#protocol
     if (this.#answered === undefined || remark === undefined) return this.#notes
     if (!this.#hasRestorable) this.#checkProperties()
-    const words = remark(this.#answered, this.#run.kernel)
-    return words === undefined ? this.#notes : withRemark(this.#notes, words)
+    const sentence = remark(this.#answered, this.#run.kernel)
+    return sentence === undefined ? this.#notes : appendRemark(this.#notes, sentence)
   }
 }

@@ -1,4 +1,4 @@
-import { outcomeOf, type Property, type Verdict, type VerdictChange } from '../explore/property.ts'
+import { outcomeOfVerdict, type Property, type PropertyVerdict, type VerdictChange } from '../explore/property.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/tap.ts'
 import type { Step } from './step.ts'
@@ -8,8 +8,8 @@ interface CheckedStep {
   readonly event: StepEvent
   readonly topologyChange: StepEvent | undefined
   readonly config: unknown
-  readonly before: readonly Verdict[]
-  readonly after: readonly Verdict[]
+  readonly before: readonly PropertyVerdict[]
+  readonly after: readonly PropertyVerdict[]
   /** The milestone that the step's handler announced. */
   readonly announced: Milestone | undefined
 }
@@ -36,9 +36,9 @@ export function milestoneOfStep(
   }
   let fallback = announced
   for (const [i, { restored, lost }] of properties.entries()) {
-    const [was, is] = [before[i] as Verdict, after[i] as Verdict]
+    const [was, is] = [before[i] as PropertyVerdict, after[i] as PropertyVerdict]
     if (was.holds && !is.holds) fallback ??= lost?.(change)
-    if (!is.holds || outcomeOf(was) !== 'violated') continue
+    if (!is.holds || outcomeOfVerdict(was) !== 'violated') continue
     const milestone = typeof restored === 'function' ? restored(change) : restored
     if (milestone !== undefined) return milestone
   }

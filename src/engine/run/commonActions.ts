@@ -1,11 +1,11 @@
-import type { Instruction } from '../kernel/instruction.ts'
+import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { Address } from '../kernel/role.ts'
 import { fromMilliseconds } from '../kernel/time.ts'
 import type { NetworkPartition } from '../network/partition.ts'
-import type { Action } from '../scenario/scenario.ts'
+import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /** Converts an action that all labs support to an instruction. Returns undefined for a lab-specific action. */
-export function commonInstruction(action: Action): Instruction<never> | undefined {
+export function commonInstruction(action: ScenarioAction): KernelInstruction<never> | undefined {
   switch (action.do) {
     case 'crash':
     case 'fail':

@@ -6,7 +6,7 @@ import type { StepEvent } from '../kernel/tap.ts'
  * The steps and messages of a run, from which event names are derived. Both a recording and `traceScenario` provide
  * them.
  */
-export interface Traced {
+export interface RunTrace {
   readonly steps: readonly TracedEvent[]
   /** All messages, in sending order. */
   readonly messages: readonly TracedMessage[]
@@ -28,71 +28,72 @@ export interface TracedMessage {
  * Returns a step's name, made of its kind, its nodes and its occurrence number, such as `notify 50>58 #2`. Names are
  * more stable than step numbers, which shift when a protocol fix adds a step.
  */
-export function eventName(run: Traced, step: number): string | undefined {
+export function eventName(run: RunTrace, step: number): string | undefined {
   const event = run.steps[step - 1]
   if (event === undefined) return undefined
-  if (isArrival(event)) return messageName(run, event.messageId as MessageId)
-  const words = eventWords(event)
-  const isAlike = (other: TracedEvent) => other.node === event.node && eventWords(other) === words
-  return numbered(words, run.steps.slice(0, step).filter(isAlike).length)
+  if (isMessageArrival(event)) return messageName(run, event.messageId as MessageId)
+  const baseName = baseEventName(event)
+  const hasSameName = (other: TracedEvent) => other.node === event.node && baseEventName(other) === baseName
+  return numbered(baseName, run.steps.slice(0, step).filter(hasSameName).length)
 }
 
 /** Returns a message's name, such as `notify 50>58`. The step in which the message arrives has the same name. */
-export function messageName({ messages }: Traced, id: MessageId): string | undefined {
-  const named = messages.find((message) => message.id === id)
-  if (named === undefined) return undefined
-  const words = messageWords(named)
-  const isAlike = (other: TracedMessage) => other.id <= id && other.to === named.to && messageWords(other) === words
-  return numbered(words, messages.filter(isAlike).length)
+export function messageName({ messages }: RunTrace, id: MessageId): string | undefined {
+  const target = messages.find((message) => message.id === id)
+  if (target === undefined) return undefined
+  const baseName = baseMessageName(target)
+  const hasSameName = (other: TracedMessage) =>
+    other.id <= id && other.to === target.to && baseMessageName(other) === baseName
+  return numbered(baseName, messages.filter(hasSameName).length)
 }
 
 /** Returns the names of all steps, in order. */
-export function eventNames(run: Traced): string[] {
+export function eventNames(run: RunTrace): string[] {
   const names = messageNames(run)
   const ofMessages = new Map(run.messages.map(({ id }, i) => [id, names[i]]))
-  const name = namer()
+  const name = createNameNumberer()
   return run.steps.map(
-    (event) => (isArrival(event) && ofMessages.get(event.messageId as MessageId)) || name(eventWords(event)),
+    (event) => (isMessageArrival(event) && ofMessages.get(event.messageId as MessageId)) || name(baseEventName(event)),
   )
 }
 
 /** Returns the names of all messages, in sending order. */
-export function messageNames({ messages }: Traced): string[] {
-  return messages.map(messageWords).map(namer())
+export function messageNames({ messages }: RunTrace): string[] {
+  return messages.map(baseMessageName).map(createNameNumberer())
 }
 
 /** Returns a function that appends ` #2`, ` #3` and so on to repeated names. */
-export function namer(): (words: string) => string {
+export function createNameNumberer(): (baseName: string) => string {
   const counts = new Map<string, number>()
-  return (words) => {
-    const count = (counts.get(words) ?? 0) + 1
-    counts.set(words, count)
-    return numbered(words, count)
+  return (baseName) => {
+    const count = (counts.get(baseName) ?? 0) + 1
+    counts.set(baseName, count)
+    return numbered(baseName, count)
   }
 }
 
-function numbered(words: string, count: number): string {
-  return count === 1 ? words : `${words} #${count}`
+function numbered(baseName: string, count: number): string {
+  return count === 1 ? baseName : `${baseName} #${count}`
 }
 
 /** Whether a step is the arrival of a message, either delivered or lost. */
-export function isArrival({ kind }: TracedEvent): boolean {
+export function isMessageArrival({ kind }: TracedEvent): boolean {
   return kind === 'message' || kind === 'lost'
 }
 
 /** Returns an event's name without its occurrence number: `join @50`, `crash @58`, `drop notify 50>`, `heal`. */
-export function eventWords({ kind, node, from, input }: TracedEvent): string {
-  const what = kind === 'command' ? wordOf(input) : `${kind} ${wordOf(input)}`.trim()
-  if (from !== null) return `${what} ${from}>${node ?? ''}`
-  return node === null ? what : `${what} @${node}`
+export function baseEventName({ kind, node, from, input }: TracedEvent): string {
+  const description = kind === 'command' ? inputKindOf(input) : `${kind} ${inputKindOf(input)}`.trim()
+  if (from !== null) return `${description} ${from}>${node ?? ''}`
+  return node === null ? description : `${description} @${node}`
 }
 
-export function messageWords({ from, to, message }: TracedMessage): string {
-  return `${wordOf(message)} ${from}>${to}`
+export function baseMessageName({ from, to, message }: TracedMessage): string {
+  return `${inputKindOf(message)} ${from}>${to}`
 }
 
 /** Returns the `kind` of a message or timer, or the `do` of a command. */
-export function wordOf(input: unknown): string {
+export function inputKindOf(input: unknown): string {
   const { kind, do: verb } = Object(input) as { kind?: unknown; do?: unknown }
   return typeof kind === 'string' ? kind : typeof verb === 'string' ? verb : ''
 }

@@ -1,8 +1,8 @@
-import { type StepEvent, silentTap } from '../kernel/tap.ts'
+import { noopObserver, type StepEvent } from '../kernel/tap.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { claimHolds, factsOfWorld } from './claim.ts'
+import { claimChecksPass, factsOfWorld } from './claim.ts'
 import type { Protocol } from './protocol.ts'
-import { Run } from './run.ts'
+import { ScenarioRun } from './run.ts'
 
 /** The parts of a challenge's goal that a run has met. */
 export interface GoalVerdict {
@@ -17,33 +17,33 @@ export interface GoalVerdict {
  *
  * @param maxSteps The step at which the goal is evaluated if the run has not ended by then.
  */
-export function judgeGoal<S, M, T, C>(
+export function evaluateChallengeGoal<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   maxSteps = Number.POSITIVE_INFINITY,
 ): GoalVerdict | undefined {
   const { goal } = scenario
   if (goal === undefined) return undefined
-  const run = new Run(protocol, scenario)
+  const run = new ScenarioRun(protocol, scenario)
   const { kernel } = run
   let last: StepEvent | undefined
   kernel.attach({
-    ...silentTap<S>(),
+    ...noopObserver<S>(),
     stepBegins: (event) => {
       last = event
     },
   })
   const facts = () => factsOfWorld(protocol, kernel, protocol.suite.check(kernel), last)
-  const awaited = new Set(goal.parts.filter(({ ever }) => ever))
+  const unmetEverParts = new Set(goal.parts.filter(({ ever }) => ever))
   while (kernel.steps < maxSteps && run.step()) {
-    if (awaited.size === 0) continue
+    if (unmetEverParts.size === 0) continue
     const now = facts()
-    for (const part of awaited) if (claimHolds(part, now)) awaited.delete(part)
+    for (const part of unmetEverParts) if (claimChecksPass(part, now)) unmetEverParts.delete(part)
   }
   const end = facts()
   const parts = goal.parts.map((part) => ({
     says: part.says,
-    met: part.ever ? !awaited.has(part) : claimHolds(part, end),
+    met: part.ever ? !unmetEverParts.has(part) : claimChecksPass(part, end),
   }))
   return { met: parts.every(({ met }) => met), parts }
 }

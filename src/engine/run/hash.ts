@@ -5,7 +5,7 @@ import type { Microseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
 
 /** The number of 32-bit words in a MurmurHash3 block. */
-const BLOCK = 4
+const WORDS_PER_BLOCK = 4
 
 /** Type tags for values that are not numbers, so that `null` differs from 0 and `[1]` differs from 1. */
 const TEXT = 0x7e57
@@ -25,7 +25,7 @@ const FALSE = 0xfa15e
  * cryptographically secure.
  */
 export class TraceHash {
-  readonly #block = new Int32Array(BLOCK)
+  readonly #block = new Int32Array(WORDS_PER_BLOCK)
   #filled = 0
   readonly #state = new Int32Array([1, 2, 3, 4])
   readonly #float = new Float64Array(1)
@@ -46,7 +46,7 @@ export class TraceHash {
       this.#value(world.status(address))
       this.#value(world.state(address))
     }
-    for (let i = 0; i < BLOCK; i++) this.#word(END)
+    for (let i = 0; i < WORDS_PER_BLOCK; i++) this.#word(END)
     return bytesToHex(sha256(new Uint8Array(this.#state.buffer)))
   }
 
@@ -98,7 +98,7 @@ export class TraceHash {
 
   #word(word: number): void {
     this.#block[this.#filled++] = word
-    if (this.#filled < BLOCK) return
+    if (this.#filled < WORDS_PER_BLOCK) return
     this.#filled = 0
     this.#mix()
   }
@@ -110,14 +110,14 @@ export class TraceHash {
     let b = state[1] as number
     let c = state[2] as number
     let d = state[3] as number
-    a ^= Math.imul(turned(Math.imul(block[0] as number, 0x239b961b), 15), 0xab0e9789)
-    a = (Math.imul((turned(a, 19) + b) | 0, 5) + 0x561ccd1b) | 0
-    b ^= Math.imul(turned(Math.imul(block[1] as number, 0xab0e9789), 16), 0x38b34ae5)
-    b = (Math.imul((turned(b, 17) + c) | 0, 5) + 0x0bcaa747) | 0
-    c ^= Math.imul(turned(Math.imul(block[2] as number, 0x38b34ae5), 17), 0xa1e38b93)
-    c = (Math.imul((turned(c, 15) + d) | 0, 5) + 0x96cd1c35) | 0
-    d ^= Math.imul(turned(Math.imul(block[3] as number, 0xa1e38b93), 18), 0x239b961b)
-    d = (Math.imul((turned(d, 13) + a) | 0, 5) + 0x32ac3b17) | 0
+    a ^= Math.imul(rotateLeft(Math.imul(block[0] as number, 0x239b961b), 15), 0xab0e9789)
+    a = (Math.imul((rotateLeft(a, 19) + b) | 0, 5) + 0x561ccd1b) | 0
+    b ^= Math.imul(rotateLeft(Math.imul(block[1] as number, 0xab0e9789), 16), 0x38b34ae5)
+    b = (Math.imul((rotateLeft(b, 17) + c) | 0, 5) + 0x0bcaa747) | 0
+    c ^= Math.imul(rotateLeft(Math.imul(block[2] as number, 0x38b34ae5), 17), 0xa1e38b93)
+    c = (Math.imul((rotateLeft(c, 15) + d) | 0, 5) + 0x96cd1c35) | 0
+    d ^= Math.imul(rotateLeft(Math.imul(block[3] as number, 0xa1e38b93), 18), 0x239b961b)
+    d = (Math.imul((rotateLeft(d, 13) + a) | 0, 5) + 0x32ac3b17) | 0
     state[0] = a
     state[1] = b
     state[2] = c
@@ -126,6 +126,6 @@ export class TraceHash {
 }
 
 /** Rotates a 32-bit word to the left. */
-function turned(word: number, by: number): number {
+function rotateLeft(word: number, by: number): number {
   return (word << by) | (word >>> (32 - by))
 }

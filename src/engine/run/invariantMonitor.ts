@@ -1,5 +1,5 @@
 import type { Address } from '../kernel/role.ts'
-import type { Operation } from '../kernel/world.ts'
+import type { UserOperation } from '../kernel/world.ts'
 
 /**
  * Checks one invariant by looking only at what a step changed. It is created on a world in which the invariant is not
@@ -9,7 +9,7 @@ export interface InvariantMonitor {
   /** Whether the invariant is violated after a step on `node`. `input` is the message, timer or command. */
   afterStep?(node: Address, input: unknown): boolean
   /** Whether the invariant is violated after a step in which an operation returned. */
-  afterReturn?(operation: Operation): boolean
+  afterReturn?(operation: UserOperation): boolean
   /** Whether the invariant is violated because this message is now in flight. */
   onSend?(message: unknown, from: Address, to: Address): boolean
 }

@@ -1,20 +1,24 @@
 import type { MessageId } from '../kernel/instruction.ts'
-import { type StepEvent, silentTap, type Tap } from '../kernel/tap.ts'
+import { type KernelObserver, noopObserver, type StepEvent } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Traced, TracedMessage } from './eventNames.ts'
+import type { RunTrace, TracedMessage } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
-import { Run } from './run.ts'
+import { ScenarioRun } from './run.ts'
 
 /**
  * Runs a scenario and returns its events and messages, without node states. This is enough to name the events, and
  * almost as fast as an unobserved run.
  */
-export function outlineOf<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, maxSteps: number): Traced {
-  const run = new Run(protocol, scenario)
-  const outline = outlining(run)
+export function traceScenario<S, M, T, C>(
+  protocol: Protocol<S, M, T, C>,
+  scenario: Scenario,
+  maxSteps: number,
+): RunTrace {
+  const run = new ScenarioRun(protocol, scenario)
+  const trace = attachRunTrace(run)
   run.toEnd(maxSteps)
-  return outline
+  return trace
 }
 
 /**
@@ -22,11 +26,14 @@ export function outlineOf<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: 
  *
  * @param timerSet Called for each new timer. Timers and messages take their numbers from the same counter.
  */
-export function outlining<S, M, T, C>(run: Run<S, M, T, C>, timerSet?: Tap<S>['timerSet']): Traced {
+export function attachRunTrace<S, M, T, C>(
+  run: ScenarioRun<S, M, T, C>,
+  timerSet?: KernelObserver<S>['timerSet'],
+): RunTrace {
   const steps: StepEvent[] = []
   const messages = new Map<number, { -readonly [F in keyof TracedMessage]: TracedMessage[F] }>()
-  const tap: Tap<S> = {
-    ...silentTap(),
+  const observer: KernelObserver<S> = {
+    ...noopObserver(),
     ...(timerSet && { timerSet }),
     stepBegins: (event) => steps.push(event),
     sent(id, from, to, message, dueAt) {
@@ -39,7 +46,7 @@ export function outlining<S, M, T, C>(run: Run<S, M, T, C>, timerSet?: Tap<S>['t
       if (ended !== undefined) ended.endStep = steps.length
     },
   }
-  run.kernel.attach(tap)
+  run.kernel.attach(observer)
   return {
     steps,
     get messages() {
@@ -49,20 +56,20 @@ export function outlining<S, M, T, C>(run: Run<S, M, T, C>, timerSet?: Tap<S>['t
 }
 
 /** Returns the final arrival time of each message that the scenario delays. Other messages are omitted. */
-export function delaysIn<S, M, T, C>(
+export function findDelayedArrivals<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
 ): ReadonlyMap<MessageId, Microseconds> {
   const arrivals = new Map<MessageId, Microseconds>()
   const count = scenario.actions.filter((action) => action.do === 'delay').length
   if (count === 0) return arrivals
-  const run = new Run(protocol, scenario)
+  const run = new ScenarioRun(protocol, scenario)
   let found = 0
   const rescheduled = (id: MessageId, dueAt: Microseconds) => {
     arrivals.set(id, dueAt)
     found++
   }
-  run.kernel.attach({ ...silentTap(), rescheduled })
+  run.kernel.attach({ ...noopObserver(), rescheduled })
   while (found < count && run.step());
   return arrivals
 }

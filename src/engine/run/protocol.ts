@@ -1,17 +1,17 @@
-import type { Bounds, Exploring } from '../explore/exploring.ts'
+import type { ModelCheckBounds, ModelCheckSpec } from '../explore/exploring.ts'
 import type { PropertySuite } from '../explore/property.ts'
-import type { Instruction } from '../kernel/instruction.ts'
+import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { RandomStream } from '../kernel/random.ts'
-import type { Address, Behaviour, Sentence } from '../kernel/role.ts'
+import type { Address, Behavior, Sentence } from '../kernel/role.ts'
 import type { StepEvent } from '../kernel/tap.ts'
-import type { LiveWorld, Operation, World } from '../kernel/world.ts'
-import type { Fault } from '../scenario/fault.ts'
+import type { LiveWorld, UserOperation, World } from '../kernel/world.ts'
+import type { ValidationError } from '../scenario/fault.ts'
 import type { ScenarioFormat } from '../scenario/parse.ts'
-import type { Action, Scenario } from '../scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { InvariantMonitors } from './invariantMonitor.ts'
 
 /** One procedure of pseudocode, as the listing shows it. */
-export interface Procedure {
+export interface ListingProcedure {
   readonly name: string
   /** The procedure's heading, such as `n.stabilize()`. */
   readonly signature: string
@@ -26,7 +26,7 @@ export interface ListingLine {
 }
 
 /** Work that remains unfinished when a run can make no more progress. */
-export interface Stuck {
+export interface StuckWork {
   /** Explains what is blocked and why: "8 does not know 10 yet". */
   readonly says: Sentence
   /** The actions that would unblock the work. Absent if nothing can. */
@@ -34,7 +34,7 @@ export interface Stuck {
     /** The button label, such as "Stabilize 8". */
     readonly label: string
     /** The actions to perform in order. Each starts when the previous action has settled. */
-    readonly actions: readonly Action[]
+    readonly actions: readonly ScenarioAction[]
   }
 }
 
@@ -57,40 +57,40 @@ export interface Protocol<S, M, T, C> {
    */
   readonly hasMachines?: true
   /** Returns the pseudocode of the protocol variant that the scenario selects. */
-  listing(scenario: Scenario): readonly Procedure[]
+  listing(scenario: Scenario): readonly ListingProcedure[]
   /**
    * Returns the user-adjustable parameters by name, formatted like `W = 3`. They describe how an edited run differs
    * from the original.
    */
   parameters?(scenario: Scenario): Readonly<Record<string, string>>
   /** Returns the code that the nodes run. */
-  behavior(scenario: Scenario): Behaviour<S, M, T, C>
+  behavior(scenario: Scenario): Behavior<S, M, T, C>
   /** Returns the nodes that exist at the start, in creation order. */
   initialNodes(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
   /** Returns the instructions that run before the scenario's first action, one step each, in order. */
-  startupInstructions?(scenario: Scenario, world: World<S>): Iterable<Instruction<C>>
+  startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
   /**
    * Converts a lab-specific action to instructions. Each instruction is requested only after the previous one was
    * executed. So a generator sees the current world, and a long sequence needs no extra memory.
    */
-  instructions(action: Action, world: World<S>, scenario: Scenario): Iterable<Instruction<C>>
+  instructions(action: ScenarioAction, world: World<S>, scenario: Scenario): Iterable<KernelInstruction<C>>
   /**
    * Returns the reasons why an action is not possible in the current world, or an empty list if it is possible. The
    * action has already passed schema validation.
    */
-  checkPreconditions?(action: Action, world: World<S>): readonly Fault[]
+  checkPreconditions?(action: ScenarioAction, world: World<S>): readonly ValidationError[]
   /**
    * Whether an action that is due now finds nothing to act on, such as an answer without an offer. Undefined means the
    * default: an action is skipped if it causes no step.
    */
-  skipsAction?(action: Action, world: World<S>): boolean | undefined
+  skipsAction?(action: ScenarioAction, world: World<S>): boolean | undefined
   /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
-  evaluateResult?(operation: Operation, world: LiveWorld<S>): unknown
+  evaluateResult?(operation: UserOperation, world: LiveWorld<S>): unknown
   /**
    * Returns a remark about an operation's result that needs global knowledge, such as ", which is stale". It is
    * appended to the step's narration. Called after the step's properties have been checked.
    */
-  remark?(operation: Operation, world: World<S>): Sentence | undefined
+  remark?(operation: UserOperation, world: World<S>): Sentence | undefined
   /**
    * Whether this timer did not exist in the first release. Step and message numbers in links from that release do not
    * count it.
@@ -102,20 +102,20 @@ export interface Protocol<S, M, T, C> {
    * Returns an instruction that starts on-demand background work. Called whenever the run has settled, until it returns
    * undefined.
    */
-  whenSettled?(world: World<S>, scenario: Scenario): Instruction<C> | undefined
+  whenSettled?(world: World<S>, scenario: Scenario): KernelInstruction<C> | undefined
   /** For runs that may never settle: whether to stop waiting, given the time since the scenario's last action. */
   shouldStopWaiting?(world: World<S>, waited_us: number, scenario: Scenario): boolean
   /**
    * Returns the instructions that the scenario gave to all nodes while this node was down. They run when the node
    * recovers.
    */
-  missedWhileDown?(node: Address, world: World<S>): readonly Instruction<C>[]
+  missedWhileDown?(node: Address, world: World<S>): readonly KernelInstruction<C>[]
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
-  stuck?(world: World<S>, scenario: Scenario): readonly Stuck[]
+  stuck?(world: World<S>, scenario: Scenario): readonly StuckWork[]
   /** Returns the model checker settings for one property, or for all invariants if `property` is undefined. */
-  modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: Bounds): Exploring<S, M, T>
+  modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: ModelCheckBounds): ModelCheckSpec<S, M, T>
   /** Given the final state, returns the failure of the scenario's own code, if any. The page shows it at every step. */
-  userCodeFailure?(end: World<S>): Stuck | undefined
+  userCodeFailure?(end: World<S>): StuckWork | undefined
   /** Returns the label on a message capsule, such as `notify(50)`. */
   label(message: M): string
   /** The kind of milestone that ends the setup of a run. Derived key steps start at its first occurrence. */

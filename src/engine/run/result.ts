@@ -1,24 +1,24 @@
-import type { Outcome, Verdict } from '../explore/property.ts'
-import { plain } from '../kernel/role.ts'
+import type { PropertyOutcome, PropertyVerdict } from '../explore/property.ts'
+import { sentenceToText } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
-import type { Action, Scenario } from '../scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { outcomesByName } from './claim.ts'
-import { type GoalVerdict, judgeGoal } from './goal.ts'
+import { evaluateChallengeGoal, type GoalVerdict } from './goal.ts'
 import type { Protocol } from './protocol.ts'
-import type { Run } from './run.ts'
-import type { Violation } from './violations.ts'
+import type { ScenarioRun } from './run.ts'
+import type { InvariantViolation } from './violations.ts'
 
 /** The result of a finished run, as `cli run` prints it. */
-export interface RunResult {
+export interface SimulationResult {
   readonly lab: string
   readonly steps: number
   readonly time_us: Microseconds
   readonly hash: string
-  readonly properties: Readonly<Record<string, Outcome>>
+  readonly properties: Readonly<Record<string, PropertyOutcome>>
   /** The first violation of each invariant; null if the steps were not checked. */
-  readonly violations: readonly Violation[] | null
+  readonly violations: readonly InvariantViolation[] | null
   /** The unfinished work, with the reason and the actions that would unblock it. */
-  readonly stuck: readonly { readonly says: string; readonly remedy: readonly Action[] }[]
+  readonly stuck: readonly { readonly says: string; readonly remedy: readonly ScenarioAction[] }[]
   readonly expect: readonly { property: string; outcome: string; actual: string; met: boolean }[]
   /** For a challenge, whether the user's actions reach the goal. */
   readonly goal?: GoalVerdict
@@ -30,20 +30,20 @@ export interface RunResult {
  *
  * @param findViolations Receives the final verdicts.
  */
-export function summarize<S, M, T, C>(
+export function buildRunResult<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
-  run: Run<S, M, T, C>,
+  run: ScenarioRun<S, M, T, C>,
   hash: string,
-  findViolations: (verdicts: readonly Verdict[]) => RunResult['violations'],
-): RunResult {
+  findViolations: (verdicts: readonly PropertyVerdict[]) => SimulationResult['violations'],
+): SimulationResult {
   const { kernel } = run
   const { suite } = protocol
   const verdicts = suite.check(kernel)
   const outcomes = outcomesByName(suite, verdicts)
   const isVacuous = (property: string) =>
     verdicts[suite.properties.findIndex(({ name }) => name === property)]?.isVacuous === true
-  const goal = judgeGoal(protocol, scenario)
+  const goal = evaluateChallengeGoal(protocol, scenario)
   return {
     lab: protocol.lab,
     steps: kernel.steps,
@@ -54,7 +54,7 @@ export function summarize<S, M, T, C>(
     properties: outcomes,
     violations: findViolations(verdicts),
     stuck: (protocol.stuck?.(kernel, scenario) ?? []).map(({ says, remedy }) => ({
-      says: plain(says),
+      says: sentenceToText(says),
       remedy: remedy?.actions ?? [],
     })),
     expect: scenario.expect.map(({ property, outcome }) => {

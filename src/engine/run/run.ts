@@ -1,16 +1,16 @@
-import type { Instruction } from '../kernel/instruction.ts'
+import type { KernelInstruction } from '../kernel/instruction.ts'
 import { Kernel } from '../kernel/kernel.ts'
 import { type Milestone, markMilestone } from '../kernel/milestone.ts'
 import { RandomStream } from '../kernel/random.ts'
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
-import type { Action, Scenario } from '../scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { commonInstruction } from './commonActions.ts'
 import type { Protocol } from './protocol.ts'
 import type { SkippedAction } from './skippedActions.ts'
 
 /** Identifies the action that an instruction came from. */
-interface Label {
+interface ActionOrigin {
   /** The action's milestone. It is cleared once the action's first step has received it. */
   mark: Milestone | undefined
   /** The action's index in the scenario. Undefined for the protocol's startup instructions. */
@@ -20,22 +20,22 @@ interface Label {
 }
 
 /** An action with its index in the scenario's `actions`. */
-interface Placed {
-  readonly action: Action
+interface IndexedAction {
+  readonly action: ScenarioAction
   readonly index: number
 }
 
 /** An instruction with the action that produced it. */
-interface Given<C> {
-  readonly instruction: Instruction<C>
-  readonly label: Label
+interface QueuedInstruction<C> {
+  readonly instruction: KernelInstruction<C>
+  readonly label: ActionOrigin
 }
 
 /** A period that an `advance` action waits before the next action may start. */
 interface Wait {
   readonly until_us: Microseconds
   readonly duration_us: Microseconds
-  readonly label: Label
+  readonly label: ActionOrigin
 }
 
 /**
@@ -45,12 +45,12 @@ interface Wait {
  * is pending. If an action expands to several instructions (`"node": "all"`), each waits until the previous one has
  * settled. With `at_ms`, they all run at that time.
  */
-export class Run<S, M, T, C> {
+export class ScenarioRun<S, M, T, C> {
   readonly kernel: Kernel<S, M, T, C>
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
-  readonly #planned: readonly Placed[]
-  readonly #userActionsByStep: Map<number, Placed[]>
+  readonly #planned: readonly IndexedAction[]
+  readonly #userActionsByStep: Map<number, IndexedAction[]>
   readonly #until_us: Microseconds
   /** The milestone of the action whose first step is being executed. */
   mark: Milestone | undefined
@@ -64,10 +64,10 @@ export class Run<S, M, T, C> {
   readonly #withoutEffect = new Map<number, SkippedAction>()
   #next = 0
   /** The remaining instructions of the current action. */
-  #ready: Iterator<Given<C>, undefined> | undefined
+  #ready: Iterator<QueuedInstruction<C>, undefined> | undefined
   /** The next instruction of the current action. It is fetched in advance to detect when the action is finished. */
-  #nextReady: Given<C> | undefined
-  #urgent: readonly Given<C>[] = []
+  #nextReady: QueuedInstruction<C> | undefined
+  #urgent: readonly QueuedInstruction<C>[] = []
   #nextUrgent = 0
   #atOnce = false
   #lastActed_us: Microseconds = 0
@@ -93,9 +93,9 @@ export class Run<S, M, T, C> {
       instruction,
       label: { mark: undefined, action: undefined },
     }))
-    const actions = scenario.actions.map((action, index): Placed => ({ action, index }))
+    const actions = scenario.actions.map((action, index): IndexedAction => ({ action, index }))
     this.#planned = actions.filter(({ action }) => action.at_step === undefined)
-    this.#userActionsByStep = placedByStep(actions)
+    this.#userActionsByStep = groupUserActionsByStep(actions)
     this.#until_us = scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
   }
 
@@ -105,7 +105,7 @@ export class Run<S, M, T, C> {
   }
 
   /** The scripted actions that have not started yet, in order. User actions are excluded. */
-  get planned(): readonly Action[] {
+  get planned(): readonly ScenarioAction[] {
     return this.#planned.slice(this.#next).map(({ action }) => action)
   }
 
@@ -154,7 +154,7 @@ export class Run<S, M, T, C> {
    *
    * @param index The action's index in the scenario's `actions`.
    */
-  add(action: Action, index: number): void {
+  add(action: ScenarioAction, index: number): void {
     const { steps } = this.kernel
     this.#userActionsByStep.set(steps, [...(this.#userActionsByStep.get(steps) ?? []), { action, index }])
   }
@@ -165,7 +165,7 @@ export class Run<S, M, T, C> {
     if (actions !== undefined) {
       this.#userActionsByStep.delete(this.kernel.steps)
       for (const { action } of actions) this.kernel.moveTo(fromMilliseconds(action.at_ms ?? 0))
-      const given = actions.flatMap((one) => [...this.#instructionsFor(one)])
+      const given = actions.flatMap((entry) => [...this.#instructionsFor(entry)])
       this.#urgent = [...given, ...this.#urgent.slice(this.#nextUrgent)]
       this.#nextUrgent = 0
     }
@@ -228,7 +228,7 @@ export class Run<S, M, T, C> {
     return this.#protocol.shouldStopWaiting?.(kernel, kernel.now_us - this.#lastActed_us, this.#scenario) === true
   }
 
-  #perform({ instruction, label }: Given<C>): boolean {
+  #perform({ instruction, label }: QueuedInstruction<C>): boolean {
     if (instruction.do === 'advance') {
       const { duration_us } = instruction
       this.#waits.push({ until_us: this.kernel.now_us + duration_us, duration_us, label })
@@ -245,7 +245,7 @@ export class Run<S, M, T, C> {
     return this.#execute({ do: 'advance', duration_us }, label)
   }
 
-  #execute(instruction: Instruction<C>, label: Label): boolean {
+  #execute(instruction: KernelInstruction<C>, label: ActionOrigin): boolean {
     this.#lastActed_us = this.kernel.now_us
     this.mark = label.mark
     this.action = label.action
@@ -260,30 +260,30 @@ export class Run<S, M, T, C> {
     return isStep
   }
 
-  #noteEffect(label: Label): void {
+  #noteEffect(label: ActionOrigin): void {
     if (!label.awaitsEffect) return
     label.awaitsEffect = false
     this.#withoutEffect.delete(label.action as number)
   }
 
-  *#instructionsFor({ action, index }: Placed): Generator<Given<C>, undefined> {
+  *#instructionsFor({ action, index }: IndexedAction): Generator<QueuedInstruction<C>, undefined> {
     const mark = action.mark === undefined ? undefined : markMilestone(action.mark, action.mark_id)
     const isSkipped = this.#protocol.skipsAction?.(action, this.kernel)
     if (isSkipped !== false) this.#withoutEffect.set(index, { action, index, step: this.kernel.steps })
     const label = { mark, action: index, awaitsEffect: isSkipped === undefined }
-    const instructions = instructionsOf(action, this.#protocol, this.#scenario, this.kernel)
+    const instructions = instructionsForAction(action, this.#protocol, this.#scenario, this.kernel)
     for (const instruction of instructions) yield { instruction, label }
     return undefined
   }
 }
 
 /** Converts an action to kernel instructions, given the current world. */
-export function instructionsOf<S, M, T, C>(
-  action: Action,
+export function instructionsForAction<S, M, T, C>(
+  action: ScenarioAction,
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   world: World<S>,
-): Iterable<Instruction<C>> {
+): Iterable<KernelInstruction<C>> {
   if (action.do === 'advance') return [{ do: 'advance', duration_us: fromSeconds(action.seconds as number) }]
   // The lab decides what "all" or a machine name means, unless a node has that name.
   const mayMeanMany =
@@ -297,12 +297,12 @@ export function instructionsOf<S, M, T, C>(
   return [says === undefined ? common : { ...common, note: { says } }]
 }
 
-function placedByStep(actions: readonly Placed[]): Map<number, Placed[]> {
-  const placed = new Map<number, Placed[]>()
-  for (const one of actions) {
-    const { at_step } = one.action
+function groupUserActionsByStep(actions: readonly IndexedAction[]): Map<number, IndexedAction[]> {
+  const byStep = new Map<number, IndexedAction[]>()
+  for (const entry of actions) {
+    const { at_step } = entry.action
     if (at_step === undefined) continue
-    placed.set(at_step, [...(placed.get(at_step) ?? []), one])
+    byStep.set(at_step, [...(byStep.get(at_step) ?? []), entry])
   }
-  return placed
+  return byStep
 }

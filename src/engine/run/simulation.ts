@@ -1,10 +1,10 @@
-import { silentTap } from '../kernel/tap.ts'
+import { noopObserver } from '../kernel/tap.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { TraceHash } from './hash.ts'
 import type { Protocol } from './protocol.ts'
-import { type RunResult, summarize } from './result.ts'
-import { Run } from './run.ts'
+import { buildRunResult, type SimulationResult } from './result.ts'
+import { ScenarioRun } from './run.ts'
 import type { SkippedAction } from './skippedActions.ts'
 import type { ViolationOptions } from './violations.ts'
 import { trackViolations } from './violationTracker.ts'
@@ -23,19 +23,19 @@ export function simulate<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   options: SimulationOptions = {},
-): RunResult {
-  const run = new Run(protocol, scenario)
+): SimulationResult {
+  const run = new ScenarioRun(protocol, scenario)
   const { kernel } = run
   const hash = new TraceHash()
   const tracker = trackViolations(protocol, scenario, run, options)
   kernel.attach(
     tracker.observe({
-      ...silentTap<S>(),
+      ...noopObserver<S>(),
       ...(tracker.handle && { handle: tracker.handle }),
       stepBegins: (event) => hash.add(kernel.now_us, event),
     }),
   )
   while (!run.toEnd(kernel.steps + PROGRESS_INTERVAL_STEPS)) options.onProgress?.(kernel)
   options.onSkippedActions?.(run.skippedActions(true))
-  return summarize(protocol, scenario, run, hash.end(kernel), tracker.violations)
+  return buildRunResult(protocol, scenario, run, hash.end(kernel), tracker.violations)
 }

@@ -1,8 +1,8 @@
-import type { Action } from '../scenario/scenario.ts'
+import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /** An action of a scenario that had no effect on the run. */
 export interface SkippedAction {
-  readonly action: Action
+  readonly action: ScenarioAction
   /** The action's index in the scenario's `actions`. */
   readonly index: number
   /** The step after which the action found nothing to act on. Undefined if the run ended before the action was due. */
@@ -22,7 +22,7 @@ export function formatSkippedActions(skipped: readonly SkippedAction[], max: num
 }
 
 /** For example `Action 2 (drop, message 157)`. */
-export function formatAction(action: Action, index: number): string {
+export function formatAction(action: ScenarioAction, index: number): string {
   const targets = ['message', 'node', 'framework', 'agent'].flatMap((field) => {
     const value = action[field]
     return typeof value === 'string' || typeof value === 'number' ? [`${field} ${value}`] : []

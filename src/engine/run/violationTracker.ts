@@ -1,12 +1,18 @@
-import { NOT_APPLICABLE, type Verdict } from '../explore/property.ts'
-import type { StepEvent, Tap } from '../kernel/tap.ts'
-import type { Operation, World } from '../kernel/world.ts'
-import { nextState } from '../record/draft.ts'
+import { type PropertyVerdict, VERDICT_NOT_APPLICABLE } from '../explore/property.ts'
+import type { KernelObserver, StepEvent } from '../kernel/tap.ts'
+import type { UserOperation, World } from '../kernel/world.ts'
+import { produceNextState } from '../record/draft.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { InvariantMonitor } from './invariantMonitor.ts'
 import type { Protocol } from './protocol.ts'
-import { Run } from './run.ts'
-import { isViolation, listViolations, type Violation, type ViolationOptions, wantsViolations } from './violations.ts'
+import { ScenarioRun } from './run.ts'
+import {
+  type InvariantViolation,
+  isViolation,
+  listViolations,
+  type ViolationOptions,
+  wantsViolations,
+} from './violations.ts'
 
 /** Finds the first violation of each invariant in a run that is not recorded. */
 export interface ViolationTracker<S> {
@@ -14,11 +20,11 @@ export interface ViolationTracker<S> {
    * If present, the observer must run handlers with this function, because the checker needs states that are never
    * mutated.
    */
-  readonly handle?: Tap<S>['handle']
+  readonly handle?: KernelObserver<S>['handle']
   /** Wraps an observer so that it also reports to the tracker. Attach the result before the first step. */
-  observe(tap: Tap<S>): Tap<S>
+  observe(observer: KernelObserver<S>): KernelObserver<S>
   /** Call when the run has ended, with its final verdicts. */
-  readonly violations: (verdicts: readonly Verdict[]) => Violation[] | null
+  readonly violations: (verdicts: readonly PropertyVerdict[]) => InvariantViolation[] | null
 }
 
 /**
@@ -28,11 +34,12 @@ export interface ViolationTracker<S> {
 export function trackViolations<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
-  run: Run<S, M, T, C>,
+  run: ScenarioRun<S, M, T, C>,
   options: ViolationOptions,
 ): ViolationTracker<S> {
   const { kernel } = run
-  if (!wantsViolations(options, kernel.addresses.length)) return { observe: (tap) => tap, violations: () => null }
+  if (!wantsViolations(options, kernel.addresses.length))
+    return { observe: (observer) => observer, violations: () => null }
   const { suite } = protocol
   const firstSteps = new Map<string, number>()
   const monitors = new Map<string, InvariantMonitor>()
@@ -42,15 +49,15 @@ export function trackViolations<S, M, T, C>(
   // Suites cache by world, and the cache of this check must not affect the final verdicts.
   const initial = suite.check(viewOf(kernel))
   for (const [index, { name, kind, isViolationPermanent }] of suite.properties.entries()) {
-    if (kind !== 'always' || initial[index] === NOT_APPLICABLE) continue
+    if (kind !== 'always' || initial[index] === VERDICT_NOT_APPLICABLE) continue
     const monitor = available[name]
     if (isViolation(initial[index])) firstSteps.set(name, 0)
     else if (monitor !== undefined) monitors.set(name, monitor)
     else if (!isViolationPermanent) unmonitored.set(name, index)
   }
-  const judge = unmonitored.size > 0 ? suite.createIncrementalChecker?.(kernel) : undefined
+  const incrementalChecker = unmonitored.size > 0 ? suite.createIncrementalChecker?.(kernel) : undefined
   let event: StepEvent | undefined
-  let returned: Operation[] = []
+  let returned: UserOperation[] = []
 
   function report(name: string, step: number): void {
     firstSteps.set(name, step)
@@ -67,38 +74,38 @@ export function trackViolations<S, M, T, C>(
     }
     if (returned.length > 0) returned = []
     if (unmonitored.size === 0 || run.hasMoreSimultaneousCrashes) return
-    const verdicts = judge?.verdicts()
+    const verdicts = incrementalChecker?.verdicts()
     for (const [name, index] of unmonitored) {
       if (isViolation(verdicts?.[index] ?? suite.checkProperty(kernel, name))) report(name, kernel.steps)
     }
   }
 
   return {
-    ...(judge && { handle: (_node, state, handler) => nextState(state, handler) }),
-    observe: (tap) => ({
-      ...tap,
+    ...(incrementalChecker && { handle: (_node, state, handler) => produceNextState(state, handler) }),
+    observe: (observer) => ({
+      ...observer,
       stepBegins(begun) {
         event = begun
-        tap.stepBegins(begun)
+        observer.stepBegins(begun)
       },
       sent(id, from, to, message, dueAt, copyOf, lost) {
-        tap.sent(id, from, to, message, dueAt, copyOf, lost)
+        observer.sent(id, from, to, message, dueAt, copyOf, lost)
         if (dueAt === undefined) return
-        judge?.sent(message)
+        incrementalChecker?.sent(message)
         for (const [name, monitor] of monitors) {
           if (monitor.onSend?.(message, from, to)) report(name, kernel.steps + 1)
         }
       },
       ended(id, lost) {
-        tap.ended(id, lost)
-        judge?.ended(event?.input)
+        observer.ended(id, lost)
+        incrementalChecker?.ended(event?.input)
       },
       operationChanged(operation) {
-        tap.operationChanged(operation)
+        observer.operationChanged(operation)
         if (operation.returned_us !== undefined) returned.push(operation)
       },
       stepEnds() {
-        tap.stepEnds()
+        observer.stepEnds()
         checkStep(event as StepEvent)
       },
     }),
@@ -138,7 +145,7 @@ function locatePermanentViolation<S, M, T, C>(
   let clean = 0
   let violated = lastStep
   while (violated - clean > 1) {
-    const replay = new Run(protocol, scenario)
+    const replay = new ScenarioRun(protocol, scenario)
     const stride = Math.ceil((violated - clean) / CHECKS_PER_REPLAY)
     for (let step = clean + stride; step < violated; step += stride) {
       replay.toEnd(step)

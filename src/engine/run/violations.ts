@@ -1,7 +1,7 @@
-import type { Property, Verdict } from '../explore/property.ts'
+import type { Property, PropertyVerdict } from '../explore/property.ts'
 
 /** The first step after which an invariant is false. Step 0 is the initial state. */
-export interface Violation {
+export interface InvariantViolation {
   readonly property: string
   readonly step: number
 }
@@ -19,7 +19,7 @@ export function wantsViolations({ violations }: ViolationOptions, nodeCount: num
 }
 
 /** Whether a verdict is a violation. Undecided verdicts and verdicts outside the property's assumptions are not. */
-export function isViolation(verdict: Verdict | undefined): boolean {
+export function isViolation(verdict: PropertyVerdict | undefined): boolean {
   return verdict?.holds === false && verdict.outside === undefined
 }
 
@@ -29,7 +29,7 @@ export function isViolation(verdict: Verdict | undefined): boolean {
 export function listViolations(
   properties: readonly Property[],
   firstStep: (property: Property, index: number) => number | undefined,
-): Violation[] {
+): InvariantViolation[] {
   return properties
     .flatMap((property, index) => {
       const step = property.kind === 'always' ? firstStep(property, index) : undefined

@@ -1,8 +1,8 @@
-import { type Fault, fault, pathText } from './fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from './fault.ts'
 import type { Scenario } from './scenario.ts'
 
 /** A pseudocode line that a user may disable or replace with a variant. */
-export interface Bend {
+export interface CodeMutation {
   /** The line's id in the listing, in the form `procedure.line`. */
   readonly line: string
   /**
@@ -15,7 +15,7 @@ export interface Bend {
 }
 
 /** Describes which pseudocode lines a scenario disables or replaces. */
-export interface Code {
+export interface CodeVariant {
   /** Whether a line is enabled. */
   has(line: string): boolean
   /** Returns the name of the line's selected variant, or undefined for the original line. */
@@ -23,41 +23,43 @@ export interface Code {
 }
 
 /** Roles should query the result once, when they are created, because a handler runs millions of times. */
-export function codeOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): Code {
-  const gone = new Set(without)
+export function codeVariantOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): CodeVariant {
+  const disabled = new Set(without)
   const forms = new Map(Object.entries(instead))
-  return { has: (line) => !gone.has(line), formOf: (line) => forms.get(line) }
+  return { has: (line) => !disabled.has(line), formOf: (line) => forms.get(line) }
 }
 
 /** Validates the lines that a scenario disables (`without`) or replaces (`instead`). */
-export function bendFaults(
+export function validateCodeMutations(
   { without, instead }: { readonly without?: unknown; readonly instead?: unknown },
-  bends: readonly Bend[],
-): Fault[] {
-  const unknownLine = (path: string, got: unknown, allowed: readonly Bend[]) => {
+  mutations: readonly CodeMutation[],
+): ValidationError[] {
+  const unknownLine = (path: string, got: unknown, allowed: readonly CodeMutation[]) => {
     const lines = allowed.map(({ line }) => line)
-    return fault(path, `one of ${lines.join(', ')}`, got, lines)
+    return validationError(path, `one of ${lines.join(', ')}`, got, lines)
   }
-  const going = bends.filter(({ canDisable: canGo }) => canGo)
-  const gone = Array.isArray(without) ? (without as readonly unknown[]) : []
-  const bent = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
+  const removable = mutations.filter(({ canDisable: canGo }) => canGo)
+  const disabled = Array.isArray(without) ? (without as readonly unknown[]) : []
+  const replaced = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
   return [
-    ...gone.flatMap((line, i) =>
-      going.some((bend) => bend.line === line) ? [] : [unknownLine(pathText(['without', i]), line, going)],
+    ...disabled.flatMap((line, i) =>
+      removable.some((mutation) => mutation.line === line)
+        ? []
+        : [unknownLine(formatDocumentPath(['without', i]), line, removable)],
     ),
-    ...bent.flatMap(([line, form]) => {
-      const forms = bends.find((bend) => bend.line === line)?.instead
+    ...replaced.flatMap(([line, form]) => {
+      const forms = mutations.find((mutation) => mutation.line === line)?.instead
       if (forms === undefined)
         return [
           unknownLine(
             'instead',
             line,
-            bends.filter((bend) => bend.instead !== undefined),
+            mutations.filter((mutation) => mutation.instead !== undefined),
           ),
         ]
       const isKnown = typeof form === 'string' && Object.hasOwn(forms, form)
-      const path = pathText(['instead', line])
-      return isKnown ? [] : [fault(path, `one of ${Object.keys(forms).join(', ')}`, form, Object.keys(forms))]
+      const path = formatDocumentPath(['instead', line])
+      return isKnown ? [] : [validationError(path, `one of ${Object.keys(forms).join(', ')}`, form, Object.keys(forms))]
     }),
   ]
 }

@@ -1,5 +1,5 @@
-import { pathText } from './fault.ts'
-import type { ScenarioWarning } from './warning.ts'
+import { formatDocumentPath } from './fault.ts'
+import type { ScenarioLintWarning } from './warning.ts'
 
 /** An object or a list whose closing bracket has not been reached. */
 interface OpenValue {
@@ -10,7 +10,7 @@ interface OpenValue {
 }
 
 /** Finds the fields that an object has more than once; `JSON.parse` silently keeps the last. `json` must be valid. */
-export function duplicateFieldWarnings(json: string): ScenarioWarning[] {
+export function duplicateFieldWarnings(json: string): ScenarioLintWarning[] {
   const paths = new Set<string>()
   const open: OpenValue[] = []
   let isNameNext = false
@@ -31,7 +31,7 @@ export function duplicateFieldWarnings(json: string): ScenarioWarning[] {
       isNameNext = false
       const name = JSON.parse(json.slice(start, at + 1)) as string
       current.position = name
-      if (current.names.has(name)) paths.add(pathText(open.map(({ position }) => position)))
+      if (current.names.has(name)) paths.add(formatDocumentPath(open.map(({ position }) => position)))
       current.names.add(name)
     }
   }

@@ -2,7 +2,7 @@ import { type BaseIssue, type GenericSchema, safeParse } from 'valibot'
 import { formatSuggestions, likelySpellings } from '../text/alike.ts'
 
 /** An error in an input document, with its location: `actions[3].node: expected an identifier 0..63, got 99`. */
-export interface Fault {
+export interface ValidationError {
   /** The field, such as `actions[3].node`; empty for the document as a whole. */
   readonly path: string
   /** The error message, such as `expected …, got …`. */
@@ -21,19 +21,24 @@ export interface Fault {
  * Creates an error of the form `expected …, got …`.
  * @param known The valid names, if `got` may be a misspelling of one of them.
  */
-export function fault(path: string, expected: string, got: unknown, known?: Iterable<unknown>): Fault {
-  const mismatch = got === undefined ? { expected } : { expected, got: shown(got) }
+export function validationError(
+  path: string,
+  expected: string,
+  got: unknown,
+  known?: Iterable<unknown>,
+): ValidationError {
+  const mismatch = got === undefined ? { expected } : { expected, got: formatValueForError(got) }
   const spelling = known !== undefined && typeof got === 'string' && { spelling: { given: got, known } }
-  return { path, text: `expected ${expected}, got ${shown(got)}`, mismatch, ...spelling }
+  return { path, text: `expected ${expected}, got ${formatValueForError(got)}`, mismatch, ...spelling }
 }
 
 /** A file can have thousands of errors and thousands of names; comparing every pair would take minutes. */
 const MAX_SPELL_CHECKS = 20
 
 /** Adds "Did you mean …?" to the first validation errors that are about a misspelled name. */
-export function withSuggestions(faults: readonly Fault[]): Fault[] {
+export function withSpellingSuggestions(errors: readonly ValidationError[]): ValidationError[] {
   let checks = 0
-  return faults.map(({ spelling, ...error }) => {
+  return errors.map(({ spelling, ...error }) => {
     if (spelling === undefined || checks++ >= MAX_SPELL_CHECKS) return error
     const suggestions = likelySpellings(spelling.given, Array.from(spelling.known, String))
     if (suggestions.length === 0) return error
@@ -42,16 +47,16 @@ export function withSuggestions(faults: readonly Fault[]): Fault[] {
 }
 
 /** Formats each error as one line that starts with its path. */
-export function faultLines(faults: readonly Pick<Fault, 'path' | 'text'>[]): string[] {
-  return faults.map(({ path, text }) => (path === '' ? text : `${path}: ${text}`))
+export function formatErrorLines(errors: readonly Pick<ValidationError, 'path' | 'text'>[]): string[] {
+  return errors.map(({ path, text }) => (path === '' ? text : `${path}: ${text}`))
 }
 
 /**
  * Formats each error as a sentence without a path, for users of a form: "Node is invalid: expected an identifier 0..63,
  * but got 99."
  */
-export function faultSentences(faults: readonly Fault[]): string[] {
-  return faults.map(({ path, text, mismatch, suggestions }) => {
+export function formatErrorSentences(errors: readonly ValidationError[]): string[] {
+  return errors.map(({ path, text, mismatch, suggestions }) => {
     const field = /([A-Za-z_]+)(?:\[\d+\])*$/.exec(path)?.[1]
     if (field === undefined) return text
     const name = `${field.charAt(0).toUpperCase()}${field.slice(1)}`
@@ -65,43 +70,50 @@ export function faultSentences(faults: readonly Fault[]): string[] {
   })
 }
 
-export function unknownField(path: string): Fault {
+export function unknownFieldError(path: string): ValidationError {
   return { path, text: 'unknown field' }
 }
 
 /** Formats a value as JSON, truncated to at most 60 characters. */
-export function shown(value: unknown): string {
+export function formatValueForError(value: unknown): string {
   if (value === undefined) return 'nothing'
   const text = JSON.stringify(value) ?? typeof value
   return text.length <= 60 ? text : `${text.slice(0, 57)}…`
 }
 
 /** Formats `['actions', 3, 'node']` as `actions[3].node`. */
-export function pathText(path: readonly (string | number)[]): string {
+export function formatDocumentPath(path: readonly (string | number)[]): string {
   return path.map((part, i) => (typeof part === 'number' ? `[${part}]` : i === 0 ? part : `.${part}`)).join('')
 }
 
 /**
  * Converts valibot issues to validation errors, at most one per field. For a union, it reports the innermost issues.
  */
-export function faultsOf(issues: readonly BaseIssue<unknown>[]): Fault[] {
-  const faults = new Map<string, Fault>()
-  for (const found of issues.flatMap((issue) => innermost(issue, []))) {
-    if (!faults.has(found.path)) faults.set(found.path, found)
+export function errorsFromSchemaIssues(issues: readonly BaseIssue<unknown>[]): ValidationError[] {
+  const errors = new Map<string, ValidationError>()
+  for (const found of issues.flatMap((issue) => innermostErrors(issue, []))) {
+    if (!errors.has(found.path)) errors.set(found.path, found)
   }
-  return [...faults.values()]
+  return [...errors.values()]
 }
 
-function innermost(issue: BaseIssue<unknown>, above: readonly (string | number)[]): Fault[] {
-  const path = [...above, ...(issue.path ?? []).map((item) => item.key as string | number)]
+function innermostErrors(issue: BaseIssue<unknown>, parentPath: readonly (string | number)[]): ValidationError[] {
+  const path = [...parentPath, ...(issue.path ?? []).map((item) => item.key as string | number)]
   const deeper = (issue.issues ?? []).filter((inner) => (inner.path?.length ?? 0) > 0)
-  if (deeper.length > 0) return deeper.flatMap((inner) => innermost(inner, path))
-  const where = pathText(path)
+  if (deeper.length > 0) return deeper.flatMap((inner) => innermostErrors(inner, path))
+  const where = formatDocumentPath(path)
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const known = Array.isArray(issue.requirement) ? issue.requirement : []
-    return [{ ...unknownField(where), spelling: { given: String(issue.input), known } }]
+    return [{ ...unknownFieldError(where), spelling: { given: String(issue.input), known } }]
   }
-  return [fault(where, expectation(issue), missing(issue) ? undefined : issue.input, enumValues(issue))]
+  return [
+    validationError(
+      where,
+      describeIssueExpectation(issue),
+      isMissingValue(issue) ? undefined : issue.input,
+      enumValues(issue),
+    ),
+  ]
 }
 
 /** valibot lists the allowed values only as text: `("put" | "get")`. */
@@ -109,11 +121,11 @@ function enumValues({ kind, expected }: BaseIssue<unknown>): string[] | undefine
   return kind === 'schema' ? expected?.match(/"[^"]*"/g)?.map((value) => value.slice(1, -1)) : undefined
 }
 
-function missing(issue: BaseIssue<unknown>): boolean {
+function isMissingValue(issue: BaseIssue<unknown>): boolean {
   return issue.received === 'undefined'
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const TYPE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   string: 'text',
   number: 'a number',
   boolean: 'true or false',
@@ -122,15 +134,15 @@ const WORDS: Readonly<Record<string, string>> = {
 }
 
 /** Describes the values that a schema accepts, using the same words as its error messages. */
-export function expectationOf(schema: GenericSchema): string {
+export function describeExpectedValue(schema: GenericSchema): string {
   const issue = safeParse(schema, undefined).issues?.[0]
-  return issue === undefined ? 'a value' : expectation(issue)
+  return issue === undefined ? 'a value' : describeIssueExpectation(issue)
 }
 
 /** Returns the schema's custom message if it has one. Otherwise replaces valibot's default message with plain words. */
-function expectation(issue: BaseIssue<unknown>): string {
+function describeIssueExpectation(issue: BaseIssue<unknown>): string {
   if (!issue.message.startsWith('Invalid ')) return issue.message
   const options = (issue.expected ?? '').replace(/^\(|\)$/g, '').split(' | ')
-  const words = options.map((option) => WORDS[option] ?? option)
-  return words.length === 1 ? (words[0] as string) : `one of ${words.join(', ')}`
+  const descriptions = options.map((option) => TYPE_DESCRIPTIONS[option] ?? option)
+  return descriptions.length === 1 ? (descriptions[0] as string) : `one of ${descriptions.join(', ')}`
 }

@@ -20,9 +20,9 @@ const WORD = /[\p{L}\p{N}_.+-]{1,20}|./uy
  * Describes the first syntax error in a text: `line 3, column 5: expected ":", got "="`. Call it only for text that
  * `JSON.parse` rejects. It scans the text itself, because JavaScript engines report these errors differently.
  */
-export function whereNotJson(text: string, { hasLines = true } = {}): string {
+export function describeJsonSyntaxError(text: string, { hasLines = true } = {}): string {
   if (text.trim() === '') return 'the input is empty'
-  const { at, expected } = firstFault(text)
+  const { at, expected } = findFirstSyntaxError(text)
   const before = text.slice(0, at).split('\n')
   const column = (before[before.length - 1] as string).length + 1
   const got =
@@ -30,7 +30,7 @@ export function whereNotJson(text: string, { hasLines = true } = {}): string {
   return `${hasLines ? `line ${before.length}, ` : ''}column ${column}: expected ${expected}, ${got}${formatJsonErrorCause(text, at)}`
 }
 
-function firstFault(text: string): { at: number; expected: string } {
+function findFirstSyntaxError(text: string): { at: number; expected: string } {
   const closers: ('}' | ']')[] = []
   let expected: Expected = 'value'
   let at = 0
@@ -40,10 +40,10 @@ function firstFault(text: string): { at: number; expected: string } {
     const closer = closers[closers.length - 1]
     const isField: boolean = expected === 'field' || expected === 'firstField'
     const isValue: boolean = expected === 'value' || expected === 'firstItem'
-    const isFault = { at, expected: expected === 'comma' ? `"," or "${closer}"` : EXPECTED_TEXT[expected] }
+    const syntaxError = { at, expected: expected === 'comma' ? `"," or "${closer}"` : EXPECTED_TEXT[expected] }
     const ended = (): Expected => (closers.length === 0 ? 'end' : 'comma')
 
-    if (char === undefined) return isFault
+    if (char === undefined) return syntaxError
     if (char === closer && (expected === 'comma' || expected === 'firstItem' || expected === 'firstField')) {
       closers.pop()
       at++
@@ -65,7 +65,7 @@ function firstFault(text: string): { at: number; expected: string } {
       expected = char === '{' ? 'firstField' : 'firstItem'
     } else {
       const literal = isValue ? matchAt(LITERAL, text, at) : undefined
-      if (literal === undefined) return isFault
+      if (literal === undefined) return syntaxError
       at += literal.length
       expected = ended()
     }

@@ -2,10 +2,10 @@ import type { Address } from '../kernel/role.ts'
 import type { NetworkConfig } from '../network/network.ts'
 
 /** The version of the format that this code reads and writes. */
-export const SCHEMA = 'clusterscope/1'
+export const SCENARIO_SCHEMA_VERSION = 'clusterscope/1'
 
 /** The fields that every action may have. Each lab adds its own fields. */
-export interface Action {
+export interface ScenarioAction {
   readonly do: string
   /**
    * The virtual time of the action. By default, the action starts when the previous action has settled. If `at_step` is
@@ -27,13 +27,13 @@ export interface Action {
   readonly [field: string]: unknown
 }
 
-export interface Expectation {
+export interface PropertyExpectation {
   readonly property: string
   readonly outcome: 'holds' | 'violated' | 'undecided'
 }
 
 /** A key step: a moment at which a lecture stops, with a one-sentence claim. */
-export interface Beat {
+export interface ScenarioKeyStep {
   /** The id of a milestone, the name of an event such as `notify 50>58`, `start` or `end`. */
   readonly at: string
   /** A short name for the timeline. */
@@ -41,14 +41,14 @@ export interface Beat {
   /** The headline. `*…*` highlights a phrase, and `[…]` draws a node. */
   readonly claim: string
   /** The conditions under which the claim is true. If an edited run does not meet them, the claim is not shown. */
-  readonly check: readonly Check[]
+  readonly check: readonly ResultCheck[]
   /** A question that the lecturer can ask at this key step. */
   readonly question?: string
   /** Speaker notes, which the audience does not see. */
   readonly notes?: string
 }
 
-export interface Check {
+export interface ResultCheck {
   /**
    * The path of a field in the run's result, such as `nodes.50.successor`. List items are selected by id, name or
    * index.
@@ -58,23 +58,23 @@ export interface Check {
   readonly equals: unknown
 }
 
-export interface Goal {
+export interface ChallengeGoal {
   /** The task, in one sentence. */
   readonly says: string
   /** The conditions that must all hold at the end of the run. */
-  readonly parts: readonly GoalPart[]
+  readonly parts: readonly GoalCondition[]
 }
 
-export interface GoalPart {
+export interface GoalCondition {
   /** A short statement of the condition. */
   readonly says: string
-  readonly check: readonly Check[]
+  readonly check: readonly ResultCheck[]
   /** If true, the condition only needs to hold after at least one step. */
   readonly ever?: boolean
 }
 
 /** A kind of action that the user may perform in a challenge. */
-export interface Allowance {
+export interface AllowedMove {
   /** The action's `do` value. */
   readonly do: string
   readonly times: number
@@ -84,7 +84,7 @@ export interface Allowance {
 
 /** A validated scenario. It contains everything that a run needs. */
 export interface Scenario {
-  readonly schema: typeof SCHEMA
+  readonly schema: typeof SCENARIO_SCHEMA_VERSION
   readonly lab: string
   readonly title: string
   readonly summary: string
@@ -94,27 +94,27 @@ export interface Scenario {
   readonly network: NetworkConfig
   /** The lab-specific configuration, validated by the lab's schema. */
   readonly config: unknown
-  readonly actions: readonly Action[]
+  readonly actions: readonly ScenarioAction[]
   /** The ids of the disabled pseudocode lines. */
   readonly without?: readonly string[]
   /** Maps the id of each replaced pseudocode line to the name of its variant. */
   readonly instead?: Readonly<Record<string, string>>
   /** Additional actions that the model checker may perform at any time and any number of times. */
-  readonly may?: readonly Action[]
+  readonly may?: readonly ScenarioAction[]
   readonly until_ms?: number
   /** The outcomes of the nodes' first random choices, in order. Later choices depend on the seed. */
   readonly choices?: readonly number[]
-  readonly expect: readonly Expectation[]
+  readonly expect: readonly PropertyExpectation[]
   /** The key steps, in order. */
-  readonly beats?: readonly Beat[]
+  readonly beats?: readonly ScenarioKeyStep[]
   /** Turns the scenario into a challenge: the user's actions must reach this goal. */
-  readonly goal?: Goal
+  readonly goal?: ChallengeGoal
   /** The moves that are allowed in a challenge. By default, all moves are allowed. */
-  readonly allowed?: readonly Allowance[]
+  readonly allowed?: readonly AllowedMove[]
   /** Hints for a challenge, from the most general to the most specific. */
   readonly hints?: readonly string[]
   /** One of the shortest lists of user actions that reach the goal. */
-  readonly solution?: readonly Action[]
+  readonly solution?: readonly ScenarioAction[]
   /**
    * The contents of the files that the scenario refers to, by path. The loader adds them; they are not part of the
    * scenario file.
@@ -131,20 +131,20 @@ export interface Scenario {
 export function actionsUpTo(
   { actions }: Pick<Scenario, 'actions'>,
   step: number,
-  begun = Number.POSITIVE_INFINITY,
-): Action[] {
+  scriptedCount = Number.POSITIVE_INFINITY,
+): ScenarioAction[] {
   let scripted = 0
-  return actions.filter(({ at_step }) => (at_step === undefined ? scripted++ < begun : at_step < step))
+  return actions.filter(({ at_step }) => (at_step === undefined ? scripted++ < scriptedCount : at_step < step))
 }
 
 /** Returns the scenario as it is saved, without the contents of the files that it refers to. */
-export function documentOf(scenario: Scenario): Omit<Scenario, 'files'> {
+export function toScenarioDocument(scenario: Scenario): Omit<Scenario, 'files'> {
   const document: { -readonly [K in keyof Scenario]: Scenario[K] } = { ...scenario }
   delete document.files
   return document
 }
 
 /** Returns the scenario with the contents of the files that it refers to. */
-export function withFiles(scenario: Scenario, files: Scenario['files']): Scenario {
+export function withScenarioFiles(scenario: Scenario, files: Scenario['files']): Scenario {
   return files === undefined ? scenario : { ...scenario, files }
 }

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import { expectationOf } from './fault.ts'
+import { describeExpectedValue } from './fault.ts'
 
 /** Adds a description to a schema. It appears in the published JSON Schema. */
-export function about<S extends v.GenericSchema>(meaning: string, schema: S) {
-  return v.pipe(schema, v.description(meaning))
+export function withDescription<S extends v.GenericSchema>(description: string, schema: S) {
+  return v.pipe(schema, v.description(description))
 }
 
 export function isObject(value: unknown): value is Record<string, unknown> {
@@ -14,14 +14,14 @@ export function isObject(value: unknown): value is Record<string, unknown> {
  * Returns a schema for an object with these fields and no others. It extends valibot's `strictObject`: it rejects
  * arrays, reports every unknown field instead of only the first, and describes the expected value of a missing field.
  */
-export function fields<const E extends v.ObjectEntries>(entries: E) {
+export function strictObjectSchema<const E extends v.ObjectEntries>(entries: E) {
   const schema = v.strictObject(entries, (issue) => {
     const name = issue.path?.[0]?.key as string | undefined
     const isMissing = name !== undefined && Object.hasOwn(entries, name)
-    return isMissing ? expectationOf(entries[name] as v.GenericSchema) : 'an object'
+    return isMissing ? describeExpectedValue(entries[name] as v.GenericSchema) : 'an object'
   })
   const plain = schema as unknown as v.StrictObjectSchema<v.ObjectEntries, undefined>
-  return withRun(schema, (dataset, config) => {
+  return withCustomRun(schema, (dataset, config) => {
     const input = dataset.value
     if (Array.isArray(input)) {
       v._addIssue(plain, 'type', dataset, config)
@@ -47,14 +47,14 @@ export function fields<const E extends v.ObjectEntries>(entries: E) {
  * Returns a union schema that selects one option by inspecting the value, so the errors refer to the shape that the
  * author intended. `selectOption` returns the option's index, or undefined if no option applies.
  */
-export function choice<const O extends v.UnionOptions>(
+export function unionByShape<const O extends v.UnionOptions>(
   options: O,
-  words: string,
-  meant: (value: unknown) => number | undefined,
+  expected: string,
+  selectOption: (value: unknown) => number | undefined,
 ) {
-  const schema = v.union(options, words)
-  return withRun(schema, (dataset, config) => {
-    const index = meant(dataset.value)
+  const schema = v.union(options, expected)
+  return withCustomRun(schema, (dataset, config) => {
+    const index = selectOption(dataset.value)
     if (index !== undefined) return (options[index] as v.GenericSchema)['~run'](dataset, config)
     v._addIssue(schema as v.UnionSchema<v.UnionOptions, string>, 'type', dataset, config)
     return dataset
@@ -62,7 +62,7 @@ export function choice<const O extends v.UnionOptions>(
 }
 
 /** Returns a copy of the schema with a custom validation function. */
-function withRun<S extends v.GenericSchema>(
+function withCustomRun<S extends v.GenericSchema>(
   schema: S,
   run: (dataset: v.UnknownDataset, config: v.Config<v.BaseIssue<unknown>>) => unknown,
 ): S {

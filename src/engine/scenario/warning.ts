@@ -1,5 +1,5 @@
 /** A probable mistake in a scenario that is valid and runs. */
-export interface ScenarioWarning {
+export interface ScenarioLintWarning {
   readonly code: 'duplicateField' | 'nameLikeIdentifier' | 'impossibleStart'
   /** The field, such as `actions[3].node`. */
   readonly path: string

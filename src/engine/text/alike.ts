@@ -1,18 +1,18 @@
 /** A longer list of suggestions is not helpful. */
-const MOST = 3
+const MAX_SUGGESTIONS = 3
 /** A shorter substring matches too many names to be useful. */
-const SHORTEST_PART = 3
+const MIN_SUBSTRING_LENGTH = 3
 /** Longer text is not a misspelled name, and would be slow to compare. */
 const MAX_NAME_LENGTH = 100
 
 /** Returns the few names that are closest to a misspelled name. If none is close, returns names that contain it. */
-export function alike(given: string, names: readonly string[]): string[] {
-  const sought = given.toLowerCase()
-  const edits = new Map(names.map((name) => [name, editsBetween(sought, name.toLowerCase())]))
-  const least = Math.min(...edits.values())
-  const nearest = names.filter((name) => edits.get(name) === least && least <= Math.max(2, name.length / 4))
-  const isPart = (name: string) => sought.length >= SHORTEST_PART && name.toLowerCase().includes(sought)
-  return (nearest.length > 0 ? nearest : names.filter(isPart)).slice(0, MOST)
+export function findSimilarNames(given: string, names: readonly string[]): string[] {
+  const query = given.toLowerCase()
+  const edits = new Map(names.map((name) => [name, editDistance(query, name.toLowerCase())]))
+  const minDistance = Math.min(...edits.values())
+  const nearest = names.filter((name) => edits.get(name) === minDistance && minDistance <= Math.max(2, name.length / 4))
+  const isPart = (name: string) => query.length >= MIN_SUBSTRING_LENGTH && name.toLowerCase().includes(query)
+  return (nearest.length > 0 ? nearest : names.filter(isPart)).slice(0, MAX_SUGGESTIONS)
 }
 
 /**
@@ -21,19 +21,19 @@ export function alike(given: string, names: readonly string[]): string[] {
  */
 export function likelySpellings(given: string, names: readonly string[]): string[] {
   if (given.length > MAX_NAME_LENGTH || names.includes(given)) return []
-  const sought = given.toLowerCase()
-  const found = alike(given, names).filter(
+  const query = given.toLowerCase()
+  const found = findSimilarNames(given, names).filter(
     (name) =>
-      editsBetween(sought, name.toLowerCase()) < Math.min(given.length, name.length) ||
-      (given.length >= SHORTEST_PART && name.toLowerCase().includes(sought)),
+      editDistance(query, name.toLowerCase()) < Math.min(given.length, name.length) ||
+      (given.length >= MIN_SUBSTRING_LENGTH && name.toLowerCase().includes(query)),
   )
-  return found.length < MOST ? found : []
+  return found.length < MAX_SUGGESTIONS ? found : []
 }
 
 export const formatSuggestions = (names: readonly string[]): string => `Did you mean ${names.join(' or ')}?`
 
 /** Returns the Levenshtein distance: the number of characters to insert, delete or replace. */
-function editsBetween(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {
     const above = row

@@ -2,7 +2,7 @@
  * The text of a file, or the reason why it cannot be decoded. `note` and `why` are written to follow the file name:
  * `notes.txt is a PDF`.
  */
-export type Decoded =
+export type DecodedTextFile =
   | {
       readonly ok: true
       readonly text: string
@@ -15,14 +15,14 @@ export type Decoded =
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be' | 'windows-1252'
 
-const NAMES: Readonly<Record<Encoding, string>> = {
+const ENCODING_NAMES: Readonly<Record<Encoding, string>> = {
   'utf-8': 'UTF-8',
   'utf-16le': 'UTF-16',
   'utf-16be': 'UTF-16',
   'windows-1252': 'Windows-1252',
 }
 
-interface Found {
+interface DetectedEncoding {
   readonly encoding: Encoding
   /** The byte offset at which the text starts, after any byte order mark. */
   readonly start: number
@@ -30,13 +30,13 @@ interface Found {
 }
 
 /** Detects the encoding of a file and returns its text. */
-export function decode(bytes: Uint8Array): Decoded {
-  const found = encodingOf(bytes)
+export function decodeTextFile(bytes: Uint8Array): DecodedTextFile {
+  const found = detectEncoding(bytes)
   if (typeof found === 'string') return { ok: false, why: found }
   return {
     ok: true,
     text: withLineFeeds(textOf(bytes, found)),
-    encoding: NAMES[found.encoding],
+    encoding: ENCODING_NAMES[found.encoding],
     note: found.note,
   }
 }
@@ -48,12 +48,12 @@ export function decode(bytes: Uint8Array): Decoded {
 export function decodeToUtf8(
   bytes: Uint8Array<ArrayBuffer>,
 ):
-  | (Omit<Extract<Decoded, { ok: true }>, 'text'> & { readonly bytes: Uint8Array<ArrayBuffer> })
-  | Extract<Decoded, { ok: false }> {
-  const found = encodingOf(bytes)
+  | (Omit<Extract<DecodedTextFile, { ok: true }>, 'text'> & { readonly bytes: Uint8Array<ArrayBuffer> })
+  | Extract<DecodedTextFile, { ok: false }> {
+  const found = detectEncoding(bytes)
   if (typeof found === 'string') return { ok: false, why: found }
   const { start, note } = found
-  const encoding = NAMES[found.encoding]
+  const encoding = ENCODING_NAMES[found.encoding]
   const isPlain = found.encoding === 'utf-8' && (bytes.includes(LF) || !bytes.includes(CR))
   return isPlain
     ? { ok: true, bytes: bytes.subarray(start), encoding, note }
@@ -61,13 +61,13 @@ export function decodeToUtf8(
 }
 
 /** The number of bytes at the start of a file that are inspected to detect its type. */
-export const HEAD_BYTES = 65_536
+export const FILE_SNIFF_BYTES = 65_536
 
 /**
  * Given the first bytes of a file, returns the offset of its text after any byte order mark, so that the file can be
  * streamed. Returns undefined if the file does not start with UTF-8 lines and must be decoded as a whole.
  */
-export function utf8Start(head: Uint8Array<ArrayBuffer>): number | undefined {
+export function findUtf8Start(head: Uint8Array<ArrayBuffer>): number | undefined {
   const decoded = decodeToUtf8(head.subarray(0, head.lastIndexOf(LF) + 1))
   const isPlain = decoded.ok && decoded.note === undefined && decoded.bytes.buffer === head.buffer
   return isPlain && decoded.bytes.length > 0 ? decoded.bytes.byteOffset - head.byteOffset : undefined
@@ -81,22 +81,22 @@ function withLineFeeds(text: string): string {
 }
 
 /** Returns the encoding of the bytes, or the reason why they are not text. */
-function encodingOf(bytes: Uint8Array): Found | string {
-  const marked = MARKS.find(({ mark }) => startsWith(bytes, mark))
+function detectEncoding(bytes: Uint8Array): DetectedEncoding | string {
+  const marked = BYTE_ORDER_MARKS.find(({ mark }) => startsWith(bytes, mark))
   if (marked !== undefined && marked.encoding !== 'utf-8') {
     return { encoding: marked.encoding, start: marked.mark.length }
   }
-  const kind = KINDS.find(({ signature }) => startsWith(bytes, signature))
+  const kind = NON_TEXT_SIGNATURES.find(({ signature }) => startsWith(bytes, signature))
   if (kind !== undefined) return `is ${kind.name}, not a text file`
   const start = marked?.mark.length ?? 0
   if (bytes.includes(0)) {
-    const encoding = unmarkedUtf16(bytes)
+    const encoding = detectUtf16WithoutBom(bytes)
     return encoding === undefined ? 'is not a text file: it contains NUL bytes' : { encoding, start }
   }
-  return isUtf8(bytes) ? { encoding: 'utf-8', start } : unmarked(bytes, start)
+  return isUtf8(bytes) ? { encoding: 'utf-8', start } : guessNonUtf8Encoding(bytes, start)
 }
 
-const MARKS: readonly { readonly encoding: Encoding; readonly mark: readonly number[] }[] = [
+const BYTE_ORDER_MARKS: readonly { readonly encoding: Encoding; readonly mark: readonly number[] }[] = [
   { encoding: 'utf-8', mark: [0xef, 0xbb, 0xbf] },
   { encoding: 'utf-16le', mark: [0xff, 0xfe] },
   { encoding: 'utf-16be', mark: [0xfe, 0xff] },
@@ -105,7 +105,7 @@ const MARKS: readonly { readonly encoding: Encoding; readonly mark: readonly num
 const ascii = (text: string) => Array.from(text, (char) => char.charCodeAt(0))
 
 /** The first bytes of file types that users may mistake for text files. */
-const KINDS: readonly { readonly name: string; readonly signature: readonly number[] }[] = [
+const NON_TEXT_SIGNATURES: readonly { readonly name: string; readonly signature: readonly number[] }[] = [
   { name: 'a PNG image', signature: [0x89, ...ascii('PNG')] },
   { name: 'a JPEG image', signature: [0xff, 0xd8, 0xff] },
   { name: 'a GIF image', signature: ascii('GIF8') },
@@ -121,11 +121,11 @@ function startsWith(bytes: Uint8Array, start: readonly number[]): boolean {
 }
 
 /** The number of bytes that are sampled or decoded at a time. */
-const PIECE = 65_536
+const CHUNK_BYTES = 65_536
 
 /** Detects UTF-16 without a byte order mark. This works for mostly Latin text, where one byte of each pair is zero. */
-function unmarkedUtf16(bytes: Uint8Array): Encoding | undefined {
-  const sample = bytes.subarray(0, PIECE)
+function detectUtf16WithoutBom(bytes: Uint8Array): Encoding | undefined {
+  const sample = bytes.subarray(0, CHUNK_BYTES)
   const zeros = [0, 0]
   sample.forEach((byte, i) => {
     if (byte === 0) (zeros[i % 2] as number)++
@@ -139,13 +139,13 @@ function unmarkedUtf16(bytes: Uint8Array): Encoding | undefined {
  * Handles bytes that are not valid UTF-8. They are either damaged UTF-8 or text in a legacy code page, which must be
  * guessed.
  */
-function unmarked(bytes: Uint8Array, start: number): Found | string {
-  const { foreign, damaged } = charactersOf(bytes)
+function guessNonUtf8Encoding(bytes: Uint8Array, start: number): DetectedEncoding | string {
+  const { foreign, damaged } = countNonAsciiCharacters(bytes)
   if (damaged * 4 <= foreign) {
     const what = damaged === 1 ? 'one character is' : `${damaged.toLocaleString('en')} characters are`
     return { encoding: 'utf-8', start, note: `is damaged: ${what} not valid UTF-8 and will be shown as �` }
   }
-  return standSingly(bytes)
+  return areHighBytesIsolated(bytes)
     ? {
         encoding: 'windows-1252',
         start,
@@ -157,7 +157,7 @@ function unmarked(bytes: Uint8Array, start: number): Found | string {
 function isUtf8(bytes: Uint8Array): boolean {
   const decoder = new TextDecoder('utf-8', { fatal: true })
   try {
-    for (const piece of piecesOf(bytes)) decoder.decode(piece)
+    for (const chunk of splitIntoChunks(bytes)) decoder.decode(chunk)
     return true
   } catch {
     return false
@@ -165,11 +165,11 @@ function isUtf8(bytes: Uint8Array): boolean {
 }
 
 /** Decodes the bytes as UTF-8, and counts the non-ASCII characters and how many of them are invalid. */
-function charactersOf(bytes: Uint8Array): { foreign: number; damaged: number } {
+function countNonAsciiCharacters(bytes: Uint8Array): { foreign: number; damaged: number } {
   const decoder = new TextDecoder()
   let [foreign, damaged] = [0, 0]
-  for (const piece of piecesOf(bytes)) {
-    const text = decoder.decode(piece)
+  for (const chunk of splitIntoChunks(bytes)) {
+    const text = decoder.decode(chunk)
     for (let i = 0; i < text.length; i++) {
       const code = text.charCodeAt(i)
       if (code > 127) foreign++
@@ -183,22 +183,22 @@ function charactersOf(bytes: Uint8Array): { foreign: number; damaged: number } {
  * Splits the bytes at character boundaries. Decoding such chunks separately is much faster than streaming and needs
  * little memory.
  */
-function* piecesOf(bytes: Uint8Array): Generator<Uint8Array> {
+function* splitIntoChunks(bytes: Uint8Array): Generator<Uint8Array> {
   for (let start = 0; start < bytes.length; ) {
-    let end = start + PIECE
-    while (isWithinCharacter(bytes[end])) end++
+    let end = start + CHUNK_BYTES
+    while (isContinuationByte(bytes[end])) end++
     yield bytes.subarray(start, end)
     start = end
   }
 }
 
-const isWithinCharacter = (byte: number | undefined) => byte !== undefined && byte >> 6 === 0b10
+const isContinuationByte = (byte: number | undefined) => byte !== undefined && byte >> 6 === 0b10
 
 /**
  * Whether most bytes above 127 have no such byte next to them, as is typical of accented letters in Western European
  * text.
  */
-function standSingly(bytes: Uint8Array): boolean {
+function areHighBytesIsolated(bytes: Uint8Array): boolean {
   let [single, all] = [0, 0]
   for (let i = 0; i < bytes.length; i++) {
     if ((bytes[i] as number) < 128) continue
@@ -212,10 +212,10 @@ function standSingly(bytes: Uint8Array): boolean {
  * The Windows-1252 characters 0x80 to 0x9f, which are control characters in Latin-1. Several versions of Node decode
  * Windows-1252 as Latin-1.
  */
-const WINDOWS = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
+const WINDOWS_1252_CHARACTERS = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ'
 
-function textOf(bytes: Uint8Array, { encoding, start }: Found): string {
+function textOf(bytes: Uint8Array, { encoding, start }: DetectedEncoding): string {
   const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes.subarray(start))
   if (encoding !== 'windows-1252') return text
-  return text.replace(/[\x80-\x9f]/g, (char) => WINDOWS[char.charCodeAt(0) - 0x80] as string)
+  return text.replace(/[\x80-\x9f]/g, (char) => WINDOWS_1252_CHARACTERS[char.charCodeAt(0) - 0x80] as string)
 }

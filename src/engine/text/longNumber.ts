@@ -19,7 +19,7 @@ export class LongNumber {
 const SAFE_DIGITS = 15
 
 /** Parses a number. Returns a `LongNumber` if a plain number would lose digits. */
-export function numberFrom(text: string): number | LongNumber {
+export function parseExactNumber(text: string): number | LongNumber {
   const value = Number(text)
   const isShort = text.replace(/\D/g, '').length <= SAFE_DIGITS || /e/i.test(text)
   const isExact = /^-?\d+$/.test(text) ? Number.isSafeInteger(value) : String(value) === text
@@ -27,16 +27,16 @@ export function numberFrom(text: string): number | LongNumber {
 }
 
 /** Returns the rank of each time in sorted order, starting at 0. Equal times get the same rank. */
-export function placesOf(times: readonly (number | LongNumber)[]): number[] {
-  const texts = times.map((time) => (typeof time === 'number' ? decimal(time) : time.text).split('.'))
+export function rankTimes(times: readonly (number | LongNumber)[]): number[] {
+  const texts = times.map((time) => (typeof time === 'number' ? formatWithoutExponent(time) : time.text).split('.'))
   const digits = Math.max(0, ...new Set(texts.map(([, fraction = '']) => fraction.length)))
   const values = texts.map(([whole, fraction = '']) => BigInt(`${whole}${fraction.padEnd(digits, '0')}`))
   const sorted = [...new Set(values)].sort((a, b) => (a < b ? -1 : 1))
-  const places = new Map(sorted.map((value, place) => [value, place]))
-  return values.map((value) => places.get(value) as number)
+  const ranks = new Map(sorted.map((value, rank) => [value, rank]))
+  return values.map((value) => ranks.get(value) as number)
 }
 
-function decimal(value: number): string {
+function formatWithoutExponent(value: number): string {
   const text = String(value)
   if (!text.includes('e')) return text
   return Number.isInteger(value) ? String(BigInt(value)) : value.toFixed(20)

@@ -1,14 +1,14 @@
 import { formatJsonErrorCause } from './jsonErrorCause.ts'
-import { type LongNumber, numberFrom } from './longNumber.ts'
+import { type LongNumber, parseExactNumber } from './longNumber.ts'
 
 /** A parsed value and the line on which it starts. */
-export interface Placed {
+export interface ValueWithLine {
   readonly line: number
   readonly value: unknown
 }
 
 /** A syntax error in EDN or JSON text, with its line number. */
-export class ReadError extends Error {
+export class EdnJsonSyntaxError extends Error {
   readonly line: number
 
   constructor(line: number, message: string) {
@@ -25,18 +25,18 @@ const MAX_DEPTH = 100
  * digits. Keywords and symbols become strings, sets become lists, and tags are ignored. Commas are optional in JSON, as
  * they are in EDN. Throws an `EdnJsonSyntaxError`.
  */
-export function readValues(text: string, syntax: 'edn' | 'json'): Placed[] {
+export function readEdnOrJsonValues(text: string, syntax: 'edn' | 'json'): ValueWithLine[] {
   const reader = new Reader(text, syntax === 'json')
-  const found: Placed[] = []
+  const found: ValueWithLine[] = []
   for (;;) {
-    const placed = reader.next()
-    if (placed === undefined) return found
-    found.push(placed)
+    const entry = reader.next()
+    if (entry === undefined) return found
+    found.push(entry)
   }
 }
 
 /** Parses only the first value that `readEdnOrJsonValues` would return. */
-export function readFirst(text: string, syntax: 'edn' | 'json'): unknown {
+export function readFirstEdnOrJsonValue(text: string, syntax: 'edn' | 'json'): unknown {
   return new Reader(text, syntax === 'json').next()?.value
 }
 
@@ -62,7 +62,7 @@ class Reader {
   }
 
   /** Returns the next value, or undefined at the end of the text. */
-  next(): Placed | undefined {
+  next(): ValueWithLine | undefined {
     const isFirst = this.#at === 0
     this.#skip()
     const char = this.#text[this.#at]
@@ -95,7 +95,7 @@ class Reader {
     }
     const atom = this.#match(ATOM)
     if (atom === undefined) throw this.#error(`"${char}" has no matching opening bracket`)
-    if (this.#isJson && !NAMED.has(atom) && !NUMBER.test(atom))
+    if (this.#isJson && !LITERALS.has(atom) && !NUMBER.test(atom))
       throw this.#error(
         `"${atom}" is not a valid JSON value${formatJsonErrorCause(this.#text, this.#at - atom.length)}`,
       )
@@ -164,12 +164,12 @@ class Reader {
     }
   }
 
-  #error(message: string): ReadError {
-    return new ReadError(this.#lineHere(), message)
+  #error(message: string): EdnJsonSyntaxError {
+    return new EdnJsonSyntaxError(this.#lineHere(), message)
   }
 }
 
-const NAMED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+const LITERALS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['nil', null],
   ['null', null],
   ['true', true],
@@ -177,8 +177,8 @@ const NAMED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 ])
 
 function valueOfAtom(atom: string): string | number | boolean | null | LongNumber {
-  if (NAMED.has(atom)) return NAMED.get(atom) as boolean | null
+  if (LITERALS.has(atom)) return LITERALS.get(atom) as boolean | null
   const [, sign, digits] = NUMBER.exec(atom) ?? []
-  if (digits !== undefined) return numberFrom(`${sign === '-' ? '-' : ''}${digits}`)
+  if (digits !== undefined) return parseExactNumber(`${sign === '-' ? '-' : ''}${digits}`)
   return atom.replace(/^:/, '')
 }

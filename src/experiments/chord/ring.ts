@@ -1,7 +1,7 @@
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import type { Latency } from '../../engine/network/latency.ts'
-import { SCHEMA, type Scenario } from '../../engine/scenario/scenario.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../protocols/chord/messages.ts'
 import { populationInSlices } from '../../protocols/chord/population.ts'
@@ -58,11 +58,11 @@ export async function populated(
   config: RingConfig,
   seed: number,
   rest: Rest = NO_REST,
-  latency_ms: Latency = 10,
+  latency_ms: LatencyDistribution = 10,
 ): Promise<ChordKernel> {
   const whole: ChordConfig = { ...RING_DEFAULTS, ...config }
   const scenario: Scenario = {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'chord',
     title: '',
     summary: '',

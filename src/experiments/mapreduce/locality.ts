@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { Run } from '../../engine/run/run.ts'
-import { SCHEMA, type Scenario } from '../../engine/scenario/scenario.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { formatFailureCode } from '../../protocols/mapreduce/failureCodes.ts'
 import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
 import { mapreduce } from '../../protocols/mapreduce/protocol.ts'
@@ -96,7 +96,7 @@ export const locality: Experiment = {
     },
   ],
   async run(values, control) {
-    const run = new Run(mapreduce, scenarioOf(values))
+    const run = new ScenarioRun(mapreduce, scenarioOf(values))
     const rest = rests(control)
     const maps = numberOf(values, 'maps')
     while (!run.toEnd(run.kernel.steps + SLICE)) {
@@ -142,7 +142,7 @@ function scenarioOf(values: Values): Scenario {
     costs: { task_start_s: 20 },
   }
   const document = {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',
     title: 'Locality',
     seed,

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { Run } from '../../engine/run/run.ts'
-import { SCHEMA, type Scenario } from '../../engine/scenario/scenario.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { formatFailureCode } from '../../protocols/mapreduce/failureCodes.ts'
 import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
 import { partitionOf } from '../../protocols/mapreduce/partition.ts'
@@ -140,7 +140,7 @@ interface SortOutcome {
 
 /** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
 async function sortRun(values: Values, control: Control): Promise<SortOutcome> {
-  const run = new Run(mapreduce, sortScenario(values))
+  const run = new ScenarioRun(mapreduce, sortScenario(values))
   const rest = rests(control)
   const tasks = numberOf(values, 'maps') + numberOf(values, 'reducers')
   while (!run.toEnd(run.kernel.steps + SLICE)) {
@@ -202,7 +202,7 @@ function sortScenario(values: Values): Scenario {
     ...victims.map((node) => ({ do: 'recover', node, at_ms: 1000 * killedAt_s + 1000 })),
   ]
   const network = { latency_ms: 0.1 }
-  const document = { schema: SCHEMA, lab: 'mapreduce', title: 'Sort', seed, network, config, actions }
+  const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mapreduce', title: 'Sort', seed, network, config, actions }
   return v.parse(mapReduceFormat.schema, document) as Scenario
 }
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import type { World } from '../../engine/kernel/world.ts'
-import { Run } from '../../engine/run/run.ts'
-import { SCHEMA, type Scenario } from '../../engine/scenario/scenario.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/config.ts'
 import { mesosFormat } from '../../protocols/mesos/format.ts'
 import { mesos } from '../../protocols/mesos/protocol.ts'
@@ -17,7 +17,7 @@ export type ActionInput = v.InferInput<typeof mesosActionSchema>
  * can show.
  */
 export function clusterScenario(config: ClusterConfig, actions: readonly ActionInput[], seed: number): Scenario {
-  const document = { schema: SCHEMA, lab: 'mesos', title: 'An experiment', seed, config, actions }
+  const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mesos', title: 'An experiment', seed, config, actions }
   return v.parse(mesosFormat.schema, document) as Scenario
 }
 
@@ -38,7 +38,7 @@ export async function attemptsOf(
   tasks: number,
   rest: (share: number) => Promise<void>,
 ): Promise<readonly Attempt[]> {
-  const run = new Run(mesos, scenario)
+  const run = new ScenarioRun(mesos, scenario)
   while (!run.toEnd(run.kernel.steps + SLICE)) await rest(Math.min(1, attempts(run.kernel).length / tasks))
   return attempts(run.kernel)
 }

@@ -1,6 +1,6 @@
 import { group } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { LIMITS } from '../../engine/scenario/schema.ts'
+import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
 import { type Experiment, numberOf, rests, type Values } from '../experiment.ts'
 import { aboveLimit } from '../parameterFault.ts'
 import { count, SEED } from '../parameters.ts'
@@ -97,7 +97,7 @@ export const delayScheduling: Experiment = {
     },
   ],
   validate(values) {
-    const most = Math.floor(LIMITS.actions / numberOf(values, 'jobs'))
+    const most = Math.floor(SCENARIO_LIMITS.actions / numberOf(values, 'jobs'))
     return numberOf(values, 'tasks') > most
       ? [aboveLimit('tasks', `${most} tasks per job with this number of jobs`, values.tasks)]
       : []

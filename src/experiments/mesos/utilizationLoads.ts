@@ -1,5 +1,5 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { checkScenario } from '../../engine/scenario/parse.ts'
+import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { SchedulerName } from '../../protocols/mesos/config.ts'
 import { mesosFormat } from '../../protocols/mesos/format.ts'
@@ -135,7 +135,7 @@ export function workloadUnder(scheduler: SchedulerName, { load, nodes, seed }: W
       .filter(({ at_s }) => at_s > 0)
       .map(({ at_s, framework, task }) => ({ at_ms: at_s * 1000, do: 'submit', framework, task })),
   }
-  const checked = checkScenario(document, { mesos: mesosFormat })
+  const checked = validateScenario(document, { mesos: mesosFormat })
   if (!checked.ok) throw new Error(checked.faults.map(({ path, text }) => `${path}: ${text}`).join('; '))
   return checked.scenario
 }

@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import { Run } from '../../engine/run/run.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
 import type { MesosConfig, SchedulerName } from '../../protocols/mesos/config.ts'
 import { mesos } from '../../protocols/mesos/protocol.ts'
 import type { Description } from '../../protocols/mesos/result.ts'
@@ -61,7 +61,7 @@ export interface Figures {
 /** Runs a workload in the simulation engine under one architecture. */
 export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome {
   const scenario = workloadUnder(scheduler, workload)
-  const run = new Run(mesos, scenario)
+  const run = new ScenarioRun(mesos, scenario)
   run.toEnd()
   const arrivals = arrivalsOf(workload)
   const tasks: TaskRun[] = []

@@ -1,8 +1,8 @@
 import type { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import type { Behaviour } from '../../engine/kernel/role.ts'
+import type { Behavior } from '../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
-import { SCHEMA, type Scenario } from '../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordCommand, ChordState } from '../../protocols/chord/messages.ts'
 import { population } from '../../protocols/chord/population.ts'
@@ -35,7 +35,7 @@ export interface Contender<S extends object = object> {
   readonly name: Name
   /** A scenario without actions that has the same nodes and tables as a run in the DHT's lab. */
   readonly scenario: Scenario
-  readonly behavior: Behaviour<S, unknown, unknown, Command>
+  readonly behavior: Behavior<S, unknown, unknown, Command>
   /** Absent if following the routing tables does not give the path that the protocol's messages take. */
   readonly router?: Router<S>
   computeTables(ids: readonly Id[]): Iterable<readonly [Id, S]>
@@ -54,7 +54,7 @@ export const contenderOf = (name: Name, workload: Workload): Contender =>
 
 function scenarioOf(lab: string, config: ChordConfig | OverlayConfig, seed: number): Scenario {
   return {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab,
     title: '',
     summary: '',

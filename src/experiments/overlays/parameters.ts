@@ -1,4 +1,4 @@
-import type { Fault } from '../../engine/scenario/fault.ts'
+import type { ValidationError } from '../../engine/scenario/fault.ts'
 import type { Parameter, Values } from '../experiment.ts'
 import { unmetRequirement } from '../parameterFault.ts'
 import { count, SEED } from '../parameters.ts'
@@ -71,7 +71,7 @@ export function workloadOf(values: Values): Workload {
   }
 }
 
-export function workloadFaults(values: Values): Fault[] {
+export function workloadFaults(values: Values): ValidationError[] {
   const { leaves } = workloadOf(values)
   return leaves % 2 === 0 ? [] : [unmetRequirement('leaves', 'an even number', leaves)]
 }

@@ -1,4 +1,4 @@
-import { silentTap } from '../../engine/kernel/tap.ts'
+import { noopObserver } from '../../engine/kernel/tap.ts'
 import { type Answer, hopsTo } from '../../protocols/dht/answers.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { drawnToFail, liveNodes } from '../../protocols/dht/liveNodes.ts'
@@ -82,7 +82,7 @@ export class Testbed {
     const before = new Map<object, object>()
     let cause: unknown
     this.#kernel.attach({
-      ...silentTap(),
+      ...noopObserver(),
       stepBegins({ input }) {
         cause = input
       },

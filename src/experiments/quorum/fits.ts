@@ -1,11 +1,11 @@
-import type { Latency } from '../../engine/network/latency.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
 
 /** The one-way delays in milliseconds: W for a write, A for its acknowledgment, R for a read and S for its response. */
 export interface Legs {
-  readonly W: Latency
-  readonly A: Latency
-  readonly R: Latency
-  readonly S: Latency
+  readonly W: LatencyDistribution
+  readonly A: LatencyDistribution
+  readonly R: LatencyDistribution
+  readonly S: LatencyDistribution
 }
 
 /** The rates of the four delays if they are exponential, per millisecond. */
@@ -19,7 +19,7 @@ export interface Rates {
 const exponential = (rate: number) => ({ kind: 'exponential', mean: 1 / rate }) as const
 
 /** A mixture of a Pareto body with weight `body` and an exponential tail. Every fit in the paper has this form. */
-const fitted = (body: number, xm: number, alpha: number, rate: number): Latency => ({
+const fitted = (body: number, xm: number, alpha: number, rate: number): LatencyDistribution => ({
   kind: 'mixture',
   parts: [
     { weight: body, kind: 'pareto', xm, alpha },

@@ -1,4 +1,4 @@
-import type { Fault } from '../../engine/scenario/fault.ts'
+import type { ValidationError } from '../../engine/scenario/fault.ts'
 import { numberOf, type Parameter, type Values } from '../experiment.ts'
 import { aboveParameter } from '../parameterFault.ts'
 import { count } from '../parameters.ts'
@@ -17,7 +17,7 @@ export function sizesOf(values: Values): Sizes {
 }
 
 /** Returns an error for each parameter in `names` that is greater than the parameter `limit`. */
-export function exceeding(values: Values, names: readonly string[], limit: string): Fault[] {
+export function exceeding(values: Values, names: readonly string[], limit: string): ValidationError[] {
   const most = numberOf(values, limit)
   return names
     .filter((name) => numberOf(values, name) > most)

@@ -1,5 +1,5 @@
-import { checkScenario, type ParseResult } from '../../engine/scenario/parse.ts'
-import { SCHEMA } from '../../engine/scenario/scenario.ts'
+import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { PROGRAMS } from '../../protocols/threads/code.ts'
 import { MOST_ROUNDS, PROGRAM_NAMES, type ProgramName } from '../../protocols/threads/config.ts'
 import { formatThreadRange, threadsFormat } from '../../protocols/threads/format.ts'
@@ -12,11 +12,11 @@ import { count } from '../parameters.ts'
 /** This many states take about half a gigabyte of memory. */
 const MOST_STATES = 500_000
 
-function scenarioOf({ program: both, threads, rounds }: Values): ParseResult {
+function scenarioOf({ program: both, threads, rounds }: Values): ScenarioParseResult {
   const [program, variant] = String(both).split('-')
   const config = { program, variant, rounds, ...(threads !== 0 && { threads }) }
-  return checkScenario(
-    { schema: SCHEMA, lab: 'threads', title: 'All interleavings', config, actions: [] },
+  return validateScenario(
+    { schema: SCENARIO_SCHEMA_VERSION, lab: 'threads', title: 'All interleavings', config, actions: [] },
     { threads: threadsFormat },
   )
 }

@@ -1,7 +1,7 @@
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Operation } from '../../engine/kernel/world.ts'
+import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { NetworkConfig } from '../../engine/network/network.ts'
 import { type TiersConfig, USERS } from '../../protocols/tiers/config.ts'
 import { upTo } from '../../protocols/tiers/names.ts'
@@ -76,7 +76,7 @@ export function startCrowd(crowd: Crowd): {
   }
 }
 
-function timesOf(operations: readonly Operation[]): Omit<Tally, keyof Counts | 'sent' | 'lost'> {
+function timesOf(operations: readonly UserOperation[]): Omit<Tally, keyof Counts | 'sent' | 'lost'> {
   const times = ascending(operations.flatMap((one) => latencyOf(one) ?? []))
   return {
     answered: times.length,

@@ -1,4 +1,4 @@
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { perform } from '../../store/perform.ts'
@@ -11,7 +11,7 @@ const FINGER_TABLES = scenario('Finger tables', 'fingers-80')
 const MESOS: Destination = { title: 'Mesos', path: '/mesos' }
 
 const play =
-  (...actions: Action[]) =>
+  (...actions: ScenarioAction[]) =>
   () => {
     if (perform(actions)) usePlayer.getState().play()
   }

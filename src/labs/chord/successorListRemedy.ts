@@ -1,5 +1,5 @@
 import type { Frame } from '../../engine/record/frame.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
@@ -45,11 +45,11 @@ function stabilizeAtEnd({ recording, length, scenario }: Opened): void {
  * Returns one round of stabilization, starting at a crashed node's predecessor. The round goes counterclockwise,
  * because each node builds its successor list from the list of the next node.
  */
-function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): Action[] {
+function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): ScenarioAction[] {
   const nodes = joinedNodes(frame).toReversed()
   const first = nodes.findIndex((node) => pointsToCrashed(frame, node, 'successor'))
   const inOrder = [...nodes.slice(first), ...nodes.slice(0, first)]
-  const atAffected = (pointer: Pointer, verb: string): Action[] =>
+  const atAffected = (pointer: Pointer, verb: string): ScenarioAction[] =>
     inOrder.filter((node) => pointsToCrashed(frame, node, pointer)).map((node) => ({ do: verb, node }))
   return [
     ...atAffected('predecessor', 'checkPredecessor'),

@@ -1,10 +1,10 @@
-import type { Latency } from '../../engine/network/latency.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 
 /** Controls for the settings that do not belong to the protocol: message delay and random seed. */
-export function RunFields({ latency }: { latency: Latency }) {
+export function RunFields({ latency }: { latency: LatencyDistribution }) {
   return (
     <>
       {typeof latency === 'number' && (

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Id } from '../../protocols/dht/identifiers.ts'
 import { hashed, type Named, namesIn } from '../../protocols/dht/names.ts'
 import { isNumeral, isPrefixedNumber } from '../../protocols/dht/naming.ts'
@@ -48,5 +48,5 @@ export function describeTypedNumber(text = ''): string[] {
  *
  * @param typedNode the action's node as the user typed it.
  */
-export const performNamed = (action: Action, bits: number, typedNode?: string): boolean =>
+export const performNamed = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
   perform(hashed(action, bits), 1, describeTypedNumber(typedNode))

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { SCHEMA } from '../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inputFiles } from '../../protocols/mapreduce/input.ts'
 import { toBytes, toText } from '../../protocols/mapreduce/text.ts'
@@ -64,7 +64,7 @@ export function scenarioOfText(name: string, text: string, open: Scenario | unde
     costs: scaled((base ?? CONFIG).costs, Math.max(1, bytes / before)),
   } as MapReduceConfig
   return {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',
     title: name,
     summary:

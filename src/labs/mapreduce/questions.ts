@@ -1,4 +1,4 @@
-import { node, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { pairsIn } from '../../protocols/mapreduce/pairs.ts'
@@ -64,7 +64,7 @@ const askReducer: Asker = (step, { recording, config }) => {
   const [given, why] = ruleOf(key, has.indexOf(true), settingsOf(config as MapReduceConfig).shape)
   return {
     kind: 'reducer',
-    prompt: say`Worker ${node(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${toText(key)}”?`,
+    prompt: say`Worker ${nodeSegment(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${toText(key)}”?`,
     given,
     choices: has.map((isRight, i) => ({ label: `r${i}`, isRight, figureSelector: `[data-task=r${i}]` })),
     reason: `${why}. Every map task uses the same partitioner, so all pairs with this key reach the same reducer.`,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { plain } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/kernel/role.ts'
 import { claimAt } from '../../store/beats.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
@@ -10,6 +10,6 @@ export function useFeaturedKey(): string | undefined {
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   return useMemo(() => {
     const claim = opened && isInKeySteps ? claimAt(opened) : undefined
-    return claim && /"([^"]+)"/.exec(plain(claim))?.[1]
+    return claim && /"([^"]+)"/.exec(sentenceToText(claim))?.[1]
   }, [opened, isInKeySteps])
 }

@@ -1,4 +1,4 @@
-import { node, plain, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, say, sentenceToText } from '../../engine/kernel/role.ts'
 import { narrateArrival } from '../../engine/record/narrate.ts'
 import { type MesosMessage, shortList } from '../../protocols/mesos/messages.ts'
 import { plus, usable, words } from '../../protocols/mesos/resources.ts'
@@ -12,7 +12,7 @@ const askOffered: Asker = (step, trace) => {
   if (master?.role !== 'master' || offer === undefined) return undefined
   return {
     kind: 'offered',
-    reason: plain(narrateArrival(step, trace.names) ?? []),
+    reason: sentenceToText(narrateArrival(step, trace.names) ?? []),
     prompt: say`${theMaster(step.node)} has free resources. Which framework gets the next offer?`,
     choices: Object.entries(master.frameworks).map(([name, { allocated, offered, suppressed }]) => {
       const held = plus(allocated, offered)
@@ -39,7 +39,7 @@ const askAgent: Asker = (step, trace) => {
   return {
     kind: 'agent',
     given: `${wish}. The framework picks the first agent with enough resources.`,
-    prompt: say`Framework ${node(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${words(launch)}?`,
+    prompt: say`Framework ${nodeSegment(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${words(launch)}?`,
     choices: offer.parts.map((part) => ({ ...nodeChoice(part.agent, part === room), detail: words(part) })),
     reason: `The framework chooses the agent, not the master. ${room.agent} is the first ${prefers.includes(room.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${words(launch)} available.`,
   }

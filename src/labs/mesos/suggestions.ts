@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { wordOf } from '../../engine/run/eventNames.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { inputKindOf } from '../../engine/run/eventNames.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/config.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { beatsOf } from '../../store/beats.ts'
@@ -30,12 +30,12 @@ export function rerunWith(what: string, change: (config: MesosConfig) => MesosCo
 
 /** The last step at which a task reaches its agent before any task has finished. */
 function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
-  const kinds = steps.map(({ input }) => wordOf(input))
+  const kinds = steps.map(({ input }) => inputKindOf(input))
   return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP
 }
 
 /** Returns to the key step whose position is `at`, and performs the action there. */
-export function performAtKeyStep(at: string, action: Action): void {
+export function performAtKeyStep(at: string, action: ScenarioAction): void {
   const found = keySteps().find(({ beat }) => beat.at === at)
   if (found === undefined) return
   usePlayer.getState().seek(found.step)

@@ -1,6 +1,6 @@
 import { use } from 'react'
-import { faultSentences } from '../../engine/scenario/fault.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { formatErrorSentences } from '../../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { askingFaults } from '../../protocols/quorum/asking.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { Name } from '../../protocols/quorum/messages.ts'
@@ -35,11 +35,11 @@ export function ActionBar() {
   const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
   const replicas = placementOf(config)(key)
   const sides = sideFields(frame, config)
-  const ask = (action: Action): boolean => {
+  const ask = (action: ScenarioAction): boolean => {
     const faults = askingFaults(action, config)
     if (faults.length === 0) return perform(action)
     const title = `Cannot run ${action.do}()`
-    useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: faultSentences(faults) })
+    useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: formatErrorSentences(faults) })
     return false
   }
   const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length

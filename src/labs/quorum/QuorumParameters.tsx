@@ -1,4 +1,4 @@
-import type { Latency } from '../../engine/network/latency.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
@@ -49,12 +49,12 @@ function delayOf({ config, network }: Scenario): Delay | undefined {
 }
 
 /** Returns the mean of a constant or exponential delay, or undefined for other distributions. */
-function meanOf(latency: Latency): number | undefined {
+function meanOf(latency: LatencyDistribution): number | undefined {
   if (typeof latency === 'number') return latency
   return latency.kind === 'exponential' ? latency.mean : undefined
 }
 
-function withMean(latency: Latency, mean: number): Latency {
+function withMean(latency: LatencyDistribution, mean: number): LatencyDistribution {
   return typeof latency === 'number' ? mean : { kind: 'exponential', mean }
 }
 

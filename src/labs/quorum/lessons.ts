@@ -1,4 +1,4 @@
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { usePlayer } from '../../store/player.ts'
 import { whenRecorded } from '../../store/steppingMode.ts'
@@ -24,7 +24,7 @@ function rerun(change: (scenario: Scenario) => Scenario, operation?: number): vo
 const setConfig = (change: Partial<QuorumConfig>, operation?: number) => () =>
   rerun((old) => withConfig(old, change), operation)
 
-const setActions = (change: (actions: readonly Action[]) => Action[]) => () =>
+const setActions = (change: (actions: readonly ScenarioAction[]) => ScenarioAction[]) => () =>
   rerun((old) => ({ ...old, actions: change(old.actions) }))
 
 const to = (title: string, name: string): Destination => ({ title, path: `/quorum/quorum-${name}` })

@@ -1,4 +1,4 @@
-import { call, say } from '../../engine/kernel/role.ts'
+import { callSegment, say } from '../../engine/kernel/role.ts'
 import { type Judgement, newestPut, putOf, returnedOk } from '../../protocols/quorum/judgement.ts'
 import { type Asked, type GetResult, type PutResult, valueText } from '../../protocols/quorum/messages.ts'
 import { theClient } from '../../protocols/quorum/words.ts'
@@ -22,7 +22,7 @@ const askOverlap: Asker = (step, trace) => {
   const both = read.filter((name) => acks.includes(name))
   return {
     kind: 'overlap',
-    prompt: say`${theClient(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${call(`put(${get.key}, ${value})`)}?`,
+    prompt: say`${theClient(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${callSegment(`put(${get.key}, ${value})`)}?`,
     choices: [
       ...read.map((name) => nodeChoice(name, both.includes(name))),
       { label: 'None of them', isRight: both.length === 0 },

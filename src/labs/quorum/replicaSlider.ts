@@ -1,4 +1,4 @@
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { withConfig, withReplicas } from './sizes.ts'
 
@@ -40,7 +40,7 @@ function continued(base: Scenario, scenario: Scenario): Scenario | undefined {
  * Whether `actions` equals `all`, except for missing user actions on messages. An edit removes such actions if their
  * messages no longer exist (`edit` in store/byHand.ts).
  */
-function isMostOf(actions: readonly Action[], all: readonly Action[]): boolean {
+function isMostOf(actions: readonly ScenarioAction[], all: readonly ScenarioAction[]): boolean {
   let found = 0
   for (const action of all) {
     const next = actions[found]
@@ -54,7 +54,13 @@ function isMostOf(actions: readonly Action[], all: readonly Action[]): boolean {
  * Returns an action without its milestone. For a user action, also removes the step and message numbers, which change
  * between runs.
  */
-function deedOf({ mark: _mark, mark_id: _markId, at_event: _event, message_name: _name, ...action }: Action): object {
+function deedOf({
+  mark: _mark,
+  mark_id: _markId,
+  at_event: _event,
+  message_name: _name,
+  ...action
+}: ScenarioAction): object {
   if (action.at_step === undefined) return action
   const { at_step: _step, message: _message, ...deed } = action
   return deed

@@ -1,4 +1,4 @@
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { placementOf } from '../../protocols/quorum/placement.ts'
 
@@ -30,7 +30,7 @@ export function withQuorums(
 export function withConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
   const old = scenario.config as QuorumConfig
   const config: QuorumConfig = { ...old, ...change }
-  const isTrue = (action: Action) => staysTrue(action, config, config.scheme !== old.scheme)
+  const isTrue = (action: ScenarioAction) => staysTrue(action, config, config.scheme !== old.scheme)
   return { ...scenario, config, actions: scenario.actions.map((one) => (isTrue(one) ? one : unmarked(one))) }
 }
 
@@ -38,15 +38,15 @@ export function withConfig(scenario: Scenario, change: Partial<QuorumConfig>): S
  * Whether an action's milestone label is still true with different quorums or policies. The action itself is repeated,
  * but a refused write may lead to a different write quorum, and a get may contact more replicas than it lists.
  */
-function staysTrue({ do: verb, from }: Action, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
+function staysTrue({ do: verb, from }: ScenarioAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
   if (verb === 'put') return true
   if (hasOtherScheme || verb === 'refuse') return false
   return verb !== 'get' || from === undefined || (from as readonly string[]).length >= r
 }
 
-function unmarked(marked: Action): Action {
+function unmarked(marked: ScenarioAction): ScenarioAction {
   const { mark: _mark, mark_id: _markId, ...action } = marked
-  return action as Action
+  return action as ScenarioAction
 }
 
 /**
@@ -90,7 +90,7 @@ function withEnough(nodes: readonly string[], count: number, taken: ReadonlySet<
  * Restricts a get to the replicas that still store its key. Removes its milestone, whose label may name the removed
  * replicas.
  */
-function withinPlacement(action: Action, replicasOf: (key: string) => readonly string[]): Action {
+function withinPlacement(action: ScenarioAction, replicasOf: (key: string) => readonly string[]): ScenarioAction {
   if (action.do !== 'get' || action.from === undefined) return action
   const from = action.from as readonly string[]
   const replicas = replicasOf(action.key as string)

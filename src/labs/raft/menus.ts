@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { isHeld } from '../../protocols/raft/cluster.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
 import { perform } from '../../store/perform.ts'
@@ -11,7 +11,7 @@ interface Deed extends MenuItem {
   run(): boolean
 }
 
-const item = (words: string, hint: string, action: Action, steps = 1): Deed => ({
+const item = (words: string, hint: string, action: ScenarioAction, steps = 1): Deed => ({
   label: words,
   hint,
   run: () => perform(action, steps),

@@ -1,6 +1,6 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { isRoutine, type Step } from '../../engine/record/step.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import type { Access, Answer, Thread, ThreadsState } from '../../protocols/threads/state.ts'
 import { waitWords } from '../../protocols/threads/stuck.ts'
 import { type Seen, Survey } from '../../protocols/threads/survey.ts'
@@ -18,7 +18,7 @@ export interface Picture {
 export function pictureOf(frame: Frame<ThreadsState>): Picture {
   const survey = new Survey(frame)
   const { last } = frame
-  if (last?.before?.role !== 'thread' || isRoutine(last))
+  if (last?.before?.role !== 'thread' || isRoutineStep(last))
     return { frame, survey, actor: undefined, lastAccess: undefined }
   const actor = last.node as string
   const answer = last.input as Answer | null

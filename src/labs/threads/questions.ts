@@ -1,4 +1,4 @@
-import { call, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { runningLine } from '../../engine/record/step.ts'
 import { askValue } from '../../scene/predict/askers.ts'
 import { type Asker, procedureOf } from '../../scene/predict/question.ts'
@@ -9,13 +9,17 @@ const askResult: Asker = (step, trace) => {
   const draft = askValue(step, trace)
   const line = procedureOf(step, trace)?.lines.find(({ id }) => id === runningLine(step))
   return (
-    draft && line && { ...draft, prompt: say`Thread ${node(step.node)} runs ${call(line.text)}. What is the result?` }
+    draft &&
+    line && {
+      ...draft,
+      prompt: say`Thread ${nodeSegment(step.node)} runs ${callSegment(line.text)}. What is the result?`,
+    }
   )
 }
 
 const askTurn: Asker = (step, trace) => ({
   kind: 'line',
-  prompt: say`Thread ${node(step.node)} is scheduled next. Which line does it run?`,
+  prompt: say`Thread ${nodeSegment(step.node)} is scheduled next. Which line does it run?`,
   choices: (procedureOf(step, trace)?.lines ?? []).map(({ id, text }, i) => ({
     label: `${i + 1}: ${text}`,
     line: id,

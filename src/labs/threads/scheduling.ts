@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { Code, setupOf } from '../../protocols/threads/code.ts'
 import type { Survey } from '../../protocols/threads/survey.ts'
 import { editScenario } from '../../store/editScenario.ts'
@@ -11,7 +11,7 @@ import type { MenuItem } from '../../ui/Menu.tsx'
 import { endOfLine } from './picture.ts'
 
 /** Performs an action between two lines, after all threads have started, and moves the cursor to its result. */
-function betweenLines(action: Action): boolean {
+function betweenLines(action: ScenarioAction): boolean {
   const { opened } = useSession.getState()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened

@@ -1,10 +1,10 @@
-import type { Bend } from '../../engine/scenario/bends.ts'
+import type { CodeMutation } from '../../engine/scenario/bends.ts'
 
 /**
  * The lines of Chord's pseudocode that the user can disable or replace. The model checker finds what breaks as a
  * result.
  */
-export const bends: readonly Bend[] = [
+export const bends: readonly CodeMutation[] = [
   // If the successor's predecessor is the node itself, this mutation makes the node its own successor, forming a
   // separate ring.
   { line: 'stabilize.if', instead: { withSelf: 'if x ∈ [n, succ)' } },

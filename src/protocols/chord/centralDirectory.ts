@@ -1,4 +1,4 @@
-import type { Address, Behaviour, Context, OperationId } from '../../engine/kernel/role.ts'
+import type { Address, Behavior, HandlerContext, OperationId } from '../../engine/kernel/role.ts'
 import { type Id, ownerOf } from '../dht/identifiers.ts'
 
 export const DIRECTORY = 'directory'
@@ -29,7 +29,7 @@ export interface DirectoryCommand {
  * The design that Chord replaces (CS162 slide 11): nodes store the keys, and every lookup goes through one central
  * directory. If the directory fails, all lookups fail.
  */
-export const centralDirectory: Behaviour<DirectoryState, DirectoryMessage, never, DirectoryCommand> = {
+export const centralDirectory: Behavior<DirectoryState, DirectoryMessage, never, DirectoryCommand> = {
   role: () => ({
     onCommand(_, { key }, ctx) {
       const operation = ctx.begin({ do: 'lookup', key, from: ctx.self })
@@ -46,7 +46,7 @@ export const centralDirectory: Behaviour<DirectoryState, DirectoryMessage, never
   spawn: () => undefined,
 }
 
-function answer(query: Question, ctx: Context<DirectoryMessage, never>): void {
+function answer(query: Question, ctx: HandlerContext<DirectoryMessage, never>): void {
   ctx.send(query.origin, { kind: 'answer', query, owner: ctx.self as Id })
 }
 

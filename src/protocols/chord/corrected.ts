@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { type Id, inOpen } from '../dht/identifiers.ts'
 import { endWait, idOf } from '../dht/requests.ts'
 import { awaitedIf, isAwaitedContext } from './awaitedMaintenance.ts'
@@ -54,11 +54,11 @@ export function correctedMaintenance(
       const why = n.successor === null ? 'it has no successor' : 'it is still waiting for a reply to an earlier request'
       ctx.explain?.({
         line: 'sfs.query',
-        says: say`Node ${node(ctx.self)} cannot run stabilize(), because ${why}`,
+        says: say`Node ${nodeSegment(ctx.self)} cannot run stabilize(), because ${why}`,
       })
       return
     }
-    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs stabilize()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs stabilize()`, ...routine })
     query(n, n.successor, 0, ctx)
   }
 
@@ -73,7 +73,7 @@ export function correctedMaintenance(
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'sfs.query',
-      sends: say`asks its successor, node ${node(successor)}, to send its predecessor and its successor list`,
+      sends: say`asks its successor, node ${nodeSegment(successor)}, to send its predecessor and its successor list`,
     })
   }
 
@@ -88,8 +88,8 @@ export function correctedMaintenance(
     ctx.send(x, { kind: 'askSuccessors', request })
     ctx.explain?.({
       line: 'sfp.query',
-      says: say`It learns of a closer successor, node ${node(x)}`,
-      sends: say`first asks node ${node(x)} for a successor list`,
+      says: say`It learns of a closer successor, node ${nodeSegment(x)}`,
+      sends: say`first asks node ${nodeSegment(x)} for a successor list`,
     })
   }
 
@@ -111,8 +111,8 @@ export function correctedMaintenance(
       line,
       value: listOfNodes(after),
       says: changed
-        ? say`Node ${node(ctx.self)} changes its successor list ${change(`to ${formatList(after)}`)}`
-        : say`Node ${node(ctx.self)} keeps its successor list ${formatList(after)}`,
+        ? say`Node ${nodeSegment(ctx.self)} changes its successor list ${changeSegment(`to ${formatList(after)}`)}`
+        : say`Node ${nodeSegment(ctx.self)} keeps its successor list ${formatList(after)}`,
       ...(adopted ? { milestone: successorChanged(idOf(ctx), after[0] as Id) } : {}),
       ...(changed ? {} : routine),
     })
@@ -127,7 +127,7 @@ export function correctedMaintenance(
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.rectify(${ctx.self})`,
-        sends: say`sends ${call(`notify(${ctx.self})`)} to announce itself to node ${node(successor)}`,
+        sends: say`sends ${callSegment(`notify(${ctx.self})`)} to announce itself to node ${nodeSegment(successor)}`,
       })
     }
     answerDeferred(n, ctx)
@@ -151,16 +151,16 @@ export function correctedMaintenance(
     n.deferred = [...(n.deferred ?? []).map((one) => ({ ...one })), deferred]
     ctx.explain?.({
       line: 'defer.wait',
-      says: say`Node ${node(ctx.self)} is still waiting for a reply to its own request, so it will answer node ${node(question.from)} later`,
+      says: say`Node ${nodeSegment(ctx.self)} is still waiting for a reply to its own request, so it will answer node ${nodeSegment(question.from)} later`,
     })
     if (question.request === undefined) return
     ctx.send(question.from, { kind: 'wait', request: question.request })
-    ctx.explain?.({ sends: say`asks node ${node(question.from)} to wait` })
+    ctx.explain?.({ sends: say`asks node ${nodeSegment(question.from)} to wait` })
   }
 
   function abandon(n: ChordState, waiting: Waiting, ctx: ChordContext): void {
     ctx.explain?.({
-      says: say`Node ${node(ctx.self)} stops waiting for node ${node(waiting.to)} and will try again later`,
+      says: say`Node ${nodeSegment(ctx.self)} stops waiting for node ${nodeSegment(waiting.to)} and will try again later`,
     })
     answerDeferred(n, ctx)
   }
@@ -187,7 +187,7 @@ export function correctedMaintenance(
     if (closer) return rules.adoptPredecessor(n, candidate, ctx)
     if (old === candidate || old === ctx.self || !looksForDead) {
       ctx.announce?.({
-        says: say`Node ${node(ctx.self)} keeps node ${node(old)} as its predecessor, because the notify message did not come from a closer node`,
+        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old)} as its predecessor, because the notify message did not come from a closer node`,
         ...routine,
       })
       return
@@ -195,14 +195,14 @@ export function correctedMaintenance(
     rules.ping(n, old, { for: 'rectify', candidate }, ctx)
     ctx.explain?.({
       line: 'rectify.query',
-      says: say`Node ${node(ctx.self)} will accept node ${node(candidate)} as its predecessor only if the current one, node ${node(old)}, is dead`,
-      sends: say`pings node ${node(old)} to find out`,
+      says: say`Node ${nodeSegment(ctx.self)} will accept node ${nodeSegment(candidate)} as its predecessor only if the current one, node ${nodeSegment(old)}, is dead`,
+      sends: say`pings node ${nodeSegment(old)} to find out`,
     })
   }
 
   function timedOut(n: ChordState, waiting: Waiting, ctx: ChordContext): void {
     const { to } = waiting
-    const says = say`Node ${node(ctx.self)} gets no reply from node ${node(to)}`
+    const says = say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}`
     switch (waiting.for) {
       case 'stabilize':
         return dropSuccessor(n, waiting.tries + 1, ctx)
@@ -230,7 +230,7 @@ export function correctedMaintenance(
     ctx.announce?.({
       line: 'sfs.dead',
       value: listOfNodes(next),
-      says: say`Node ${node(ctx.self)} gets no reply from node ${node(list[0] as Id)}, so its successor list ${change(`becomes ${formatList(next)}`)}`,
+      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(list[0] as Id)}, so its successor list ${changeSegment(`becomes ${formatList(next)}`)}`,
       milestone: milestones.drop(idOf(ctx), list[0] as Id),
     })
     // If the list contains a live node, it is found within `length` tries. Further tries could not succeed.
@@ -253,13 +253,13 @@ export function correctedMaintenance(
     for (let i = 0; i < dead; i++) dropHead(n)
     ctx.explain?.({
       line: 'sfs.dead',
-      says: say`Node ${node(ctx.self)} removes dead nodes from its successor list, which ${change(`becomes ${formatList(successorsOf(n))}`)}`,
+      says: say`Node ${nodeSegment(ctx.self)} removes dead nodes from its successor list, which ${changeSegment(`becomes ${formatList(successorsOf(n))}`)}`,
     })
   }
 
   const isDone = (what: string) => (_: ChordState, ctx: ChordContext) => {
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} skips ${what}, because in the corrected protocol stabilize() does this work`,
+      says: say`Node ${nodeSegment(ctx.self)} skips ${what}, because in the corrected protocol stabilize() does this work`,
       ...routine,
     })
   }

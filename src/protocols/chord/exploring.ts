@@ -1,6 +1,6 @@
-import type { Exploring } from '../../engine/explore/exploring.ts'
+import type { ModelCheckSpec } from '../../engine/explore/exploring.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Id } from '../dht/identifiers.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
 import { roundOf, settingsOf } from './settings.ts'
@@ -10,7 +10,7 @@ import { successorsOf } from './state.ts'
  * Returns the model checker's settings, following Zave 2012: any node may run maintenance at any time, one operation at
  * a time.
  */
-export function exploring(scenario: Scenario, property?: string): Exploring<ChordState, ChordMessage, ChordTimer> {
+export function exploring(scenario: Scenario, property?: string): ModelCheckSpec<ChordState, ChordMessage, ChordTimer> {
   // Fingers only shorten lookups. No other pointer depends on them.
   const verbs = new Set(roundOf(settingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
@@ -29,7 +29,7 @@ function withoutNumbers(n: ChordState): ChordState {
  * Enforces the paper's assumptions: a node may crash only if every other node keeps a live successor, and identifiers
  * are not reused.
  */
-function allows(action: Action, world: World<ChordState>): boolean {
+function allows(action: ScenarioAction, world: World<ChordState>): boolean {
   const isUp = (id: Id) => world.status(id) === 'up' && world.state(id)?.successor !== null
   if (action.do === 'join') return world.status(action.node as Id) === undefined
   if (action.do !== 'crash') return true

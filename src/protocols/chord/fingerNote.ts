@@ -1,8 +1,8 @@
-import type { Explanation } from '../../engine/kernel/role.ts'
+import type { StepExplanation } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 
 /** A note about a finger table. Views read these fields, because the text in `value` may be reworded. */
-export interface FingerNote extends Explanation {
+export interface FingerNote extends StepExplanation {
   /** The index of the finger that the node looks up or selects. */
   readonly fingerIndex?: number
   /** A node that `closest_preceding_node(key)` considers as the next hop. */
@@ -10,4 +10,4 @@ export interface FingerNote extends Explanation {
 }
 
 /** Lets an explanation carry the extra fields of a `FingerNote`. */
-export const fingerNote = (note: FingerNote): Explanation => note
+export const fingerNote = (note: FingerNote): StepExplanation => note

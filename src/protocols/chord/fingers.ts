@@ -1,4 +1,4 @@
-import { change, node, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { idOf } from '../dht/requests.ts'
 import { fingerNote } from './fingerNote.ts'
@@ -33,7 +33,7 @@ export function fingerFixing(
     const { successor } = n
     if (successor === null) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} cannot build its finger table, because it has no successor yet`,
+        says: say`Node ${nodeSegment(ctx.self)} cannot build its finger table, because it has no successor yet`,
       })
       return
     }
@@ -47,7 +47,7 @@ export function fingerFixing(
         fingerIndex: i,
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
         // During a full rebuild, the sentence has already named this node for the entries that needed no lookup.
-        says: say`${pass || first === 0 ? 'It' : say`Node ${node(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
+        says: say`${pass || first === 0 ? 'It' : say`Node ${nodeSegment(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
       }),
     )
     const query: Query = {
@@ -83,8 +83,8 @@ export function fingerFixing(
       line: 'fix.set',
       value: `${finger}`,
       says: changed
-        ? say`Node ${node(self)} points ${change(`${which} to node ${finger}`)}${from}`
-        : say`Node ${node(self)} keeps node ${node(finger)} as ${which}`,
+        ? say`Node ${nodeSegment(self)} points ${changeSegment(`${which} to node ${finger}`)}${from}`
+        : say`Node ${nodeSegment(self)} keeps node ${nodeSegment(finger)} as ${which}`,
       ...(changed ? {} : { routine: true }),
     })
     return next
@@ -95,7 +95,7 @@ export function fingerFixing(
     const i = query.finger as number
     if (i > n.fingers.length) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} ignores the late reply for finger ${i}, because it has started to rebuild its finger table`,
+        says: say`Node ${nodeSegment(ctx.self)} ignores the late reply for finger ${i}, because it has started to rebuild its finger table`,
       })
       return
     }

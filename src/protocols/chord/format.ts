@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { type Fault, fault, pathText } from '../../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import { LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
+import { SCENARIO_LIMITS, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { beyond, keyFaults, nodeFaults, type Sound, scriptFaults } from '../dht/faults.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { nameWarnings } from '../dht/nameWarnings.ts'
@@ -30,9 +30,9 @@ export const chordFormat: ScenarioFormat = {
   },
 }
 
-function configFaults(config: ChordConfig, sound: Sound): Fault[] {
+function configFaults(config: ChordConfig, sound: Sound): ValidationError[] {
   const size = 2 ** config.bits
-  const faults: Fault[] = []
+  const faults: ValidationError[] = []
   const range = (path: readonly (string | number)[], found: number) => {
     faults.push(...beyond(size, path, found))
   }
@@ -41,10 +41,16 @@ function configFaults(config: ChordConfig, sound: Sound): Fault[] {
   if (machines !== undefined && Array.isArray(config.nodes)) faults.push(...nodeFaults(config.nodes, size))
   else if (machines !== undefined && machines * virtual > size) {
     const words = virtual === 1 ? '' : `, including ${virtual} virtual nodes per machine`
-    faults.push(fault('config.nodes.count', `at most ${size} nodes (one per identifier)${words}`, machines))
+    faults.push(validationError('config.nodes.count', `at most ${size} nodes (one per identifier)${words}`, machines))
   }
-  if (machines !== undefined && machines * virtual > LIMITS.nodes) {
-    faults.push(fault('config.virtualNodes', `at most ${LIMITS.nodes} virtual nodes in total`, machines * virtual))
+  if (machines !== undefined && machines * virtual > SCENARIO_LIMITS.nodes) {
+    faults.push(
+      validationError(
+        'config.virtualNodes',
+        `at most ${SCENARIO_LIMITS.nodes} virtual nodes in total`,
+        machines * virtual,
+      ),
+    )
   }
   faults.push(...tableFaults(config, (machines ?? 0) * virtual, sound))
   if (sound(['config', 'state']) && config.state !== undefined) faults.push(...stateFaults(config, sound, range))
@@ -63,48 +69,54 @@ function machineCount(config: ChordConfig, sound: Sound): number | undefined {
 /** The limit on all pointers of a ring together. More would exhaust the page's memory. */
 const MAX_POINTERS = 40_000_000
 
-function tableFaults(config: ChordConfig, count: number, sound: Sound): Fault[] {
-  const faults: Fault[] = []
+function tableFaults(config: ChordConfig, count: number, sound: Sound): ValidationError[] {
+  const faults: ValidationError[] = []
   const successors = sound(['config', 'successors']) ? (config.successors ?? 1) : 1
   if (count * (config.bits + successors) > MAX_POINTERS) {
     const most = Math.floor(MAX_POINTERS / count) - config.bits
-    faults.push(fault('config.successors', `at most ${most} for a ring of this size`, successors))
+    faults.push(validationError('config.successors', `at most ${most} for a ring of this size`, successors))
   }
   const replicas = sound(['config', 'replicas']) ? (config.replicas ?? 1) : 1
   if (replicas > successors + 1) {
     const most = successors + 1
     faults.push(
-      fault('config.replicas', `at most ${most} (the owner plus a successor list of length ${successors})`, replicas),
+      validationError(
+        'config.replicas',
+        `at most ${most} (the owner plus a successor list of length ${successors})`,
+        replicas,
+      ),
     )
   }
   if (sound(['config', 'virtualNodes']) && (config.virtualNodes ?? 1) > 1 && Array.isArray(config.nodes)) {
-    faults.push(fault('config.virtualNodes', '1 when `nodes` is a list of identifiers', config.virtualNodes))
+    faults.push(validationError('config.virtualNodes', '1 when `nodes` is a list of identifiers', config.virtualNodes))
   }
   if (config.variant === 'corrected' && successors < 2) {
-    faults.push(fault('config.successors', 'at least 2 when `variant` is "corrected"', successors))
+    faults.push(validationError('config.successors', 'at least 2 when `variant` is "corrected"', successors))
   }
   const { maintenance } = config
   if (!sound(['config', 'maintenance']) || typeof maintenance !== 'object' || maintenance === null) return faults
   for (const [field, interval] of Object.entries(maintenance)) {
     if (typeof interval === 'object' && interval.min > interval.max) {
-      faults.push(fault(`config.maintenance.${field}`, 'min to be no greater than max', interval))
+      faults.push(validationError(`config.maintenance.${field}`, 'min to be no greater than max', interval))
     }
   }
   return faults
 }
 
 /** Checks that each entry of `config.state` belongs to a node of the ring and fits the successor list length. */
-function stateFaults(config: ChordConfig, sound: Sound, range: Range): Fault[] {
-  const faults: Fault[] = []
+function stateFaults(config: ChordConfig, sound: Sound, range: Range): ValidationError[] {
+  const faults: ValidationError[] = []
   const length = sound(['config', 'successors']) ? (config.successors ?? 1) : undefined
   const named = Array.isArray(config.nodes) ? new Set<Id>(config.nodes as readonly Id[]) : undefined
   for (const [node, { successors, predecessor }] of Object.entries(config.state ?? {})) {
     const path = ['config', 'state', node] as const
     if (sound(['config', 'nodes']) && named?.has(Number(node)) !== true) {
-      faults.push(fault(pathText(path), 'a node that is listed in `nodes`', Number(node)))
+      faults.push(validationError(formatDocumentPath(path), 'a node that is listed in `nodes`', Number(node)))
     }
     if (length !== undefined && successors.length > length) {
-      faults.push(fault(pathText([...path, 'successors']), `at most ${length} successors`, successors))
+      faults.push(
+        validationError(formatDocumentPath([...path, 'successors']), `at most ${length} successors`, successors),
+      )
     }
     successors.forEach((successor, i) => {
       range([...path, 'successors', i], successor)
@@ -116,7 +128,7 @@ function stateFaults(config: ChordConfig, sound: Sound, range: Range): Fault[] {
 
 type Fields = Record<string, unknown>
 
-function actionFaults(document: Fields, config: ChordConfig, sound: Sound): Fault[] {
+function actionFaults(document: Fields, config: ChordConfig, sound: Sound): ValidationError[] {
   if (!Array.isArray(document.actions) || document.actions.length === 0) return []
   const actions = document.actions as Fields[]
   const size = 2 ** config.bits
@@ -125,7 +137,7 @@ function actionFaults(document: Fields, config: ChordConfig, sound: Sound): Faul
     count !== undefined &&
     sound(['config', 'virtualNodes']) &&
     sound(['seed']) &&
-    count * (config.virtualNodes ?? 1) <= Math.min(size, LIMITS.nodes)
+    count * (config.virtualNodes ?? 1) <= Math.min(size, SCENARIO_LIMITS.nodes)
   const seed = (document.seed as number | undefined) ?? 1
   const first = isClear ? identifiers(config, new RandomStream(seed, 'workload')) : undefined
   return [...scriptFaults(actions, { size, first, whole: 'ring' }, sound), ...roundFaults(actions, config, sound)]
@@ -134,7 +146,7 @@ function actionFaults(document: Fields, config: ChordConfig, sound: Sound): Faul
 /** The limit on maintenance rounds × nodes. More would keep the page busy for hours. */
 const MAX_NODE_ROUNDS = 10_000_000
 
-function roundFaults(actions: readonly Fields[], config: ChordConfig, sound: Sound): Fault[] {
+function roundFaults(actions: readonly Fields[], config: ChordConfig, sound: Sound): ValidationError[] {
   const nodes = machineCount(config, sound) ?? 0
   const virtual = sound(['config', 'virtualNodes']) ? (config.virtualNodes ?? 1) : 1
   const most = Math.floor(MAX_NODE_ROUNDS / Math.max(1, nodes * virtual))
@@ -142,7 +154,13 @@ function roundFaults(actions: readonly Fields[], config: ChordConfig, sound: Sou
     if (action?.do !== 'maintain' || !sound(['actions', i])) return []
     const rounds = action.rounds as number
     return rounds > most
-      ? [fault(pathText(['actions', i, 'rounds']), `at most ${most} for a ring of this size`, rounds)]
+      ? [
+          validationError(
+            formatDocumentPath(['actions', i, 'rounds']),
+            `at most ${most} for a ring of this size`,
+            rounds,
+          ),
+        ]
       : []
   })
 }

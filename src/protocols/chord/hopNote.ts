@@ -1,4 +1,11 @@
-import { call, key, node, type Segment, type Sentence, say } from '../../engine/kernel/role.ts'
+import {
+  callSegment,
+  keySegment,
+  nodeSegment,
+  type Sentence,
+  type SentenceSegment,
+  say,
+} from '../../engine/kernel/role.ts'
 import { type Id, inOpen } from '../dht/identifiers.ts'
 import type { Hop } from '../dht/walk.ts'
 import { fingerNote } from './fingerNote.ts'
@@ -32,7 +39,7 @@ export function explainHop(
   const isOwn = query.do === 'finger' || query.do === 'join'
   if (owner && isOwn) return
   if (!owner) explainClosest(n, query, next, { dead, routing }, ctx)
-  const sought: Segment = isOwn ? `identifier ${k}` : key(k)
+  const sought: SentenceSegment = isOwn ? `identifier ${k}` : keySegment(k)
   const verb = query.path.length > 1 ? 'forwards' : 'sends'
   ctx.explain({
     line: owner ? 'lookup.last' : `${procedure}.forward`,
@@ -40,8 +47,8 @@ export function explainHop(
     // fix_fingers has already narrated which identifier it looks up.
     ...(query.do === 'finger' && query.origin === self ? {} : { says: reason() }),
     sends: asks
-      ? say`asks node ${node(next)} for the next hop`
-      : say`${verb} ${call(queryLabel(query))} to node ${node(next)}${owner && dead.length === 0 ? ', the key’s owner' : ''}`,
+      ? say`asks node ${nodeSegment(next)} for the next hop`
+      : say`${verb} ${callSegment(queryLabel(query))} to node ${nodeSegment(next)}${owner && dead.length === 0 ? ', the key’s owner' : ''}`,
   })
 
   function reason(): Sentence {
@@ -50,19 +57,20 @@ export function explainHop(
       return owner || routing === 'successor'
         ? say`It tries its next successor`
         : say`It tries the next closest preceding node`
-    const subject = say`Node ${node(self)}`
-    if (owner) return say`${subject} finds that ${sought} lies between itself and its successor, node ${node(next)}`
+    const subject = say`Node ${nodeSegment(self)}`
+    if (owner)
+      return say`${subject} finds that ${sought} lies between itself and its successor, node ${nodeSegment(next)}`
     if (routing === 'successor')
-      return say`${subject} finds that ${sought} lies beyond its successor, node ${node(next)}`
+      return say`${subject} finds that ${sought} lies beyond its successor, node ${nodeSegment(next)}`
     return say`${subject} finds that its closest preceding node for ${sought} is ${closestWords(n, next)}`
   }
 }
 
 /** Describes a next hop and the pointer that it comes from: "node 20 (finger 6)" or "node 96 (its successor)". */
 export function closestWords(n: Readonly<ChordState>, next: Id): Sentence {
-  if (next === n.successor) return say`node ${node(next)} (its successor)`
+  if (next === n.successor) return say`node ${nodeSegment(next)} (its successor)`
   const i = n.fingers.lastIndexOf(next)
-  return i < 0 ? say`node ${node(next)} (from its successor list)` : say`node ${node(next)} (finger ${i})`
+  return i < 0 ? say`node ${nodeSegment(next)} (from its successor list)` : say`node ${nodeSegment(next)} (finger ${i})`
 }
 
 /**

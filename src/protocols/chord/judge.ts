@@ -1,4 +1,4 @@
-import type { LiveWorld, Operation, World } from '../../engine/kernel/world.ts'
+import type { LiveWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { Answer } from '../dht/answers.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { LiveRing } from './liveRing.ts'
@@ -11,7 +11,7 @@ const SMALL = 2048
  * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always correct,
  * even if a crash has broken the ring. While that member is still joining, the first node on the ring is also correct.
  */
-export function isRightOwner(operation: Operation, world: LiveWorld<ChordState>): boolean {
+export function isRightOwner(operation: UserOperation, world: LiveWorld<ChordState>): boolean {
   const { key } = operation.description as Pick<Query, 'key'>
   const { owner } = operation.result as Answer
   if (owner === null) return false

@@ -1,12 +1,12 @@
-import type { ListingLine, Procedure } from '../../engine/run/protocol.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordSettings } from './settings.ts'
 
 /**
  * The pseudocode of the lecture. `stabilize` and `notify` are from CS162 slide 14. `join` and `lookup` restate slides
  * 13 and 16 in the same style.
  */
-const LECTURE: readonly Procedure[] = [
+const LECTURE: readonly ListingProcedure[] = [
   {
     name: 'join',
     signature: 'n.join(n′)',
@@ -99,7 +99,7 @@ const LECTURE: readonly Procedure[] = [
 /**
  * Stoica et al. 2003, figure 5: finds the closest node that precedes a key, using the fingers and the successor list.
  */
-const FINGER_LOOKUP: readonly Procedure[] = [
+const FINGER_LOOKUP: readonly ListingProcedure[] = [
   {
     name: 'lookup',
     signature: 'n.lookup(key)',
@@ -132,7 +132,7 @@ const BY_SUCCESSORS: ListingLine = {
 }
 
 /** Stoica et al. 2003, figure 6. */
-const FIX_FINGERS: Procedure = {
+const FIX_FINGERS: ListingProcedure = {
   name: 'fix_fingers',
   signature: 'n.fix_fingers()',
   lines: [
@@ -142,7 +142,7 @@ const FIX_FINGERS: Procedure = {
   ],
 }
 
-const CHECK_PREDECESSOR: Procedure = {
+const CHECK_PREDECESSOR: ListingProcedure = {
   name: 'check_predecessor',
   signature: 'n.check_predecessor()',
   lines: [
@@ -151,7 +151,7 @@ const CHECK_PREDECESSOR: Procedure = {
   ],
 }
 
-const UPDATE: Procedure = {
+const UPDATE: ListingProcedure = {
   name: 'update',
   signature: 'n.update()',
   lines: [
@@ -160,7 +160,7 @@ const UPDATE: Procedure = {
   ],
 }
 
-const RECONCILE: readonly Procedure[] = [
+const RECONCILE: readonly ListingProcedure[] = [
   {
     name: 'reconcile',
     signature: 'n.reconcile()',
@@ -180,7 +180,7 @@ const RECONCILE: readonly Procedure[] = [
  * As in the authors' simulator, a new node copies the list of its successor, which must be alive, and stabilizes
  * immediately.
  */
-const JOIN_WITH_LIST: Procedure = {
+const JOIN_WITH_LIST: ListingProcedure = {
   name: 'join',
   signature: 'n.join(n′)',
   lines: [
@@ -192,7 +192,7 @@ const JOIN_WITH_LIST: Procedure = {
 }
 
 /** How a node handles a timeout (Stoica et al. 2003, section IV-E.3). */
-const TIMEOUT: Procedure = {
+const TIMEOUT: ListingProcedure = {
   name: 'timeout',
   signature: 'n.timeout(n′)',
   lines: [
@@ -201,7 +201,7 @@ const TIMEOUT: Procedure = {
   ],
 }
 
-const REPLICATE: Procedure = {
+const REPLICATE: ListingProcedure = {
   name: 'replicate',
   signature: 'n.replicate()',
   lines: [
@@ -212,7 +212,7 @@ const REPLICATE: Procedure = {
 }
 
 /** Zave 2017: the operations of the version that she proves correct. */
-const CORRECTED: readonly Procedure[] = [
+const CORRECTED: readonly ListingProcedure[] = [
   {
     name: 'join',
     signature: 'n.join(n′)',
@@ -271,7 +271,7 @@ export interface Uses {
   readonly routings: ReadonlySet<unknown>
 }
 
-export function usesOf(actions: readonly Action[]): Uses {
+export function usesOf(actions: readonly ScenarioAction[]): Uses {
   return {
     verbs: new Set(actions.map((action) => action.do)),
     routings: new Set(actions.map(({ routing }) => routing)),
@@ -281,10 +281,10 @@ export function usesOf(actions: readonly Action[]): Uses {
 const NOTHING: Uses = { verbs: new Set(), routings: new Set() }
 
 /** Returns the pseudocode for the protocol variant and the features that a scenario uses. */
-export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOTHING): readonly Procedure[] {
+export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOTHING): readonly ListingProcedure[] {
   const { variant, routing, successors, waits, replicas, looksAtItself } = settings
-  const shown = new Map<string, Procedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
-  const add = (...procedures: readonly Procedure[]) => {
+  const shown = new Map<string, ListingProcedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
+  const add = (...procedures: readonly ListingProcedure[]) => {
     for (const procedure of procedures) shown.set(procedure.name, procedure)
   }
   const usesLists = waits && successors > 1
@@ -293,14 +293,15 @@ export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOT
     shown.delete('notify')
     add(...CORRECTED)
   } else {
-    if (usesLists && variant === 'lecture') add(withLine(shown.get('stabilize') as Procedure, LIST_OF_SUCCESSOR, 1))
+    if (usesLists && variant === 'lecture')
+      add(withLine(shown.get('stabilize') as ListingProcedure, LIST_OF_SUCCESSOR, 1))
     if (waits || verbs.has('checkPredecessor')) add(CHECK_PREDECESSOR)
     if (waits || verbs.has('update')) add(UPDATE)
     if (usesLists || verbs.has('reconcile')) add(...RECONCILE)
   }
   const fixesFingers = routing === 'finger' || verbs.has('fixFingers') || verbs.has('maintain')
   if (fixesFingers || routings.has('finger')) {
-    const [lookup, closest] = FINGER_LOOKUP as readonly [Procedure, Procedure]
+    const [lookup, closest] = FINGER_LOOKUP as readonly [ListingProcedure, ListingProcedure]
     const bothWays = routings.has('successor') || routing === 'successor'
     add(bothWays ? withLine(lookup, BY_SUCCESSORS, 1) : lookup)
     add(usesLists ? withList(closest) : closest)
@@ -308,12 +309,12 @@ export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOT
   if (fixesFingers) add(FIX_FINGERS)
   if (waits) add(TIMEOUT)
   if (replicas > 1) add(REPLICATE)
-  if (!looksAtItself) add(withoutOwn(shown.get('lookup') as Procedure))
+  if (!looksAtItself) add(withoutOwn(shown.get('lookup') as ListingProcedure))
   return [...shown.values()]
 }
 
 /** find_successor in Stoica et al. (figure 5) does not check whether the node itself owns the key. */
-function withoutOwn(lookup: Procedure): Procedure {
+function withoutOwn(lookup: ListingProcedure): ListingProcedure {
   const lines = lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
   return { ...lookup, lines }
 }
@@ -326,12 +327,12 @@ const LIST_OF_SUCCESSOR: ListingLine = {
 }
 
 /** A node in the successor list may be closer to the key than any finger (section IV-E.3). */
-function withList(closest: Procedure): Procedure {
+function withList(closest: ListingProcedure): ListingProcedure {
   return withLine(closest, { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }, 1)
 }
 
 /** Returns a procedure with `line` inserted before its last `after` lines. */
-function withLine(procedure: Procedure, line: ListingLine, after: number): Procedure {
+function withLine(procedure: ListingProcedure, line: ListingLine, after: number): ListingProcedure {
   const at = procedure.lines.length - after
   return { ...procedure, lines: [...procedure.lines.slice(0, at), line, ...procedure.lines.slice(at)] }
 }

@@ -1,5 +1,5 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import { call, key, node, type OperationId, type Sentence, say } from '../../engine/kernel/role.ts'
+import { callSegment, keySegment, nodeSegment, type OperationId, type Sentence, say } from '../../engine/kernel/role.ts'
 import { type Answer, hopsTo } from '../dht/answers.ts'
 import { type Id, inHalfOpen, inOpen } from '../dht/identifiers.ts'
 import { endWait, idOf } from '../dht/requests.ts'
@@ -145,7 +145,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     const hop = own ? { next: idOf(ctx), owner: true } : nextHop(n, idOf(ctx), k, ways, dead)
     if (hop === null) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} knows no live node on the route to ${key(k)}, so it reports a failure to node ${node(from)}`,
+        says: say`Node ${nodeSegment(ctx.self)} knows no live node on the route to ${keySegment(k)}, so it reports a failure to node ${nodeSegment(from)}`,
       })
       ctx.send(from, { kind: 'failed', query, request })
       return
@@ -157,11 +157,11 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
       line: 'lookup.forward',
       value: `${hop.next}`,
       says: hop.owner
-        ? say`Node ${node(ctx.self)} finds that node ${node(hop.next)} is responsible for ${key(k)}`
+        ? say`Node ${nodeSegment(ctx.self)} finds that node ${nodeSegment(hop.next)} is responsible for ${keySegment(k)}`
         : ways.routing === 'successor'
-          ? say`Node ${node(ctx.self)} finds that ${key(k)} lies beyond its successor, node ${node(hop.next)}`
-          : say`Node ${node(ctx.self)} finds that its closest preceding node for ${key(k)} is ${closestWords(n, hop.next)}`,
-      sends: say`replies to node ${node(from)} with ${call(`next = ${hop.next}`)}`,
+          ? say`Node ${nodeSegment(ctx.self)} finds that ${keySegment(k)} lies beyond its successor, node ${nodeSegment(hop.next)}`
+          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for ${keySegment(k)} is ${closestWords(n, hop.next)}`,
+      sends: say`replies to node ${nodeSegment(from)} with ${callSegment(`next = ${hop.next}`)}`,
     })
   }
 
@@ -186,10 +186,10 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.explain?.({
       line: owner ? 'lookup.last' : 'lookup.forward',
       value: `${next}`,
-      says: say`Node ${node(ctx.self)} learns from node ${node(from)} that node ${node(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${key(query.key)}`,
+      says: say`Node ${nodeSegment(ctx.self)} learns from node ${nodeSegment(from)} that node ${nodeSegment(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${keySegment(query.key)}`,
       sends: owner
-        ? say`sends ${call(queryLabel(query))} to node ${node(next)}`
-        : say`asks node ${node(next)} for the next hop`,
+        ? say`sends ${callSegment(queryLabel(query))} to node ${nodeSegment(next)}`
+        : say`asks node ${nodeSegment(next)} for the next hop`,
     })
   }
 
@@ -211,21 +211,21 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.explain?.({
       line: 'timeout.retry',
       value: `no reply from ${to}`,
-      says: say`Node ${node(ctx.self)} gets no reply from node ${node(to)} within ${String(settings.timeout_us / 1000)} ms`,
+      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)} within ${String(settings.timeout_us / 1000)} ms`,
     })
     // If the node that suggested the hop is the one that timed out, choose another hop locally.
     if (via === ctx.self || via === to) return handOn(n, counted, dead, ctx)
     askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
-    ctx.explain?.({ sends: say`asks node ${node(via)} for a different next hop` })
+    ctx.explain?.({ sends: say`asks node ${nodeSegment(via)} for a different next hop` })
   }
 
   /** Fails a query for which no next hop is left. */
   function giveUp(n: ChordState, query: Query, ctx: ChordContext): void {
     ctx.explain?.({ line: 'timeout.fail', says: say`It has no other node to try` })
-    if (query.origin === ctx.self) return fail(n, query, say`The request for ${key(query.key)} fails`, ctx)
+    if (query.origin === ctx.self) return fail(n, query, say`The request for ${keySegment(query.key)} fails`, ctx)
     ctx.send(query.origin, { kind: 'failed', query })
     ctx.explain?.({
-      sends: say`tells node ${node(query.origin)} that the request for ${key(query.key)} has failed`,
+      sends: say`tells node ${nodeSegment(query.origin)} that the request for ${keySegment(query.key)} has failed`,
     })
   }
 
@@ -235,7 +235,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     endPatience(n, operation, ctx)
     ctx.reply(operation, { owner: null, path: [idOf(ctx)], value: null } satisfies Answer)
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} gets no result before the timeout. Another node may have crashed before it could forward the request`,
+      says: say`Node ${nodeSegment(ctx.self)} gets no result before the timeout. Another node may have crashed before it could forward the request`,
       milestone: milestones.lookupTimeout(),
     })
   }
@@ -243,8 +243,8 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
   function failed(n: ChordState, { query, request }: Message<'failed'>, from: Id, ctx: ChordContext): void {
     const isLate = request !== undefined && endWait(n, request, ctx) === undefined
     if (isLate) return late(from, ctx)
-    const k = query.do === 'join' ? `identifier ${query.key}` : key(query.key)
-    fail(n, query, say`Node ${node(ctx.self)} learns that there is no route to ${k}, so its request fails`, ctx)
+    const k = query.do === 'join' ? `identifier ${query.key}` : keySegment(query.key)
+    fail(n, query, say`Node ${nodeSegment(ctx.self)} learns that there is no route to ${k}, so its request fails`, ctx)
   }
 
   function fail(n: ChordState, query: Query, says: Sentence, ctx: ChordContext): void {
@@ -263,7 +263,7 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     const value = n.keys[k] ?? null
     const answer: ChordMessage = { kind: 'answer', query, owner: idOf(ctx), value }
     ctx.explain?.({
-      says: say`Node ${node(ctx.self)} ${standsFor(n, query, ctx)} ${key(k)}${servedWords(query, old)}`,
+      says: say`Node ${nodeSegment(ctx.self)} ${standsFor(n, query, ctx)} ${keySegment(k)}${servedWords(query, old)}`,
     })
     if (query.origin === ctx.self) finish(n, query, answer, ctx)
     else {
@@ -271,8 +271,8 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
       ctx.explain?.({
         sends:
           query.do === 'put'
-            ? say`confirms the write to node ${node(query.origin)}`
-            : say`replies with ${call(label(answer))} to node ${node(query.origin)}, where the request started`,
+            ? say`confirms the write to node ${nodeSegment(query.origin)}`
+            : say`replies with ${callSegment(label(answer))} to node ${nodeSegment(query.origin)}, where the request started`,
       })
     }
     if (query.do !== 'put') return
@@ -286,8 +286,8 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.explain?.({
       line: 'lookup.last',
       value: `${finger}`,
-      says: say`Node ${node(ctx.self)} finds that ${follows(finger, query)}`,
-      sends: say`replies to node ${node(query.origin)} with ${call(`succ = ${finger}`)}`,
+      says: say`Node ${nodeSegment(ctx.self)} finds that ${follows(finger, query)}`,
+      sends: say`replies to node ${nodeSegment(query.origin)} with ${callSegment(`succ = ${finger}`)}`,
     })
   }
 
@@ -297,14 +297,14 @@ export function lookups(settings: ChordSettings, ownQueries: OwnQueries) {
     ctx.explain?.({
       line: 'lookup.forward',
       value: `${owner}`,
-      says: say`Node ${node(ctx.self)} ${learned(query, owner, value)}`,
+      says: say`Node ${nodeSegment(ctx.self)} ${learned(query, owner, value)}`,
     })
     finish(n, query, answer, ctx)
   }
 
   function late(from: Id, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} ignores the reply from node ${node(from)}, because the reply arrived too late`,
+      says: say`Node ${nodeSegment(ctx.self)} ignores the reply from node ${nodeSegment(from)}, because the reply arrived too late`,
       routine: true,
     })
   }
@@ -344,6 +344,6 @@ function answerOf(query: Query, owner: Id | null, value: string | null): Answer 
 
 function notInTheRing(query: Query, ctx: ChordContext): void {
   ctx.explain?.({
-    says: say`Node ${node(ctx.self)} discards ${call(queryLabel(query))}, because it has no successor yet`,
+    says: say`Node ${nodeSegment(ctx.self)} discards ${callSegment(queryLabel(query))}, because it has no successor yet`,
   })
 }

@@ -1,4 +1,4 @@
-import { change, key, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { changeSegment, keySegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { idOf } from '../dht/requests.ts'
 import { type ChordState, formatKeys, type Query, type Waiting } from './messages.ts'
@@ -6,39 +6,40 @@ import type { ChordContext } from './requests.ts'
 
 /** States that a finger is the first node at or after its start. */
 export function follows(finger: Id, { key: start }: Query): Sentence {
-  return say`node ${node(finger)} is the first node at or after identifier ${start}`
+  return say`node ${nodeSegment(finger)} is the first node at or after identifier ${start}`
 }
 
 /** Describes the result of a user's query. */
 export function learned(query: Query, owner: Id, value: string | null): Sentence {
-  if (query.do === 'put') return say`receives confirmation that node ${node(owner)} has stored ${key(query.key)}`
+  if (query.do === 'put')
+    return say`receives confirmation that node ${nodeSegment(owner)} has stored ${keySegment(query.key)}`
   if (query.do === 'get' && value === null)
-    return say`receives the result of its read: ${change('NIL')}, because node ${node(owner)} has no value for ${key(query.key)}`
+    return say`receives the result of its read: ${changeSegment('NIL')}, because node ${nodeSegment(owner)} has no value for ${keySegment(query.key)}`
   if (query.do === 'get')
-    return say`receives the result of its read from node ${node(owner)}: ${key(query.key)} has the value ${change(value as string)}`
-  return say`receives the result of its lookup: node ${node(owner)} is responsible for ${key(query.key)}`
+    return say`receives the result of its read from node ${nodeSegment(owner)}: ${keySegment(query.key)} has the value ${changeSegment(value as string)}`
+  return say`receives the result of its lookup: node ${nodeSegment(owner)} is responsible for ${keySegment(query.key)}`
 }
 
 /** Describes how the owner executes a query, continuing "is responsible for key 14". `old` is the previous value. */
 export function servedWords({ do: verb, value }: Query, old: string | undefined): Sentence {
   if (verb === 'get') return old === undefined ? say`, but has no value for it` : say` and reads its value`
   if (verb !== 'put') return []
-  if (old === undefined || old === value) return say` and ${change(`stores the value ${value}`)}`
-  return say` and changes its value ${change(`from ${old} to ${value}`)}`
+  if (old === undefined || old === value) return say` and ${changeSegment(`stores the value ${value}`)}`
+  return say` and changes its value ${changeSegment(`from ${old} to ${value}`)}`
 }
 
 /** Describes what an acknowledgment means to the node that was waiting for it. */
 export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sentence {
-  const subject = say`Node ${node(ctx.self)}`
+  const subject = say`Node ${nodeSegment(ctx.self)}`
   if (waiting.for === 'hop' || waiting.for === 'join')
-    return say`${subject} receives an acknowledgment, so it knows that its request reached node ${node(from)}`
+    return say`${subject} receives an acknowledgment, so it knows that its request reached node ${nodeSegment(from)}`
   if (waiting.for === 'leave')
-    return say`${subject} shuts down, because node ${node(from)} has acknowledged receiving its keys`
+    return say`${subject} shuts down, because node ${nodeSegment(from)} has acknowledged receiving its keys`
   if (waiting.for === 'handOver')
-    return say`${subject} deletes ${formatKeys(waiting.keys)}, because node ${node(from)} has acknowledged the transfer`
+    return say`${subject} deletes ${formatKeys(waiting.keys)}, because node ${nodeSegment(from)} has acknowledged the transfer`
   const pointer = waiting.for === 'update' ? 'successor' : 'predecessor'
   if (from === ctx.self) return say`${subject} receives the reply to its own ping, so it remains its own ${pointer}`
-  return say`${subject} keeps node ${node(from)} as its ${pointer}, because that node replied to the ping`
+  return say`${subject} keeps node ${nodeSegment(from)} as its ${pointer}, because that node replied to the ping`
 }
 
 /**

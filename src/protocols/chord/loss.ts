@@ -1,4 +1,4 @@
-import { type Address, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { ChordMessage } from './messages.ts'
 
 /**
@@ -8,5 +8,5 @@ import type { ChordMessage } from './messages.ts'
 export function lossMeans(message: ChordMessage, from: Address): Sentence | undefined {
   const isForUser = message.kind === 'query' && message.query.operation !== 0
   if (!isForUser || message.request !== undefined) return undefined
-  return say`Without successor lists, this protocol has no timeouts, so node ${node(from)} will not retry`
+  return say`Without successor lists, this protocol has no timeouts, so node ${nodeSegment(from)} will not retry`
 }

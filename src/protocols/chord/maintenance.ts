@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { type Id, inOpen } from '../dht/identifiers.ts'
 import { endWait, idOf } from '../dht/requests.ts'
 import {
@@ -37,11 +37,11 @@ export function maintenance(settings: ChordSettings) {
     if (n.successor === null) {
       ctx.explain?.({
         line: 'stabilize.ask',
-        says: say`Node ${node(ctx.self)} cannot run stabilize(), because it has no successor`,
+        says: say`Node ${nodeSegment(ctx.self)} cannot run stabilize(), because it has no successor`,
       })
       return
     }
-    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs stabilize()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs stabilize()`, ...routine })
     askSuccessor(n, n.successor, 0, ctx)
   }
 
@@ -50,7 +50,7 @@ export function maintenance(settings: ChordSettings) {
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'stabilize.ask',
-      sends: say`asks its successor, node ${node(successor)}, for ${successor}’s predecessor`,
+      sends: say`asks its successor, node ${nodeSegment(successor)}, for ${successor}’s predecessor`,
     })
   }
 
@@ -61,7 +61,7 @@ export function maintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'pred.return',
       value: `${pred}`,
-      says: say`Node ${node(ctx.self)} runs pred()`,
+      says: say`Node ${nodeSegment(ctx.self)} runs pred()`,
       sends: describePredecessorReply(idOf(ctx), to, n.predecessor, list),
       ...routine,
     })
@@ -87,12 +87,12 @@ export function maintenance(settings: ChordSettings) {
     if (closer) {
       ctx.announce?.({
         line: 'stabilize.adopt',
-        says: say`Node ${node(ctx.self)} changes its successor ${change(`from ${old} to ${x}`)}${listChanged ? '' : becauseBetween(x, idOf(ctx), old)}`,
+        says: say`Node ${nodeSegment(ctx.self)} changes its successor ${changeSegment(`from ${old} to ${x}`)}${listChanged ? '' : becauseBetween(x, idOf(ctx), old)}`,
         milestone: successorChanged(idOf(ctx), x),
       })
     } else {
       ctx.announce?.({
-        says: say`Node ${node(ctx.self)} keeps node ${node(old)} as its successor${listChanged ? '' : whySuccessorStays(x, idOf(ctx), isBetween)}`,
+        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old)} as its successor${listChanged ? '' : whySuccessorStays(x, idOf(ctx), isBetween)}`,
         ...(listChanged ? {} : routine),
       })
     }
@@ -103,7 +103,7 @@ export function maintenance(settings: ChordSettings) {
     }
     if (listChanged) {
       ctx.explain?.({
-        says: say`It updates its successor list ${change(`to ${formatList(after)}`)}`,
+        says: say`It updates its successor list ${changeSegment(`to ${formatList(after)}`)}`,
       })
     }
     const successor = n.successor as Id
@@ -112,7 +112,7 @@ export function maintenance(settings: ChordSettings) {
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.notify(${ctx.self})`,
-        sends: say`sends ${call(`notify(${ctx.self})`)} to ${listChanged ? '' : 'announce itself to '}node ${node(successor)}`,
+        sends: say`sends ${callSegment(`notify(${ctx.self})`)} to ${listChanged ? '' : 'announce itself to '}node ${nodeSegment(successor)}`,
       })
     }
     if (closer || listChanged) replicateOwned(n, settings, ctx)
@@ -136,7 +136,7 @@ export function maintenance(settings: ChordSettings) {
             ? 'the edited code never replaces an existing predecessor'
             : `node ${candidate} does not lie between them`
       ctx.announce?.({
-        says: say`Node ${node(ctx.self)} keeps node ${node(old as Id)} as its predecessor, because ${reason}`,
+        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old as Id)} as its predecessor, because ${reason}`,
         ...routine,
       })
     }
@@ -158,7 +158,7 @@ export function maintenance(settings: ChordSettings) {
   /** `n.reconcile()`: copies the successor's list, shifted by one (Zave 2012). */
   function reconcile(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null || length === 1) return nothingToDo('reconcile', ctx)
-    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs reconcile()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs reconcile()`, ...routine })
     askForList(n, n.successor, { for: 'reconcile' }, ctx)
   }
 
@@ -174,7 +174,7 @@ export function maintenance(settings: ChordSettings) {
     })
     ctx.explain?.({
       line: 'reconcile.ask',
-      sends: say`asks for node ${node(successor)}’s successor list`,
+      sends: say`asks for node ${nodeSegment(successor)}’s successor list`,
     })
   }
 
@@ -184,8 +184,8 @@ export function maintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'list.return',
       value: listOfNodes(list),
-      says: say`Node ${node(ctx.self)} runs get_succ_list()`,
-      sends: say`replies to node ${node(to)} with its successor list, ${formatList(list)}`,
+      says: say`Node ${nodeSegment(ctx.self)} runs get_succ_list()`,
+      sends: say`replies to node ${nodeSegment(to)} with its successor list, ${formatList(list)}`,
 
       ...routine,
     })
@@ -194,7 +194,7 @@ export function maintenance(settings: ChordSettings) {
   function copyList(n: ChordState, from: Id, theirs: readonly Id[], ctx: ChordContext): void {
     if (n.successor !== from) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} ignores the list from node ${node(from)}, because that node is no longer its successor`,
+        says: say`Node ${nodeSegment(ctx.self)} ignores the list from node ${nodeSegment(from)}, because that node is no longer its successor`,
       })
       return
     }
@@ -204,14 +204,14 @@ export function maintenance(settings: ChordSettings) {
     if (after.length === before.length && after.every((id, i) => id === before[i])) {
       ctx.announce?.({
         line: 'reconcile.copy',
-        says: say`Node ${node(ctx.self)} keeps its successor list, because the list is already up to date`,
+        says: say`Node ${nodeSegment(ctx.self)} keeps its successor list, because the list is already up to date`,
         ...routine,
       })
       return
     }
     ctx.explain?.({
       line: 'reconcile.copy',
-      says: say`Node ${node(ctx.self)} updates its successor list ${change(`from ${formatList(before)} to ${formatList(after)}`)}`,
+      says: say`Node ${nodeSegment(ctx.self)} updates its successor list ${changeSegment(`from ${formatList(before)} to ${formatList(after)}`)}`,
     })
     replicateOwned(n, settings, ctx)
   }
@@ -219,7 +219,7 @@ export function maintenance(settings: ChordSettings) {
   /** `n.update()`: drops dead successors from the head of the list (Zave 2012). */
   function update(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null) return nothingToDo('update', ctx)
-    ctx.announce?.({ says: say`Node ${node(ctx.self)} runs update()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs update()`, ...routine })
     askForLife(n, n.successor, ctx)
   }
 
@@ -230,7 +230,7 @@ export function maintenance(settings: ChordSettings) {
       sends:
         successor === ctx.self
           ? say`pings itself, because it is its own successor`
-          : say`pings its successor, node ${node(successor)}, to check that it is alive`,
+          : say`pings its successor, node ${nodeSegment(successor)}, to check that it is alive`,
     })
   }
 
@@ -240,8 +240,8 @@ export function maintenance(settings: ChordSettings) {
     ping(n, n.predecessor, { for: 'checkPredecessor' }, ctx)
     ctx.announce?.({
       line: 'check.if',
-      says: say`Node ${node(ctx.self)} runs check_predecessor()`,
-      sends: say`pings its predecessor, node ${node(n.predecessor)}, to check that it is alive`,
+      says: say`Node ${nodeSegment(ctx.self)} runs check_predecessor()`,
+      sends: say`pings its predecessor, node ${nodeSegment(n.predecessor)}, to check that it is alive`,
       ...routine,
     })
   }
@@ -258,7 +258,7 @@ export function maintenance(settings: ChordSettings) {
   function pong(from: Id, request: number | undefined, ctx: ChordContext): void {
     ctx.send(from, { kind: 'ack', request })
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} receives a ping from ${from === ctx.self ? 'itself' : say`node ${node(from)}`}`,
+      says: say`Node ${nodeSegment(ctx.self)} receives a ping from ${from === ctx.self ? 'itself' : say`node ${nodeSegment(from)}`}`,
       sends: say`replies to show that it is alive`,
       routine: true,
     })
@@ -267,7 +267,7 @@ export function maintenance(settings: ChordSettings) {
   /** Replaces a successor that timed out with the next entry in the list. Returns whether the successor changed. */
   function dropHead(n: ChordState, dead: Id, ctx: ChordContext): boolean {
     const [next, ...rest] = n.backups
-    const says = say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}`
+    const says = say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}`
     if (n.successor !== dead) {
       ctx.explain?.({ says: say`${says}, but that node is no longer its successor, so nothing changes` })
       return false
@@ -279,7 +279,7 @@ export function maintenance(settings: ChordSettings) {
     setSuccessors(n, [next, ...rest], length)
     ctx.announce?.({
       line: 'update.drop',
-      says: say`${says}, so it ${change(`makes node ${next} its successor`)}`,
+      says: say`${says}, so it ${changeSegment(`makes node ${next} its successor`)}`,
       milestone: milestones.drop(idOf(ctx), dead),
     })
     return true
@@ -289,20 +289,20 @@ export function maintenance(settings: ChordSettings) {
   function dropPredecessor(n: ChordState, dead: Id, ctx: ChordContext): void {
     if (n.predecessor !== dead) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}, but that node is no longer its predecessor, so nothing changes`,
+        says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, but that node is no longer its predecessor, so nothing changes`,
       })
       return
     }
     if (!forgetsDead) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}, but keeps it as its predecessor`,
+        says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, but keeps it as its predecessor`,
       })
       return
     }
     n.predecessor = null
     ctx.announce?.({
       line: 'check.nil',
-      says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}, so it marks that node dead and ${change('sets its predecessor to nil')}`,
+      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, so it marks that node dead and ${changeSegment('sets its predecessor to nil')}`,
       milestone: milestones.drop(idOf(ctx), dead),
     })
   }
@@ -328,7 +328,7 @@ export function maintenance(settings: ChordSettings) {
   }
 
   function noAnswer({ to }: Waiting, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`Node ${node(ctx.self)} gets no reply from node ${node(to)}` })
+    ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}` })
   }
 
   /**
@@ -356,7 +356,7 @@ export function maintenance(settings: ChordSettings) {
     if (message.request !== undefined && endWait(n, message.request, ctx) === undefined) return
     if (waits && from !== n.successor) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} ignores the reply from node ${node(from)}, because that node is no longer its successor`,
+        says: say`Node ${nodeSegment(ctx.self)} ignores the reply from node ${nodeSegment(from)}, because that node is no longer its successor`,
       })
       return
     }
@@ -379,7 +379,7 @@ export function maintenance(settings: ChordSettings) {
 
   function nothingToDo(what: string, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} skips ${what}(), because it has no other node to check`,
+      says: say`Node ${nodeSegment(ctx.self)} skips ${what}(), because it has no other node to check`,
       ...routine,
     })
   }

@@ -1,4 +1,4 @@
-import { change, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { formatList } from './messages.ts'
 
@@ -21,16 +21,16 @@ export function describePredecessorReply(
   predecessor: Id | null,
   successors: readonly Id[] | undefined,
 ): Sentence {
-  const receiver = to === self ? say`itself` : say`node ${node(to)}`
+  const receiver = to === self ? say`itself` : say`node ${nodeSegment(to)}`
   const list = successors ? `, and sends its successor list ${formatList(successors)}` : ''
   if (predecessor === null) return say`replies to ${receiver} that it has no predecessor${list}`
-  return say`replies to ${receiver} that its predecessor is node ${node(predecessor)}${list}`
+  return say`replies to ${receiver} that its predecessor is node ${nodeSegment(predecessor)}${list}`
 }
 
 export function describeNewPredecessor(self: Id, old: Id | null, next: Id, isOldDead: boolean): Sentence {
   if (old === null)
-    return say`Node ${node(self)} has no predecessor when node ${node(next)} notifies it, so it ${change(`sets its predecessor to node ${next}`)}`
-  const fromTo = change(`from ${old} to ${next}`)
+    return say`Node ${nodeSegment(self)} has no predecessor when node ${nodeSegment(next)} notifies it, so it ${changeSegment(`sets its predecessor to node ${next}`)}`
+  const fromTo = changeSegment(`from ${old} to ${next}`)
   if (isOldDead) return say`It marks that node dead and changes its predecessor ${fromTo}`
-  return say`Node ${node(self)} changes its predecessor ${fromTo}${becauseBetween(next, old, self)}`
+  return say`Node ${nodeSegment(self)} changes its predecessor ${fromTo}${becauseBetween(next, old, self)}`
 }

@@ -1,4 +1,4 @@
-import { call, change, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { idOf } from '../dht/requests.ts'
 import type { CorrectedRules } from './corrected.ts'
@@ -45,7 +45,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     if (corrected !== undefined) n.predecessor = idOf(ctx)
     ctx.announce?.({
       line: 'create.succ',
-      says: say`Node ${node(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
+      says: say`Node ${nodeSegment(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
       milestone: milestones.createRing(idOf(ctx)),
     })
   }
@@ -62,8 +62,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     ctx.announce?.({
       line: 'join.ask',
       value: `n′ = ${via}`,
-      says: say`Node ${node(ctx.self)} runs join() to find its successor`,
-      sends: say`sends ${call(`join(${ctx.self})`)} to node ${node(via)}, the only ring member that it knows`,
+      says: say`Node ${nodeSegment(ctx.self)} runs join() to find its successor`,
+      sends: say`sends ${callSegment(`join(${ctx.self})`)} to node ${nodeSegment(via)}, the only ring member that it knows`,
       milestone: milestones.sendJoin(),
     })
   }
@@ -72,8 +72,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
   function find(n: ChordState, joining: Id, ctx: ChordContext): void {
     const hop = nextHop(n, idOf(ctx), joining, settings)
     if (hop === null) {
-      const what = call(`join(${joining})`)
-      ctx.explain?.({ says: say`Node ${node(ctx.self)} discards ${what}, because it has no successor yet` })
+      const what = callSegment(`join(${joining})`)
+      ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} discards ${what}, because it has no successor yet` })
       return
     }
     const successor = hop.owner ? followerOf(n, joining, idOf(ctx)) : (n.successor as Id)
@@ -87,22 +87,22 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.explain?.({
         line: 'find.return',
         value: `${successor}`,
-        says: say`Node ${node(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${node(successor)}`,
-        sends: say`replies to node ${node(joining)} with ${call(`succ = ${successor}`)}`,
+        says: say`Node ${nodeSegment(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeSegment(successor)}`,
+        sends: say`replies to node ${nodeSegment(joining)} with ${callSegment(`succ = ${successor}`)}`,
       })
       return
     }
     const { next } = hop
     ctx.send(next, { kind: 'join', node: joining })
-    const words = call(`join(${joining})`)
+    const words = callSegment(`join(${joining})`)
     ctx.explain?.({
       line: 'find.forward',
       value: `${next}.find_successor(${joining})`,
       says:
         next === successor
-          ? say`Node ${node(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${node(next)}`
-          : say`Node ${node(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${closestWords(n, next)}`,
-      sends: say`forwards ${words} to node ${node(next)}`,
+          ? say`Node ${nodeSegment(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${nodeSegment(next)}`
+          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${closestWords(n, next)}`,
+      sends: say`forwards ${words} to node ${nodeSegment(next)}`,
     })
   }
 
@@ -125,8 +125,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     ctx.explain?.({
       line: 'find.return',
       value: `${successor}`,
-      says: say`Node ${node(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${node(successor)}`,
-      sends: say`replies to node ${node(joining)} with ${call(`succ = ${successor}`)}${corrected ? ' and its successor list' : ''}`,
+      says: say`Node ${nodeSegment(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeSegment(successor)}`,
+      sends: say`replies to node ${nodeSegment(joining)} with ${callSegment(`succ = ${successor}`)}${corrected ? ' and its successor list' : ''}`,
     })
   }
 
@@ -135,7 +135,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     const { successor, backups = [], predecessor } = message
     if (n.successor !== null || isWaitingFor(n, ['takeOver'])) {
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} ignores this reply, because its join request has already been answered`,
+        says: say`Node ${nodeSegment(ctx.self)} ignores this reply, because its join request has already been answered`,
       })
       return false
     }
@@ -145,8 +145,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.explain?.({ line: 'join.ask', value: `${successor}` })
       ctx.announce?.({
         line: 'join.list',
-        says: say`Node ${node(ctx.self)} learns that its successor is node ${node(successor)}`,
-        sends: say`asks node ${node(successor)} to send its successor list`,
+        says: say`Node ${nodeSegment(ctx.self)} learns that its successor is node ${nodeSegment(successor)}`,
+        sends: say`asks node ${nodeSegment(successor)} to send its successor list`,
         milestone: milestones.findSuccessor(idOf(ctx), successor),
       })
       return false
@@ -156,7 +156,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     ctx.announce?.({
       line: 'join.ask',
       value: `${successor}`,
-      says: say`Node ${node(ctx.self)} receives the reply to its join request and ${change(`changes its successor from nil to node ${successor}`)}`,
+      says: say`Node ${nodeSegment(ctx.self)} receives the reply to its join request and ${changeSegment(`changes its successor from nil to node ${successor}`)}`,
       milestone: milestones.findSuccessor(idOf(ctx), successor),
     })
     return true
@@ -172,8 +172,8 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       value: listOfNodes(list),
       says:
         list.length === 1
-          ? say`Node ${node(ctx.self)} ${change(`sets its successor to node ${successor}`)}`
-          : say`Node ${node(ctx.self)} ${change(`sets its successor list to ${formatList(list)}`)}`,
+          ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor to node ${successor}`)}`
+          : say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor list to ${formatList(list)}`)}`,
       milestone: milestones.join(idOf(ctx)),
     })
   }
@@ -182,7 +182,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
   function joinFails(successor: Id, ctx: ChordContext): void {
     ctx.announce?.({
       line: 'join.list',
-      says: say`Node ${node(ctx.self)} gets no reply from its successor, node ${node(successor)}, so the join fails`,
+      says: say`Node ${nodeSegment(ctx.self)} gets no reply from its successor, node ${nodeSegment(successor)}, so the join fails`,
       milestone: milestones.joinFailed(),
     })
     ctx.explain?.({ says: say`It can try again after the ring has stabilized` })
@@ -194,7 +194,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
    */
   function leave(n: ChordState, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} leaves the ring`,
+      says: say`Node ${nodeSegment(ctx.self)} leaves the ring`,
       milestone: milestones.leave(idOf(ctx)),
     })
     if (n.successor === null || n.successor === ctx.self) return depart(n, ctx)
@@ -210,11 +210,11 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     // transferred.
     if (corrected === undefined) ctx.send(successor, { ...goodbye(n, ctx), keys, request })
     else ctx.send(successor, { kind: 'transfer', keys, request })
-    const words = call(`leave(${ctx.self})`)
+    const words = callSegment(`leave(${ctx.self})`)
     ctx.explain?.({
       line: 'leave.successor',
       value: `${successor}`,
-      sends: say`sends ${corrected === undefined ? words : 'its keys'} to its successor (node ${node(successor)})`,
+      sends: say`sends ${corrected === undefined ? words : 'its keys'} to its successor (node ${nodeSegment(successor)})`,
     })
   }
 
@@ -225,7 +225,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
 
   /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
   function leavesInVain(n: ChordState, dead: Id, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`Node ${node(ctx.self)} gets no reply from node ${node(dead)}` })
+    ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}` })
     const next = successorsOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
     if (next === undefined) return depart(n, ctx)
     const list = successorsOf(n)
@@ -248,7 +248,7 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.explain?.({
         line: 'leave.predecessor',
         value: `${predecessor}`,
-        sends: say`sends ${call(`leave(${ctx.self})`)} to its predecessor (node ${node(predecessor)})`,
+        sends: say`sends ${callSegment(`leave(${ctx.self})`)} to its predecessor (node ${nodeSegment(predecessor)})`,
       })
     }
     if (n.periodic) n.periodic = false
@@ -260,30 +260,30 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     const { node: gone, backups = [] } = message
     if (gone === n.predecessor) {
       n.predecessor = message.predecessor
-      changes.push(say`predecessor ${change(`from ${gone} to ${n.predecessor ?? 'nil'}`)}`)
+      changes.push(say`predecessor ${changeSegment(`from ${gone} to ${n.predecessor ?? 'nil'}`)}`)
       ctx.explain?.({ line: 'left.predecessor' })
     }
     if (gone === n.successor && settings.code.has('left.successor')) {
       if (message.successor === null) n.successor = null
       else setSuccessors(n, [message.successor, ...backups], length)
-      changes.push(say`successor ${change(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
+      changes.push(say`successor ${changeSegment(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
       ctx.explain?.({ line: 'left.successor' })
     } else if (n.backups.includes(gone)) {
       n.backups = Object.freeze(n.backups.filter((id) => id !== gone))
-      changes.push(say`successor list ${change(`to ${formatList(successorsOf(n))}`)}`)
+      changes.push(say`successor list ${changeSegment(`to ${formatList(successorsOf(n))}`)}`)
     }
     const [first, second] = changes
     if (first === undefined)
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} learns that node ${node(gone)} is leaving, but changes no pointer`,
+        says: say`Node ${nodeSegment(ctx.self)} learns that node ${nodeSegment(gone)} is leaving, but changes no pointer`,
       })
     else
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} learns that node ${node(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
+        says: say`Node ${nodeSegment(ctx.self)} learns that node ${nodeSegment(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
       })
     if (!isEmpty(message.keys)) {
       storeKeys(n, message.keys)
-      ctx.explain?.({ line: 'left.keys', says: say`It ${change(`takes over ${formatKeys(message.keys)}`)}` })
+      ctx.explain?.({ line: 'left.keys', says: say`It ${changeSegment(`takes over ${formatKeys(message.keys)}`)}` })
       // These keys arrive here even if a closer predecessor has joined, so pass on the keys that it owns.
       if (settings.replicas === 1 && n.predecessor !== null) handOver(n, n.predecessor, settings, ctx)
     }

@@ -1,4 +1,4 @@
-import { node, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from './messages.ts'
 import type { ChordContext } from './requests.ts'
@@ -27,7 +27,7 @@ export function periodicMaintenance({ periods }: ChordSettings) {
         ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
       ctx.announce?.({
-        says: say`Node ${node(ctx.self)} starts the timers that make it check its pointers at regular intervals`,
+        says: say`Node ${nodeSegment(ctx.self)} starts the timers that make it check its pointers at regular intervals`,
         routine: true,
       })
     },

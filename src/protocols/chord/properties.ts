@@ -1,11 +1,11 @@
 import {
-  HOLDS,
+  createPropertySuite,
   holdsUnless,
   type Property,
-  propertySuite,
-  UNDECIDED,
-  type Verdict,
-  vacuous,
+  type PropertyVerdict,
+  VERDICT_HOLDS,
+  VERDICT_UNDECIDED,
+  vacuousVerdict,
 } from '../../engine/explore/property.ts'
 import { type Id, ownerOf } from '../dht/identifiers.ts'
 import type { ChordConfig } from './config.ts'
@@ -17,7 +17,7 @@ import { isEmpty, successorsOf } from './state.ts'
 import { extendedList, isSkipped, principals, type Survey, survey } from './survey.ts'
 
 /** Wraps a check so that it holds vacuously if no node is alive. */
-function ofNodes(check: (view: Survey) => Verdict): (view: Survey) => Verdict {
+function ofNodes(check: (view: Survey) => PropertyVerdict): (view: Survey) => PropertyVerdict {
   return (view) => (view.live.length === 0 ? NO_LIVE_NODE : check(view))
 }
 
@@ -103,16 +103,16 @@ function cutOff({ members, best }: Survey): Id[] {
  * Checks Zave's stable base: with lists of length r > 1, at least r + 1 members are skipped by no list. If the ring has
  * never had that many members, the verdict says that her assumption does not apply.
  */
-function baseOf(view: Survey): Verdict {
+function baseOf(view: Survey): PropertyVerdict {
   const { listLength, joined } = view
-  if (listLength <= 1) return HOLDS
+  if (listLength <= 1) return VERDICT_HOLDS
   const where = principals(view)
-  if (where.length > listLength) return HOLDS
+  if (where.length > listLength) return VERDICT_HOLDS
   return joined > listLength ? { holds: false, where } : { holds: false, outside: TOO_FEW }
 }
 
-function movingBaseOf({ listLength, joined, hasBase }: RingInMotion): Verdict {
-  if (listLength <= 1 || hasBase) return HOLDS
+function movingBaseOf({ listLength, joined, hasBase }: RingInMotion): PropertyVerdict {
+  if (listLength <= 1 || hasBase) return VERDICT_HOLDS
   return joined > listLength ? { holds: false } : { holds: false, outside: TOO_FEW }
 }
 
@@ -125,10 +125,10 @@ function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfi
 /** The text shown if the ring is too small for Zave's assumption. */
 const TOO_FEW = 'too few nodes for Zave’s proof'
 
-const NO_KEYS = vacuous('no keys stored')
-const NO_LIVE_NODE = vacuous('no live nodes')
+const NO_KEYS = vacuousVerdict('no keys stored')
+const NO_LIVE_NODE = vacuousVerdict('no live nodes')
 
-function keysFound(view: Survey): Verdict {
+function keysFound(view: Survey): PropertyVerdict {
   const { live, states, moving, leftBehind } = view
   const hasKeys =
     moving.length > 0 || leftBehind.size > 0 || live.some((id) => !isEmpty((states.get(id) as ChordState).keys))
@@ -150,8 +150,8 @@ function misplacedKeys({ live, states, ring, moving, leftBehind }: Survey): Id[]
   return [...misplaced].sort((a, b) => a - b)
 }
 
-function fingersCorrect({ live, states, bits }: Survey): Verdict {
-  if (bits === undefined) return UNDECIDED
+function fingersCorrect({ live, states, bits }: Survey): PropertyVerdict {
+  if (bits === undefined) return VERDICT_UNDECIDED
   return holdsUnless(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
 }
 
@@ -164,15 +164,15 @@ export function notIdeal(view: Survey): Id[] {
  * A property with two equivalent checks: one on a full survey of the ring, and an incremental one for use during a run.
  */
 interface ChordProperty extends Property {
-  readonly check: (view: Survey) => Verdict
-  readonly checkIncrementally: (motion: RingInMotion) => Verdict
+  readonly check: (view: Survey) => PropertyVerdict
+  readonly checkIncrementally: (motion: RingInMotion) => PropertyVerdict
 }
 
 /** Builds an incremental check. Its verdict does not list the offending nodes. */
-function inMotion(holds: (motion: RingInMotion) => boolean): (motion: RingInMotion) => Verdict {
+function inMotion(holds: (motion: RingInMotion) => boolean): (motion: RingInMotion) => PropertyVerdict {
   return (motion) => {
     if (motion.ring.live.size === 0) return NO_LIVE_NODE
-    return holds(motion) ? HOLDS : { holds: false }
+    return holds(motion) ? VERDICT_HOLDS : { holds: false }
   }
 }
 
@@ -186,7 +186,7 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'If you follow each node’s first live successor, at least one path returns to the node where it started (Zave 2017).',
     kind: 'always',
-    check: ofNodes(({ ring, live }) => (ring.length > 0 ? HOLDS : { holds: false, where: live })),
+    check: ofNodes(({ ring, live }) => (ring.length > 0 ? VERDICT_HOLDS : { holds: false, where: live })),
     checkIncrementally: inMotion(({ ring }) => ring.cycles > 0),
   },
   {
@@ -250,7 +250,7 @@ const properties: readonly ChordProperty[] = [
     kind: 'eventually',
     check: keysFound,
     checkIncrementally: ({ hasKeys, hasUnreachableKey }) =>
-      !hasKeys ? NO_KEYS : hasUnreachableKey ? { holds: false } : HOLDS,
+      !hasKeys ? NO_KEYS : hasUnreachableKey ? { holds: false } : VERDICT_HOLDS,
   },
   {
     name: 'SuccessorsCorrect',
@@ -288,11 +288,11 @@ const properties: readonly ChordProperty[] = [
     restored: onFingersRestored,
     lost: onFingersLost,
     check: ofNodes(fingersCorrect),
-    checkIncrementally: (motion) => (motion.fingers === undefined ? UNDECIDED : followFingers(motion)),
+    checkIncrementally: (motion) => (motion.fingers === undefined ? VERDICT_UNDECIDED : followFingers(motion)),
   },
 ]
 
-export const chordProperties = propertySuite<ChordState, Survey>(survey, properties, (world) => {
+export const chordProperties = createPropertySuite<ChordState, Survey>(survey, properties, (world) => {
   const motion = new RingInMotion(world)
   return {
     sent: (message) => motion.sent(message as ChordMessage),

@@ -1,4 +1,4 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -76,8 +76,8 @@ function* instructions(
   action: ChordAction,
   world: World<ChordState>,
   scenario: Scenario,
-): Generator<Instruction<ChordCommand>> {
-  const command = (node: Id, command: ChordCommand): Instruction<ChordCommand> => ({
+): Generator<KernelInstruction<ChordCommand>> {
+  const command = (node: Id, command: ChordCommand): KernelInstruction<ChordCommand> => ({
     do: 'command',
     node,
     command,

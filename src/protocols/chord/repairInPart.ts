@@ -1,11 +1,11 @@
-import type { Stuck } from '../../engine/run/protocol.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { notIdeal } from './properties.ts'
 import { type ChordSettings, roundOf } from './settings.ts'
 import type { Survey } from './survey.ts'
 
-type Remedy = NonNullable<Stuck['remedy']>
+type Remedy = NonNullable<StuckWork['remedy']>
 
 /** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
 const FEW = 16
@@ -21,9 +21,9 @@ const ROUNDS = [1, 3] as const
  */
 export function repairInPart(
   label: string,
-  actions: readonly Action[],
+  actions: readonly ScenarioAction[],
   settings: Pick<ChordSettings, 'variant' | 'successors'>,
-  after: (actions: readonly Action[]) => Survey | undefined,
+  after: (actions: readonly ScenarioAction[]) => Survey | undefined,
 ): Remedy | undefined {
   const view = after(actions)
   if (view === undefined) return undefined
@@ -66,9 +66,11 @@ function maintenance(
   nodes: readonly (Id | 'all')[],
   rounds: number,
   settings: Pick<ChordSettings, 'variant' | 'successors'>,
-): Action[] {
+): ScenarioAction[] {
   const round = roundOf(settings as ChordSettings).flatMap((part) =>
-    nodes.flatMap((node) => part.filter((verb) => verb !== 'fixFingers').map((verb): Action => ({ do: verb, node }))),
+    nodes.flatMap((node) =>
+      part.filter((verb) => verb !== 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node })),
+    ),
   )
   return Array.from({ length: rounds }, () => round).flat()
 }

@@ -1,10 +1,10 @@
-import type { Context, TimerId } from '../../engine/kernel/role.ts'
+import type { HandlerContext, TimerId } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { beginWait } from '../dht/requests.ts'
 import type { ChordMessage, ChordState, ChordTimer, Request, Waiting } from './messages.ts'
 import type { ChordSettings } from './settings.ts'
 
-export type ChordContext = Context<ChordMessage, ChordTimer>
+export type ChordContext = HandlerContext<ChordMessage, ChordTimer>
 
 /** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
 export function expectAnswer(

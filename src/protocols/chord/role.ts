@@ -1,4 +1,4 @@
-import { call, node, type Role, say } from '../../engine/kernel/role.ts'
+import { callSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { endWait, idOf, waitingFor } from '../dht/requests.ts'
 import { correctedMaintenance } from './corrected.ts'
@@ -54,7 +54,7 @@ export function chordNode(settings: ChordSettings): ChordRole {
     const leaves = isWaitingFor(n, ['leave'])
     if (leaves)
       ctx.explain?.({
-        says: say`Node ${node(idOf(ctx))} does not accept the keys, because it is leaving the ring too`,
+        says: say`Node ${nodeSegment(idOf(ctx))} does not accept the keys, because it is leaving the ring too`,
       })
     else ctx.send(from, { kind: 'ack', request })
     return !leaves
@@ -85,7 +85,7 @@ export function chordNode(settings: ChordSettings): ChordRole {
     const timer = ctx.setTimer({ kind: 'patience', request: request as number }, delay_us, kind)
     waitLonger(n, waiting, timer)
     ctx.announce?.({
-      says: say`Node ${node(ctx.self)} extends its timeout, because node ${node(from)} has asked it to wait`,
+      says: say`Node ${nodeSegment(ctx.self)} extends its timeout, because node ${nodeSegment(from)} has asked it to wait`,
       routine: true,
     })
   }
@@ -213,7 +213,7 @@ export function chordNode(settings: ChordSettings): ChordRole {
   }
 
   function isDeaf(message: ChordMessage, ctx: ChordContext): void {
-    const what = call(label(message))
-    ctx.explain?.({ says: say`Node ${node(idOf(ctx))} ignores ${what}, because it has not joined a ring` })
+    const what = callSegment(label(message))
+    ctx.explain?.({ says: say`Node ${nodeSegment(idOf(ctx))} ignores ${what}, because it has not joined a ring` })
   }
 }

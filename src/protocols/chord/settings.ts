@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import { type Code, codeOf } from '../../engine/scenario/bends.ts'
+import { type CodeVariant, codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { timeoutOf } from '../dht/requests.ts'
 import type { ChordConfig } from './config.ts'
@@ -33,7 +33,7 @@ export interface ChordSettings {
    */
   readonly periods: Partial<Record<'stabilize' | 'fixFingers' | 'checkPredecessor', Interval>> | undefined
   /** The pseudocode lines that the user has disabled or replaced. */
-  readonly code: Code
+  readonly code: CodeVariant
 }
 
 export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'without' | 'instead'>): ChordSettings {
@@ -51,7 +51,7 @@ export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'with
     waits: variant !== 'lecture' || successors > 1,
     looksAtItself: variant === 'lecture',
     timeout_us: timeoutOf(scenario.network.latency_ms),
-    code: codeOf(scenario),
+    code: codeVariantOf(scenario),
     periods:
       maintenance === 'manual'
         ? undefined

@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { idOf } from '../dht/requests.ts'
 import { type ChordState, formatKeys, listOfKeys, type Store } from './messages.ts'
@@ -22,7 +22,7 @@ export function handOver(n: ChordState, predecessor: Id, settings: ChordSettings
   ctx.explain?.({
     line: 'notify.transfer',
     value: listOfKeys(theirs),
-    sends: say`transfers ${call(formatKeys(theirs))} to the new owner, node ${node(predecessor)}`,
+    sends: say`transfers ${callSegment(formatKeys(theirs))} to the new owner, node ${nodeSegment(predecessor)}`,
   })
 }
 
@@ -52,7 +52,7 @@ export function passOn(n: ChordState, k: Id, settings: ChordSettings, ctx: Chord
   ctx.explain?.({
     line: 'notify.transfer',
     value: listOfKeys(keys),
-    sends: say`transfers ${call(formatKeys(keys))} to the owner, node ${node(predecessor)}`,
+    sends: say`transfers ${callSegment(formatKeys(keys))} to the owner, node ${nodeSegment(predecessor)}`,
   })
 }
 
@@ -60,7 +60,7 @@ export function receiveKeys(n: ChordState, keys: Store, from: Id, settings: Chor
   storeKeys(n, keys)
   ctx.explain?.({
     line: 'take.store',
-    says: say`Node ${node(ctx.self)} receives and stores ${change(formatKeys(keys))}, which node ${node(from)} has transferred to it`,
+    says: say`Node ${nodeSegment(ctx.self)} receives and stores ${changeSegment(formatKeys(keys))}, which node ${nodeSegment(from)} has transferred to it`,
   })
   if (settings.replicas > 1) return replicateOwned(n, settings, ctx)
   // A closer predecessor may have joined while the keys were in flight. If the predecessor sent them, it is leaving.
@@ -100,7 +100,7 @@ export function replicate(n: ChordState, keys: Store, settings: ChordSettings, c
   ctx.explain?.({
     line: 'replicate.send',
     value: to.join(', '),
-    sends: say`replicates ${call(formatKeys(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [node(id)] : [i === to.length - 1 ? ' and ' : ', ', node(id)]))}`,
+    sends: say`replicates ${callSegment(formatKeys(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [nodeSegment(id)] : [i === to.length - 1 ? ' and ' : ', ', nodeSegment(id)]))}`,
   })
 }
 
@@ -110,8 +110,8 @@ export function keepCopies(n: ChordState, keys: Store, from: Id, ctx: ChordConte
   ctx.announce?.({
     line: 'replicate.keep',
     says: isNew
-      ? say`Node ${node(ctx.self)} ${change(`stores a replica of ${formatKeys(keys)}`)} for the owner, node ${node(from)}`
-      : say`Node ${node(ctx.self)} already has the replica of ${formatKeys(keys)} that node ${node(from)} sent, so nothing changes`,
+      ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`stores a replica of ${formatKeys(keys)}`)} for the owner, node ${nodeSegment(from)}`
+      : say`Node ${nodeSegment(ctx.self)} already has the replica of ${formatKeys(keys)} that node ${nodeSegment(from)} sent, so nothing changes`,
     ...(isNew ? {} : { routine: true }),
   })
 }
@@ -127,8 +127,8 @@ export function releaseCopies(n: ChordState, keys: readonly Id[], from: Id, ctx:
     line: 'replicate.release',
     says:
       dropped.length > 0
-        ? say`Node ${node(ctx.self)} ${change(`deletes its replica of ${words}`)}, because the owner, node ${node(from)}, now keeps its replicas on other nodes`
-        : say`Node ${node(ctx.self)} receives a request from node ${node(from)} to delete extra replicas, but it has none`,
+        ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`deletes its replica of ${words}`)}, because the owner, node ${nodeSegment(from)}, now keeps its replicas on other nodes`
+        : say`Node ${nodeSegment(ctx.self)} receives a request from node ${nodeSegment(from)} to delete extra replicas, but it has none`,
     ...(dropped.length > 0 ? {} : { routine: true }),
   })
 }

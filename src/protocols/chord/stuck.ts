@@ -1,7 +1,7 @@
-import { key, node, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { Operation, World } from '../../engine/kernel/world.ts'
-import type { Stuck } from '../../engine/run/protocol.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { keySegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Answer } from '../dht/answers.ts'
 import type { Id } from '../dht/identifiers.ts'
 import type { ChordConfig } from './config.ts'
@@ -13,15 +13,15 @@ import { type Survey, survey } from './survey.ts'
 /** Repeated trials of full maintenance on a larger ring would block the page. */
 const SMALL_RING = 64
 
-type Remedy = NonNullable<Stuck['remedy']>
+type Remedy = NonNullable<StuckWork['remedy']>
 
 /** Returns the world after these actions, or undefined if simulating them would take too long. */
-export type Trial = (actions: readonly Action[]) => World<ChordState> | undefined
+export type Trial = (actions: readonly ScenarioAction[]) => World<ChordState> | undefined
 
 /**
  * Returns the smallest remedy that starts with these actions and makes the ring ideal, or undefined if there is none.
  */
-type Repair = (label: string, actions: readonly Action[]) => Remedy | undefined
+type Repair = (label: string, actions: readonly ScenarioAction[]) => Remedy | undefined
 
 /** The numbers of maintenance rounds to try. A ring that is not repaired by then is considered beyond repair. */
 const ROUNDS = [1, 2, 4, 8, 16] as const
@@ -34,7 +34,7 @@ const FEW_PAIRS = 4
  * Returns the problems left at the end of a run: a network partition, incomplete joins, wrong pointers and unanswered
  * operations. Each suggested repair is first tested on a copy of the ring.
  */
-export function stuck(world: World<ChordState>, config: ChordConfig, trial: Trial): readonly Stuck[] {
+export function stuck(world: World<ChordState>, config: ChordConfig, trial: Trial): readonly StuckWork[] {
   const view = survey(world)
   const waiting = unanswered(world)
   const wrong = notIdeal(view)
@@ -48,8 +48,8 @@ export function stuck(world: World<ChordState>, config: ChordConfig, trial: Tria
       : wrong.length === 0
         ? NOTHING
         : repairOf(world, view, wrong, trial, repaired)
-  const heal: readonly Action[] = cut ? [{ do: 'heal' }] : []
-  const found: Stuck[] = []
+  const heal: readonly ScenarioAction[] = cut ? [{ do: 'heal' }] : []
+  const found: StuckWork[] = []
   if (cut)
     found.push({
       says: say`The network is partitioned`,
@@ -69,12 +69,12 @@ export function stuck(world: World<ChordState>, config: ChordConfig, trial: Tria
 
 const NOTHING: Remedy = { label: '', actions: [] }
 
-function withRemedy(says: Sentence, remedy: Remedy | undefined): Stuck {
+function withRemedy(says: Sentence, remedy: Remedy | undefined): StuckWork {
   return remedy === undefined ? { says } : { says, remedy }
 }
 
 /** Returns the operations that got no result, unless a later identical operation succeeded. */
-function unanswered({ operations }: World<ChordState>): Operation[] {
+function unanswered({ operations }: World<ChordState>): UserOperation[] {
   const answered = new Map<string, number>()
   for (const operation of operations) {
     const owner = (operation.result as Answer | undefined)?.owner ?? null
@@ -83,30 +83,30 @@ function unanswered({ operations }: World<ChordState>): Operation[] {
   return operations.filter((one) => one.returned_us === undefined && (answered.get(nameOf(one)) ?? -1) < one.id)
 }
 
-const nameOf = ({ description }: Operation) => {
+const nameOf = ({ description }: UserOperation) => {
   const { do: verb, key: sought } = description as Asked
   return `${verb} ${sought}`
 }
 
-function whyUnanswered(operation: Operation, world: World<ChordState>): Sentence {
+function whyUnanswered(operation: UserOperation, world: World<ChordState>): Sentence {
   const { do: verb, key: sought } = operation.description as Asked
-  const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${key(sought)} got no reply`
+  const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${keySegment(sought)} got no reply`
   const asked = operation.node
   return world.status(asked) === 'up'
-    ? say`${what}: a message was lost, and node ${node(asked)} does not retry`
-    : say`${what}, because node ${node(asked)}, where it started, is down`
+    ? say`${what}: a message was lost, and node ${nodeSegment(asked)} does not retry`
+    : say`${what}, because node ${nodeSegment(asked)}, where it started, is down`
 }
 
 /** Suggests repairing the ring and retrying an operation, from the same node if that node is alive. */
 function again(
-  { description }: Operation,
+  { description }: UserOperation,
   { members }: Survey,
-  before: readonly Action[] | undefined,
+  before: readonly ScenarioAction[] | undefined,
 ): Remedy | undefined {
   const { do: verb, key: sought, from, ...rest } = description as Asked & { value?: string }
   const asks = members.includes(from) ? from : members[0]
   if (before === undefined || asks === undefined) return undefined
-  const action: Action = { do: verb, from: asks, key: sought, ...rest }
+  const action: ScenarioAction = { do: verb, from: asks, key: sought, ...rest }
   return { label: `Retry from node ${asks}`, actions: [...before, action] }
 }
 
@@ -124,8 +124,8 @@ function whatIsWrong(
   if (lost !== undefined) {
     const dead = states.get(lost)?.successor as Id
     return successors === 1
-      ? say`Node ${node(lost)}’s only successor, node ${node(dead)}, is down. The ring needs successor lists to survive this`
-      : say`Every node in node ${node(lost)}’s successor list is down`
+      ? say`Node ${nodeSegment(lost)}’s only successor, node ${nodeSegment(dead)}, is down. The ring needs successor lists to survive this`
+      : say`Every node in node ${nodeSegment(lost)}’s successor list is down`
   }
   if (cycles.length > 1) return say`The nodes have split into ${String(cycles.length)} separate rings`
   if (wrong.length > FEW) return say`${String(wrong.length)} nodes still have incorrect pointers`
@@ -134,15 +134,15 @@ function whatIsWrong(
     const { successor } = states.get(id) as ChordState
     if (successor === next) continue
     return world.status(successor as Id) === 'up'
-      ? say`Node ${node(id)} does not yet point to its correct successor, node ${node(next)}`
-      : say`Node ${node(id)} still points to node ${node(successor as Id)}, which is down`
+      ? say`Node ${nodeSegment(id)} does not yet point to its correct successor, node ${nodeSegment(next)}`
+      : say`Node ${nodeSegment(id)} still points to node ${nodeSegment(successor as Id)}, which is down`
   }
   for (const [i, id] of live.entries()) {
     const before = live[(i - 1 + live.length) % live.length] as Id
     if (live.length > 1 && states.get(id)?.predecessor !== before)
-      return say`Node ${node(id)} does not yet point to its correct predecessor, node ${node(before)}`
+      return say`Node ${nodeSegment(id)} does not yet point to its correct predecessor, node ${nodeSegment(before)}`
   }
-  return say`Node ${node(wrong[0] as Id)}’s successor list is still out of date`
+  return say`Node ${nodeSegment(wrong[0] as Id)}’s successor list is still out of date`
 }
 
 /**
@@ -153,15 +153,15 @@ function whyOutside(outside: Id, world: World<ChordState>, { members, states }: 
   const before = members.findLast((id) => id < outside) ?? members.at(-1)
   const successor = before === undefined ? null : (states.get(before)?.successor ?? null)
   return successor === null || world.status(successor) === 'up'
-    ? say`Node ${node(outside)} has not joined, because its join request got no reply`
-    : say`Node ${node(outside)} has not joined, because node ${node(before as Id)} still points to node ${node(successor)}, which is down`
+    ? say`Node ${nodeSegment(outside)} has not joined, because its join request got no reply`
+    : say`Node ${nodeSegment(outside)} has not joined, because node ${nodeSegment(before as Id)} still points to node ${nodeSegment(successor)}, which is down`
 }
 
 /**
  * Returns a function that appends maintenance to some actions. A large ring gets only the maintenance that it needs.
  */
 function repairBy(world: World<ChordState>, config: ChordConfig, trial: Trial): Repair {
-  const after = (actions: readonly Action[]) => {
+  const after = (actions: readonly ScenarioAction[]) => {
     const tried = actions.length === 0 ? world : trial(actions)
     return tried && survey(tried)
   }
@@ -192,7 +192,9 @@ function repairOf(
   const [first] = outside
   if (first !== undefined) {
     const [via = first] = members
-    const joins = outside.map((id): Action => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }))
+    const joins = outside.map(
+      (id): ScenarioAction => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }),
+    )
     const joiners = outside.length === 1 ? `node ${first}` : `${outside.length} nodes`
     const found =
       repaired(`Rejoin ${joiners}`, joins) ??
@@ -211,7 +213,7 @@ function repairOf(
     const two = wrong
       .flatMap((a) => wrong.filter((b) => b !== a).map((b) => [a, b] as const))
       .map(([a, b]): Remedy => {
-        const actions = [a, b].map((id): Action => ({ do: 'stabilize', node: id }))
+        const actions = [a, b].map((id): ScenarioAction => ({ do: 'stabilize', node: id }))
         return { label: `Stabilize node ${a}, then node ${b}`, actions }
       })
       .find(helps)
@@ -225,11 +227,15 @@ function repairOf(
 }
 
 /** Suggests recovering the crashed nodes, running `joins`, and repairing the ring. */
-function recovery(world: World<ChordState>, repaired: Repair, joins: readonly Action[] = []): Remedy | undefined {
+function recovery(
+  world: World<ChordState>,
+  repaired: Repair,
+  joins: readonly ScenarioAction[] = [],
+): Remedy | undefined {
   const crashed = (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'crashed')
   if (crashed.length === 0) return undefined
   const label = crashed.length === 1 ? `Recover node ${crashed[0]}` : `Recover ${crashed.length} nodes`
-  const recovers = crashed.map((id): Action => ({ do: 'recover', node: id }))
+  const recovers = crashed.map((id): ScenarioAction => ({ do: 'recover', node: id }))
   return repaired(label, [...recovers, ...joins])
 }
 
@@ -237,11 +243,11 @@ function recovery(world: World<ChordState>, repaired: Repair, joins: readonly Ac
  * The last resort: all nodes outside the largest ring rejoin it with their keys. If there is no ring, one node creates
  * a new ring.
  */
-function joinedAnew({ live, cycles }: Survey): Action[] {
+function joinedAnew({ live, cycles }: Survey): ScenarioAction[] {
   const [largest = []] = cycles.toSorted((a, b) => b.length - a.length)
   const others = live.filter((id) => !largest.includes(id))
   const via = largest[0] ?? (others.shift() as Id)
-  const starts: readonly Action[] =
+  const starts: readonly ScenarioAction[] =
     largest.length > 0
       ? []
       : [
@@ -249,9 +255,9 @@ function joinedAnew({ live, cycles }: Survey): Action[] {
           { do: 'create', node: via },
         ]
   return [
-    ...others.map((id): Action => ({ do: 'fail', node: id })),
+    ...others.map((id): ScenarioAction => ({ do: 'fail', node: id })),
     ...starts,
-    ...others.flatMap((id): Action[] => [
+    ...others.flatMap((id): ScenarioAction[] => [
       { do: 'join', node: id, via },
       { do: 'stabilize', node: 'all' },
     ]),

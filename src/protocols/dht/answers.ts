@@ -1,4 +1,4 @@
-import type { Operation } from '../../engine/kernel/world.ts'
+import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { Id } from './identifiers.ts'
 
 /** A user's request to a node of a distributed hash table. */
@@ -34,7 +34,7 @@ export interface JudgedLookup extends Question, Judgement {
   readonly value: string | null
 }
 
-export function judgedLookup({ description, result, judgement }: Operation): JudgedLookup {
+export function judgedLookup({ description, result, judgement }: UserOperation): JudgedLookup {
   const question = description as Question
   const answer = result as Answer | undefined
   const owner = answer?.owner ?? null

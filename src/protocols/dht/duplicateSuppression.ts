@@ -1,4 +1,4 @@
-import { type Context, type Note, node, type Role, say } from '../../engine/kernel/role.ts'
+import { type HandlerContext, nodeSegment, type Role, type StepNote, say } from '../../engine/kernel/role.ts'
 import { forwardingContext } from './forwardingContext.ts'
 import type { Id } from './identifiers.ts'
 
@@ -34,9 +34,9 @@ const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
 export function withDuplicateSuppression<S extends SequenceState, M extends Sequenced, T, C>(
   role: Role<S, M, T, C>,
   isRelayed: (message: M) => boolean,
-  discardNote?: Note,
+  discardNote?: StepNote,
 ): Role<S, M, T, C> {
-  const numbering = (n: S, ctx: Context<M, T>): Context<M, T> => ({
+  const numbering = (n: S, ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
     ...forwardingContext(ctx),
     send: (to, message) =>
       ctx.send(to, isRelayed(message) ? { ...message, sequence: nextSequence(n, to as Id) } : message),
@@ -48,7 +48,7 @@ export function withDuplicateSuppression<S extends SequenceState, M extends Sequ
       }
       if (discardNote !== undefined) ctx.announce?.(discardNote)
       ctx.explain?.({
-        says: say`Node ${node(ctx.self)} discards the duplicate, because it has already received this message from node ${node(from)}`,
+        says: say`Node ${nodeSegment(ctx.self)} discards the duplicate, because it has already received this message from node ${nodeSegment(from)}`,
       })
     },
     onTimer: (n, timer, ctx) => role.onTimer(n, timer, numbering(n, ctx)),

@@ -1,4 +1,4 @@
-import { type Fault, fault, pathText } from '../../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import { DownNodes } from '../downNodes.ts'
 import { groupFaults } from '../groupFaults.ts'
 import type { Id } from './identifiers.ts'
@@ -10,28 +10,29 @@ type Fields = Record<string, unknown>
 export type Sound = (path: Path) => boolean
 
 /** Returns an error if `found` is outside an identifier space of this size. */
-export function beyond(size: number, path: Path, found: number): Fault[] {
-  return found < size ? [] : [fault(pathText(path), `an identifier from 0 to ${size - 1}`, found)]
+export function beyond(size: number, path: Path, found: number): ValidationError[] {
+  return found < size ? [] : [validationError(formatDocumentPath(path), `an identifier from 0 to ${size - 1}`, found)]
 }
 
 /** Checks that the node identifiers are unique and in range. */
-export function nodeFaults(nodes: readonly Id[], size: number): Fault[] {
+export function nodeFaults(nodes: readonly Id[], size: number): ValidationError[] {
   const seen = new Set<Id>()
   return nodes.flatMap((node, i) => {
     const path = ['config', 'nodes', i]
     const faults = beyond(size, path, node)
-    if (seen.has(node)) faults.push(fault(pathText(path), 'an identifier that is not already in the list', node))
+    if (seen.has(node))
+      faults.push(validationError(formatDocumentPath(path), 'an identifier that is not already in the list', node))
     seen.add(node)
     return faults
   })
 }
 
-export function keyFaults(keys: Fields, size: number, whole: string): Fault[] {
+export function keyFaults(keys: Fields, size: number, whole: string): ValidationError[] {
   const { count } = keys
   if (typeof count !== 'number')
     return Object.keys(keys).flatMap((key) => beyond(size, ['config', 'keys', key], Number(key)))
   return count > size
-    ? [fault('config.keys.count', `at most ${size}, the number of identifiers in the ${whole}`, count)]
+    ? [validationError('config.keys.count', `at most ${size}, the number of identifiers in the ${whole}`, count)]
     : []
 }
 
@@ -45,7 +46,11 @@ interface Start {
 }
 
 /** Tracks the membership through the script. A node must be present to receive a request, and absent to join. */
-export function scriptFaults(actions: readonly Fields[], { size, first, whole }: Start, sound: Sound): Fault[] {
+export function scriptFaults(
+  actions: readonly Fields[],
+  { size, first, whole }: Start,
+  sound: Sound,
+): ValidationError[] {
   const inRange: boolean[] = []
   const faults = actions.flatMap((action, i) => {
     const found = sound(['actions', i]) ? rangeFaults(action, i, size) : undefined
@@ -65,13 +70,14 @@ export function scriptFaults(actions: readonly Fields[], { size, first, whole }:
   return faults
 }
 
-function rangeFaults(action: Fields, index: number, size: number): Fault[] {
-  const faults: Fault[] = []
+function rangeFaults(action: Fields, index: number, size: number): ValidationError[] {
+  const faults: ValidationError[] = []
   const expected = (found: unknown) =>
     typeof found === 'number' && found >= size ? `an identifier from 0 to ${size - 1}` : undefined
   for (const field of ['node', 'via', 'from', 'key']) {
     const words = expected(action[field])
-    if (words !== undefined) faults.push(fault(pathText(['actions', index, field]), words, action[field]))
+    if (words !== undefined)
+      faults.push(validationError(formatDocumentPath(['actions', index, field]), words, action[field]))
   }
   if (action.do !== 'partition') return faults
   const groups = action.groups as readonly (readonly Id[])[]
@@ -89,8 +95,13 @@ interface Members {
 const ARRIVALS: readonly unknown[] = ['join', 'create', 'recover']
 const DEPARTURES: readonly unknown[] = ['fail', 'crash', 'leave']
 
-function membershipFaults(action: Fields, index: number, { present, down, joined }: Members, whole: string): Fault[] {
-  const faults: Fault[] = []
+function membershipFaults(
+  action: Fields,
+  index: number,
+  { present, down, joined }: Members,
+  whole: string,
+): ValidationError[] {
+  const faults: ValidationError[] = []
   const expected = (field: string, found: Id): string | undefined => {
     if (down.isUncertain(found)) return undefined
     if (field === 'node' && ARRIVALS.includes(action.do)) {
@@ -108,7 +119,7 @@ function membershipFaults(action: Fields, index: number, { present, down, joined
       continue
     }
     const words = expected(field, found)
-    if (words !== undefined) faults.push(fault(pathText(path), words, found))
+    if (words !== undefined) faults.push(validationError(formatDocumentPath(path), words, found))
   }
   if (action.do === 'failPart') down.crashSomeOf(present)
   const moving = node === 'all' ? [...present] : [node as Id]

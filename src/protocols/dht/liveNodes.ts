@@ -1,6 +1,6 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { type Note, say } from '../../engine/kernel/role.ts'
+import { type StepNote, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { distinct } from './distinct.ts'
 import type { Id } from './identifiers.ts'
@@ -16,11 +16,11 @@ export function drawnToFail(world: World<unknown>, percent: number, seed: number
 }
 
 /** Crashes several nodes, one per step. The last step narrates all of the crashes. */
-function* failures(nodes: readonly Id[], world: World<unknown>): Generator<Instruction<never>> {
+function* failures(nodes: readonly Id[], world: World<unknown>): Generator<KernelInstruction<never>> {
   const live = liveNodes(world).length
   const [count, of] = [nodes.length, live].map((number) => number.toLocaleString('en'))
   for (const [i, id] of nodes.entries()) {
-    const note: Note =
+    const note: StepNote =
       i + 1 < nodes.length
         ? { routine: true }
         : {
@@ -44,7 +44,7 @@ export function liveNodes(world: World<unknown>): Id[] {
 export function toMany(
   action: ToAll | { readonly do: 'failPart'; readonly percent: number; readonly seed: number },
   world: World<unknown>,
-): Iterable<Instruction<never>> {
+): Iterable<KernelInstruction<never>> {
   if (action.do === 'recover') return world.addresses.map((node) => ({ do: 'recover', node }))
   return failures(action.do === 'failPart' ? drawnToFail(world, action.percent, action.seed) : liveNodes(world), world)
 }

@@ -1,4 +1,4 @@
-import { type Fault, shown } from '../../engine/scenario/fault.ts'
+import { formatValueForError, type ValidationError } from '../../engine/scenario/fault.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { identifierLookalike } from './identifierLookalikes.ts'
 import type { Id } from './identifiers.ts'
@@ -15,7 +15,7 @@ export interface NamedPart {
 }
 
 /** @param config the configuration before hashing. */
-export function nameFaults(parts: readonly NamedPart[], config: Fields, bits: number): Fault[] {
+export function nameFaults(parts: readonly NamedPart[], config: Fields, bits: number): ValidationError[] {
   const tooMany = parts.flatMap((one) =>
     (['nodes', 'keys'] as const).flatMap((kind) =>
       one[kind].length > MOST_NAMES ? { path: one.path, text: `at most ${MOST_NAMES} ${kind} can have names` } : [],
@@ -26,16 +26,16 @@ export function nameFaults(parts: readonly NamedPart[], config: Fields, bits: nu
     : [...outdated(parts, bits), ...ofNodes(parts, config, bits), ...ofKeys(parts, config, bits)]
 }
 
-const clash = (path: string, kind: string, other: string, name: string, bits: number): Fault => ({
+const clash = (path: string, kind: string, other: string, name: string, bits: number): ValidationError => ({
   path,
-  text: `the ${kind} ${shown(other)} and ${shown(name)} both hash to identifier ${idOfName(name, bits)} with ${bits} bits. Use more bits or a different name`,
+  text: `the ${kind} ${formatValueForError(other)} and ${formatValueForError(name)} both hash to identifier ${idOfName(name, bits)} with ${bits} bits. Use more bits or a different name`,
 })
 
 /**
  * Reports a name that matches no node or key. A saved file contains numbers, which do not change when its `bits` are
  * edited.
  */
-function outdated([first]: readonly NamedPart[], bits: number): Fault[] {
+function outdated([first]: readonly NamedPart[], bits: number): ValidationError[] {
   if (first?.path !== 'config') return []
   const nodes = new Set([first.part.nodes].flat())
   const lost =
@@ -45,7 +45,7 @@ function outdated([first]: readonly NamedPart[], bits: number): Fault[] {
   return [
     {
       path: 'config.names',
-      text: `${shown(lost)} hashes to identifier ${idOfName(lost, bits)} with ${bits} bits, but no node or key has that identifier. In the scenario, refer to named nodes and keys by name, not by number`,
+      text: `${formatValueForError(lost)} hashes to identifier ${idOfName(lost, bits)} with ${bits} bits, but no node or key has that identifier. In the scenario, refer to named nodes and keys by name, not by number`,
     },
   ]
 }
@@ -54,7 +54,7 @@ function outdated([first]: readonly NamedPart[], bits: number): Fault[] {
  * Reports hash collisions between nodes, and names that no listed or joined node has. A misspelled name could otherwise
  * hash to any other node.
  */
-function ofNodes(parts: readonly NamedPart[], config: Fields, bits: number): Fault[] {
+function ofNodes(parts: readonly NamedPart[], config: Fields, bits: number): ValidationError[] {
   const called = new Map<Id, string>()
   const clashes = parts.flatMap(({ path, part, nodes }) =>
     nodes.flatMap((name) => {
@@ -74,8 +74,8 @@ function ofNodes(parts: readonly NamedPart[], config: Fields, bits: number): Fau
   )
 }
 
-function unknownNode(path: string, name: string, known: Iterable<string>, bits: number): Fault {
-  const text = `there is no node named ${shown(name)}`
+function unknownNode(path: string, name: string, known: Iterable<string>, bits: number): ValidationError {
+  const text = `there is no node named ${formatValueForError(name)}`
   const intended = identifierLookalike(name, { bits })?.intended?.text
   if (intended === undefined) return { path, text, spelling: { given: name, known } }
   return { path, text: `${text}. Did you mean the identifier ${intended}?`, suggestions: [intended] }
@@ -85,10 +85,10 @@ function unknownNode(path: string, name: string, known: Iterable<string>, bits: 
  * Reports hash collisions that would overwrite a value or read another key's value. Keys that are only looked up may
  * share an identifier.
  */
-function ofKeys(parts: readonly NamedPart[], config: Fields, bits: number): Fault[] {
+function ofKeys(parts: readonly NamedPart[], config: Fields, bits: number): ValidationError[] {
   const written = Object.keys(isObject(config.keys) ? config.keys : {})
   const stored = new Map<Id, string>(written.filter((one) => !isName(one)).map((one) => [Number(one), one]))
-  const faults: Fault[] = []
+  const faults: ValidationError[] = []
   for (const name of written.filter(isName)) {
     const other = stored.get(idOfName(name, bits))
     if (other !== undefined) faults.push(clash('config', 'keys', other, name, bits))

@@ -1,15 +1,15 @@
-import { shown } from '../../engine/scenario/fault.ts'
+import { formatValueForError } from '../../engine/scenario/fault.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { ScenarioWarning } from '../../engine/scenario/warning.ts'
+import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import { type IdentifierNotation, identifierLookalike, type Lookalike } from './identifierLookalikes.ts'
 import type { Id } from './identifiers.ts'
 import { kept, NAMED_FIELDS, type Names, withParts } from './names.ts'
 import { idOfName } from './naming.ts'
 
 /** Warns once about each hashed name that looks like an identifier, at its first use. */
-export function nameWarnings(scenario: Scenario): ScenarioWarning[] {
+export function nameWarnings(scenario: Scenario): ScenarioLintWarning[] {
   const notation = scenario.config as IdentifierNotation
-  const warnings = new Map<string, ScenarioWarning>()
+  const warnings = new Map<string, ScenarioLintWarning>()
   withParts({ ...scenario }, (part, path) => {
     for (const kind of ['nodes', 'keys'] as const) {
       for (const name of kept(part, kind)) {
@@ -37,9 +37,10 @@ function fieldWith(action: Record<string, unknown>, kind: keyof Names, id: Id): 
 
 function formatWarning(name: string, hash: Id, { isList, intended }: Lookalike, bits: number): string {
   const hashing = `and is hashed to identifier ${hash}.`
-  if (isList) return `${shown(name)} is one name, not a list, ${hashing} Write each identifier as a separate number.`
+  if (isList)
+    return `${formatValueForError(name)} is one name, not a list, ${hashing} Write each identifier as a separate number.`
   if (intended === undefined)
-    return `${shown(name)} is a name, not a number, ${hashing} Identifiers are the numbers 0 to ${2 ** bits - 1}.`
-  const json = intended.text === String(intended.id) ? intended.text : shown(intended.text)
-  return `${shown(name)} is a name, not the number ${intended.id}, ${hashing} If you mean the number, write ${json}.`
+    return `${formatValueForError(name)} is a name, not a number, ${hashing} Identifiers are the numbers 0 to ${2 ** bits - 1}.`
+  const json = intended.text === String(intended.id) ? intended.text : formatValueForError(intended.text)
+  return `${formatValueForError(name)} is a name, not the number ${intended.id}, ${hashing} If you mean the number, write ${json}.`
 }

@@ -1,4 +1,4 @@
-import type { Resolved } from '../../engine/scenario/parse.ts'
+import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import type { Id } from './identifiers.ts'
@@ -76,7 +76,7 @@ export function hashed<Part extends Fields>(part: Part, bits: number): Part {
 }
 
 /** Hashes the names in a scenario document, and reports collisions and unknown names. */
-export function resolveNames(document: Fields): Resolved {
+export function resolveNames(document: Fields): ResolvedScenarioDocument {
   const { config } = document
   if (!isObject(config) || !isBits(config.bits)) return { document, faults: [] }
   const { bits } = config

@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Fault } from '../../engine/scenario/fault.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Names } from './names.ts'
 
 /**
@@ -8,11 +8,11 @@ import type { Names } from './names.ts'
  * such as "ring".
  */
 export function objections<S>(
-  action: Action,
+  action: ScenarioAction,
   world: World<S>,
   isMember: (state: S) => boolean,
   whole: string,
-): Fault[] {
+): ValidationError[] {
   const joins = action.do === 'join' || action.do === 'create'
   return (['node', 'via', 'from'] as const).flatMap((field) => {
     const found = action[field]

@@ -1,6 +1,6 @@
-import type { Context, TimerId } from '../../engine/kernel/role.ts'
+import type { HandlerContext, TimerId } from '../../engine/kernel/role.ts'
 import { fromMilliseconds, type Microseconds } from '../../engine/kernel/time.ts'
-import type { Latency } from '../../engine/network/latency.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import type { Id } from './identifiers.ts'
 
 /** A request that has not been answered or timed out yet. */
@@ -26,7 +26,7 @@ export interface Timeout {
   readonly request: number
 }
 
-type Timers = Context<never, Timeout>
+type Timers = HandlerContext<never, Timeout>
 
 export const idOf = (ctx: Timers): Id => ctx.self as Id
 
@@ -64,10 +64,10 @@ export function endWait<W extends Wait>(n: Requester<W>, number: number | undefi
 }
 
 /** Returns a request timeout that is longer than a round trip. */
-export const timeoutOf = (latency: Latency): Microseconds => fromMilliseconds(3 * longest_ms(latency) + 1)
+export const timeoutOf = (latency: LatencyDistribution): Microseconds => fromMilliseconds(3 * longest_ms(latency) + 1)
 
 /** Returns the maximum delay of a bounded distribution, or else a delay that almost no message exceeds. */
-function longest_ms(latency: Latency): number {
+function longest_ms(latency: LatencyDistribution): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {
     case 'uniform':

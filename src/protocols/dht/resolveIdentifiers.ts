@@ -1,5 +1,5 @@
-import { type Fault, pathText, shown } from '../../engine/scenario/fault.ts'
-import type { Resolved } from '../../engine/scenario/parse.ts'
+import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/fault.ts'
+import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { replaced, resolveNames, withParts } from './names.ts'
 import { isPrefixedNumber } from './naming.ts'
@@ -7,7 +7,7 @@ import { isPrefixedNumber } from './naming.ts'
 type Fields = Record<string, unknown>
 
 /** Replaces `0x…`, `0b…` and names with numbers. The document has not been validated yet, so it may have any shape. */
-export function resolveIdentifiers(document: Fields): Resolved {
+export function resolveIdentifiers(document: Fields): ResolvedScenarioDocument {
   const { config, allowed } = document
   if (!isObject(config)) return { document, faults: [] }
   const numeric = withParts(document, (part) => replaced(part, toNumber))
@@ -38,7 +38,7 @@ function withNumbersIn(object: unknown, fields: readonly string[]): unknown {
 }
 
 /** In an object indexed by identifier, the value of "0x10" would silently replace the value of "16". */
-function collisions(config: Fields, field: string): Fault[] {
+function collisions(config: Fields, field: string): ValidationError[] {
   const record = config[field]
   if (!isObject(record)) return []
   const spellings = new Map<string, string>()
@@ -49,6 +49,9 @@ function collisions(config: Fields, field: string): Fault[] {
       const other = Object.hasOwn(record, decimal) ? decimal : spellings.get(decimal)
       spellings.set(decimal, written)
       if (other === undefined) return []
-      return { path: pathText(['config', field, written]), text: `is the same identifier as ${shown(other)}` }
+      return {
+        path: formatDocumentPath(['config', field, written]),
+        text: `is the same identifier as ${formatValueForError(other)}`,
+      }
     })
 }

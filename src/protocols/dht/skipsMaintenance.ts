@@ -1,11 +1,11 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 
 const MAINTENANCE = new Set(['stabilize', 'reconcile', 'update', 'fixFingers', 'checkPredecessor', 'repair'])
 
 /** A node that has not joined has no routing state to maintain. See `Protocol.skipsAction`. */
 export function skipsMaintenance<S>(
-  action: Action,
+  action: ScenarioAction,
   world: World<S>,
   isMember: (state: S) => boolean,
 ): true | undefined {

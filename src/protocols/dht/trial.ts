@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { Protocol } from '../../engine/run/protocol.ts'
-import { Run } from '../../engine/run/run.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 
 /** Larger worlds are not copied. */
 const MOST_NODES = 5000
@@ -18,7 +18,7 @@ export function trialOf<S, M, T, C>(
   world: World<S>,
   scenario: Scenario,
   forgetRequests: (state: S) => void,
-): (actions: readonly Action[]) => World<S> | undefined {
+): (actions: readonly ScenarioAction[]) => World<S> | undefined {
   const here = world.addresses.filter((address) => world.status(address) !== 'stopped')
   return (actions) => {
     if (here.length > MOST_NODES) return undefined
@@ -27,7 +27,7 @@ export function trialOf<S, M, T, C>(
       forgetRequests(state)
       return [address, state] as const
     })
-    const run = new Run({ ...protocol, initialNodes: () => population }, {
+    const run = new ScenarioRun({ ...protocol, initialNodes: () => population }, {
       ...scenario,
       actions,
       network: { latency_ms: scenario.network.latency_ms, loss: 0, duplication: 0 },

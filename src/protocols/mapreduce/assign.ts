@@ -1,4 +1,4 @@
-import { change, node, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { Described } from './messages.ts'
 import { milestones } from './milestones.ts'
 import type { MapReduceContext } from './settings.ts'
@@ -86,8 +86,8 @@ export function assignAgain(job: Job, id: AttemptId, worker: string, ctx: MapRed
     ctx.send(worker, { kind: 'assignMap', task, attempt, split: copyOf(split) })
   }
   ctx.explain?.({
-    says: say`The ${node(ctx.self)} learns that worker ${node(worker)} never received ${formatTask(id)}`,
-    sends: say`${change('resends the task')}`,
+    says: say`The ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} never received ${formatTask(id)}`,
+    sends: say`${changeSegment('resends the task')}`,
   })
 }
 

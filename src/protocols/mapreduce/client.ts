@@ -1,4 +1,4 @@
-import { change, node, type Role, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { decodeFailure, encodeFailure, formatFailureCode } from './failureCodes.ts'
 import { type Failure, formatFailure, rootCause } from './failures.ts'
 import type { FileWrite } from './hdfs/state.ts'
@@ -65,13 +65,13 @@ export function client(settings: Settings): Role<ClientState, MapReduceMessage, 
 
 function run(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
   if (c.phase !== 'idle') {
-    ctx.explain?.({ says: say`The ${node(ctx.self)} has already submitted its job` })
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has already submitted its job` })
     return
   }
   ctx.explain?.({
     line: 'submit.write',
     value: counted(c.input.length, 'file'),
-    says: say`The ${node(ctx.self)} starts to ${change('write the input to HDFS')}`,
+    says: say`The ${nodeSegment(ctx.self)} starts to ${changeSegment('write the input to HDFS')}`,
   })
   c.phase = 'writing'
   writeNext(c, settings, ctx)
@@ -89,18 +89,18 @@ function runAgain(c: ClientState, settings: Settings, ctx: MapReduceContext): vo
   if (c.phase === 'idle') return run(c, settings, ctx)
   c.tries = 0
   if (c.phase === 'waiting') {
-    ctx.explain?.({ says: say`The ${node(ctx.self)} does not know whether its job has succeeded` })
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} does not know whether its job has succeeded` })
     return submit(c, settings, ctx)
   }
   if (c.phase !== 'failed') {
-    ctx.explain?.({ says: say`The ${node(ctx.self)} has no failed job to run again` })
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has no failed job to run again` })
     return
   }
   c.run++
   if (isInputGone(c)) c.written = 0
   c.why = null
   ctx.announce?.({
-    says: say`The ${node(ctx.self)} ${change('runs the failed job again')}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('runs the failed job again')}`,
     milestone: milestones.rerunJob(),
   })
   if (c.written === c.input.length) return submit(c, settings, ctx)
@@ -122,11 +122,11 @@ function writeGoesOn(c: ClientState, settings: Settings, ctx: MapReduceContext):
   c.written++
   c.write = null
   if (c.written < c.input.length) {
-    ctx.explain?.({ says: say`The ${node(ctx.self)} has ${change(`written file ${write.file}`)}` })
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has ${changeSegment(`written file ${write.file}`)}` })
     return writeNext(c, settings, ctx)
   }
   ctx.announce?.({
-    says: say`The ${node(ctx.self)} has ${change('written all the input')} to HDFS`,
+    says: say`The ${nodeSegment(ctx.self)} has ${changeSegment('written all the input')} to HDFS`,
     milestone: milestones.inputWritten(),
   })
   c.tries = 0
@@ -138,7 +138,7 @@ function submit(c: ClientState, settings: Settings, ctx: MapReduceContext): void
   c.phase = 'submitting'
   ctx.send(MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })
   c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
-  ctx.explain?.({ line: 'submit.job', value: 'job', sends: say`submits the job to the ${node(MASTER)}` })
+  ctx.explain?.({ line: 'submit.job', value: 'job', sends: say`submits the job to the ${nodeSegment(MASTER)}` })
 }
 
 function submitted(c: ClientState, run: number, ctx: MapReduceContext): void {
@@ -147,7 +147,7 @@ function submitted(c: ClientState, run: number, ctx: MapReduceContext): void {
   c.phase = 'waiting'
   ctx.explain?.({
     line: 'submit.wait',
-    says: say`The ${node(ctx.self)} learns that the master has accepted the job, and waits for the job to finish`,
+    says: say`The ${nodeSegment(ctx.self)} learns that the master has accepted the job, and waits for the job to finish`,
   })
 }
 
@@ -155,7 +155,7 @@ function notSubmitted(c: ClientState, settings: Settings, ctx: MapReduceContext)
   c.timer = null
   c.tries++
   if (c.phase !== 'submitting') return
-  ctx.explain?.({ says: say`The ${node(ctx.self)} times out waiting for the ${node(MASTER)}` })
+  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(MASTER)}` })
   if (c.tries >= MAX_TRIES) return fail(c, { kind: 'noAnswer', node: MASTER }, ctx)
   submit(c, settings, ctx)
 }
@@ -175,8 +175,8 @@ function jobEnded(
     value: why === null ? 'done' : 'failed',
     says:
       why === null
-        ? say`The ${node(ctx.self)} learns that ${change('the job is done')}. The output files are in HDFS`
-        : say`The ${node(ctx.self)} learns that ${change('the job has failed')}: ${formatFailureCode(why)}`,
+        ? say`The ${nodeSegment(ctx.self)} learns that ${changeSegment('the job is done')}. The output files are in HDFS`
+        : say`The ${nodeSegment(ctx.self)} learns that ${changeSegment('the job has failed')}: ${formatFailureCode(why)}`,
   })
 }
 
@@ -187,7 +187,7 @@ function fail(c: ClientState, failure: Failure, ctx: MapReduceContext): void {
   c.phase = 'failed'
   c.why = encodeFailure(failure)
   ctx.announce?.({
-    says: say`The ${node(ctx.self)} ${change('aborts the job')}: ${formatFailure(failure)}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatFailure(failure)}`,
     milestone: milestones.jobFailed(),
   })
 }

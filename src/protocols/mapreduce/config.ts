@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { action, atLeast, commonActions, integer } from '../../engine/scenario/schema.ts'
-import { about, choice, fields, isObject } from '../../engine/scenario/shapes.ts'
+import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
+import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/shapes.ts'
 import { CLIENT, MASTER, NAMENODE } from './state.ts'
 
 /**
@@ -59,26 +59,29 @@ const pair = v.strictTuple(
       v.maxLength(200, 'at most 200 characters'),
       v.regex(/^[^\t\n]*$/, 'a key without tabs or line breaks'),
     ),
-    integer(-1_000_000, 1_000_000),
+    integerSchema(-1_000_000, 1_000_000),
   ],
   'a pair [key, value]',
 )
 
-const input = choice(
+const input = unionByShape(
   [
-    about('A single input file, given as text.', fields({ text: about('The contents of the file.', text) })),
-    about(
-      'A built-in text file.',
-      fields({ file: about('The path of the file, such as texts/sonnets.txt.', publicFile) }),
+    withDescription(
+      'A single input file, given as text.',
+      strictObjectSchema({ text: withDescription('The contents of the file.', text) }),
     ),
-    about(
+    withDescription(
+      'A built-in text file.',
+      strictObjectSchema({ file: withDescription('The path of the file, such as texts/sonnets.txt.', publicFile) }),
+    ),
+    withDescription(
       'Several input files.',
-      fields({
+      strictObjectSchema({
         files: v.pipe(
           v.array(
-            fields({
-              name: about('The file name in HDFS.', fileName),
-              text: about('The contents of the file.', text),
+            strictObjectSchema({
+              name: withDescription('The file name in HDFS.', fileName),
+              text: withDescription('The contents of the file.', text),
             }),
           ),
           v.minLength(1, 'at least one file'),
@@ -87,9 +90,9 @@ const input = choice(
         ),
       }),
     ),
-    about(
+    withDescription(
       'The input as key-value pairs instead of text.',
-      fields({
+      strictObjectSchema({
         pairs: v.pipe(
           v.array(v.pipe(v.array(pair), v.maxLength(LIMITS.pairs, `at most ${LIMITS.pairs} pairs`))),
           v.minLength(1, 'at least one list'),
@@ -113,26 +116,26 @@ const source = v.pipe(
   v.maxLength(LIMITS.source, `at most ${LIMITS.source} characters`),
 )
 
-const job = choice(
+const job = unionByShape(
   [
-    about(
+    withDescription(
       'The built-in job. It counts words or, if the input is pairs, sums the values of each key.',
       v.literal('wordcount'),
     ),
-    about(
+    withDescription(
       'Your own functions, in JavaScript. They run in a sandbox without a clock, random numbers or network access.',
-      fields({
-        map: about(
+      strictObjectSchema({
+        map: withDescription(
           'The map function: `(file, line) → [[key, value], …]`. If the input is pairs: `(key, value) → [[key, value], …]`.',
           source,
         ),
         combine: v.optional(
-          about(
+          withDescription(
             'The combine function: `(key, values) → value`. It runs on the output of one map task. Defaults to the reduce function.',
             source,
           ),
         ),
-        reduce: about('The reduce function: `(key, values) → value`.', source),
+        reduce: withDescription('The reduce function: `(key, values) → value`.', source),
       }),
     ),
   ],
@@ -140,24 +143,27 @@ const job = choice(
   (value) => (typeof value === 'string' ? 0 : isObject(value) ? 1 : undefined),
 )
 
-const worker = fields({
-  name: about('The name of the worker.', workerName),
-  rack: v.optional(about('The rack that contains the worker.', name), 'rack1'),
+const worker = strictObjectSchema({
+  name: withDescription('The name of the worker.', workerName),
+  rack: v.optional(withDescription('The rack that contains the worker.', name), 'rack1'),
   slots: v.optional(
-    about(
+    withDescription(
       'The number of map tasks that the worker can run at once. The same limit applies separately to reduce tasks.',
-      integer(1, LIMITS.slots),
+      integerSchema(1, LIMITS.slots),
     ),
     2,
   ),
-  speed: v.optional(about('The relative speed of the worker: 2 is twice as fast as normal.', atLeast(0.01, 100)), 1),
-  disk_mb: v.optional(about('The disk capacity in MB. Unlimited by default.', atLeast(0.000_001, 1e6))),
+  speed: v.optional(
+    withDescription('The relative speed of the worker: 2 is twice as fast as normal.', numberSchema(0.01, 100)),
+    1,
+  ),
+  disk_mb: v.optional(withDescription('The disk capacity in MB. Unlimited by default.', numberSchema(0.000_001, 1e6))),
 })
 
-const workers = choice(
+const workers = unionByShape(
   [
-    about('The number of workers. They are named w1, w2, …', integer(1, LIMITS.workers)),
-    about(
+    withDescription('The number of workers. They are named w1, w2, …', integerSchema(1, LIMITS.workers)),
+    withDescription(
       'A list of workers, each with its own settings.',
       v.pipe(
         v.array(worker),
@@ -171,122 +177,147 @@ const workers = choice(
 )
 
 /** The minimum rate is one byte per second. */
-const rate = atLeast(0.000_001, 1e6)
+const rate = numberSchema(0.000_001, 1e6)
 
-const costs = fields({
-  read_mb_s: v.optional(about('The disk read rate, in MB/s.', rate), 100),
-  map_mb_s: v.optional(about('The rate at which a map task processes its input, in MB/s.', rate), 50),
-  reduce_mb_s: v.optional(about('The rate at which a reducer sorts and reduces its input, in MB/s.', rate), 50),
-  net_mb_s: v.optional(about('The network transfer rate, in MB/s.', rate), 100),
-  task_start_s: v.optional(about('The time to start a task, in seconds.', atLeast(0, 1000)), 1),
+const costs = strictObjectSchema({
+  read_mb_s: v.optional(withDescription('The disk read rate, in MB/s.', rate), 100),
+  map_mb_s: v.optional(withDescription('The rate at which a map task processes its input, in MB/s.', rate), 50),
+  reduce_mb_s: v.optional(
+    withDescription('The rate at which a reducer sorts and reduces its input, in MB/s.', rate),
+    50,
+  ),
+  net_mb_s: v.optional(withDescription('The network transfer rate, in MB/s.', rate), 100),
+  task_start_s: v.optional(withDescription('The time to start a task, in seconds.', numberSchema(0, 1000)), 1),
 })
 
-const bytes = integer(1, 1e9)
+const bytes = integerSchema(1, 1e9)
 
-export const mapReduceConfigSchema = fields({
-  input: v.optional(about('The input of the job. If it is omitted, the scenario runs only HDFS.', input)),
-  job: v.optional(about('The job to run: word count, or your own functions.', job), 'wordcount'),
+export const mapReduceConfigSchema = strictObjectSchema({
+  input: v.optional(withDescription('The input of the job. If it is omitted, the scenario runs only HDFS.', input)),
+  job: v.optional(withDescription('The job to run: word count, or your own functions.', job), 'wordcount'),
   words: v.optional(
-    about(
+    withDescription(
       'How the word count divides text into words. With "asTheyStand" (the default), it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also handles languages without spaces, such as Chinese, but the result can depend on the browser or Node.js version.',
       v.picklist(['asTheyStand', 'plain']),
     ),
   ),
-  reducers: v.optional(about('The number of reducers. Each writes one output file.', integer(1, LIMITS.reducers)), 1),
+  reducers: v.optional(
+    withDescription('The number of reducers. Each writes one output file.', integerSchema(1, LIMITS.reducers)),
+    1,
+  ),
   combiner: v.optional(
-    about('Whether each map task runs a combiner on its output before the shuffle.', v.boolean()),
+    withDescription('Whether each map task runs a combiner on its output before the shuffle.', v.boolean()),
     false,
   ),
   partitioner: v.optional(
-    about(
+    withDescription(
       'How keys are assigned to reducers. "hash" uses Java’s String.hashCode, and "text" uses Hadoop’s Text.hashCode. "firstLetter" gives each reducer an equal part of the alphabet; keys that do not start with a to z go to reducer 0.',
       v.picklist(['hash', 'text', 'firstLetter']),
     ),
     'hash',
   ),
-  split_bytes: v.optional(about('The size of an input split, in bytes. Defaults to the block size.', bytes)),
-  block_bytes: v.optional(about('The size of an HDFS block, in bytes.', bytes), 64 * 2 ** 20),
+  split_bytes: v.optional(withDescription('The size of an input split, in bytes. Defaults to the block size.', bytes)),
+  block_bytes: v.optional(withDescription('The size of an HDFS block, in bytes.', bytes), 64 * 2 ** 20),
   replication: v.optional(
-    about('The replication factor: the number of datanodes that store each block.', integer(1, 10)),
+    withDescription('The replication factor: the number of datanodes that store each block.', integerSchema(1, 10)),
     3,
   ),
-  workers: about(
+  workers: withDescription(
     'The worker machines. Each worker runs tasks (as a tasktracker) and stores blocks (as a datanode).',
     workers,
   ),
   slowstart: v.optional(
-    about(
+    withDescription(
       'The fraction of map tasks that must finish before the reducers start to fetch. With 1, they wait for all map tasks.',
-      atLeast(0, 1),
+      numberSchema(0, 1),
     ),
     1,
   ),
   speculative: v.optional(
-    about('Whether the master starts backup tasks for stragglers (speculative execution).', v.boolean()),
+    withDescription('Whether the master starts backup tasks for stragglers (speculative execution).', v.boolean()),
     false,
   ),
-  heartbeat_s: v.optional(about('The interval between heartbeats, in seconds.', atLeast(0.1, 1000)), 3),
+  heartbeat_s: v.optional(withDescription('The interval between heartbeats, in seconds.', numberSchema(0.1, 1000)), 3),
   timeout_s: v.optional(
-    about(
+    withDescription(
       'How long a node waits for a reply, in seconds. After this time, the request fails or the silent node is marked dead.',
-      atLeast(0.1, 10_000),
+      numberSchema(0.1, 10_000),
     ),
     10,
   ),
-  costs: v.optional(about('The processing and transfer rates that determine how long tasks take.', costs), {}),
+  costs: v.optional(
+    withDescription('The processing and transfer rates that determine how long tasks take.', costs),
+    {},
+  ),
 })
 
-const node = about('The name of the worker.', name)
-const user = v.optional(about('The node that makes the request: the client or a running worker.', name), CLIENT)
-const anyFile = about('The name of the file.', v.pipe(v.string('a name'), v.maxLength(60, 'at most 60 characters')))
+const node = withDescription('The name of the worker.', name)
+const user = v.optional(
+  withDescription('The node that makes the request: the client or a running worker.', name),
+  CLIENT,
+)
+const anyFile = withDescription(
+  'The name of the file.',
+  v.pipe(v.string('a name'), v.maxLength(60, 'at most 60 characters')),
+)
 
 const ownActions = [
-  action('submit', 'The client writes the input to HDFS and submits the job.', {}),
-  action(
+  defineActionSchema('submit', 'The client writes the input to HDFS and submits the job.', {}),
+  defineActionSchema(
     'resubmit',
     'The client runs a failed job again. If the client does not know whether the job failed, it asks the master. If the client was down and never submitted the job, it submits the job now.',
     {},
   ),
-  action('slow', 'Changes the speed of a worker. Work that has already started is not affected.', {
+  defineActionSchema('slow', 'Changes the speed of a worker. Work that has already started is not affected.', {
     node,
-    factor: about('The slowdown factor: 2 takes twice as long, and 1 is normal speed.', atLeast(0.01, 100)),
+    factor: withDescription(
+      'The slowdown factor: 2 takes twice as long, and 1 is normal speed.',
+      numberSchema(0.01, 100),
+    ),
   }),
-  action('read', 'Reads a range of bytes from an HDFS file.', {
+  defineActionSchema('read', 'Reads a range of bytes from an HDFS file.', {
     client: user,
     file: anyFile,
-    offset: v.optional(about('The offset of the first byte to read.', integer(0, LIMITS.bytes * 10)), 0),
-    length: about('The number of bytes to read.', integer(1, LIMITS.bytes * 10)),
+    offset: v.optional(
+      withDescription('The offset of the first byte to read.', integerSchema(0, LIMITS.bytes * 10)),
+      0,
+    ),
+    length: withDescription('The number of bytes to read.', integerSchema(1, LIMITS.bytes * 10)),
   }),
-  action(
+  defineActionSchema(
     'write',
     'Writes a new HDFS file. The simulator fills the file with sample text, in which each line shows its position in bytes.',
     {
       client: user,
-      file: about('The name of the file.', fileName),
-      bytes: about('The size of the file, in bytes.', integer(1, LIMITS.bytes)),
+      file: withDescription('The name of the file.', fileName),
+      bytes: withDescription('The size of the file, in bytes.', integerSchema(1, LIMITS.bytes)),
     },
   ),
-  action(
+  defineActionSchema(
     'append',
     'Appends a record to a file. After a retry, the file may contain the record more than once. A record can be at most a quarter of the block size. This action works only in scenarios without a job.',
     {
       client: user,
       file: anyFile,
-      bytes: about('The size of the record, in bytes.', integer(1, LIMITS.bytes)),
+      bytes: withDescription('The size of the record, in bytes.', integerSchema(1, LIMITS.bytes)),
     },
   ),
-  action(
+  defineActionSchema(
     'rebalance',
     'Runs the balancer, which moves blocks until all disks are about equally full. This action works only in scenarios without a job.',
     {},
   ),
-  action('delete', 'Deletes a file. The name is removed immediately, and the blocks are garbage-collected later.', {
-    client: user,
-    file: anyFile,
-  }),
+  defineActionSchema(
+    'delete',
+    'Deletes a file. The name is removed immediately, and the blocks are garbage-collected later.',
+    {
+      client: user,
+      file: anyFile,
+    },
+  ),
 ] as const
 
-export const mapReduceActionSchema = v.variant('do', [...ownActions, ...commonActions(name)])
+export const mapReduceActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
 
 export type MapReduceConfig = v.InferOutput<typeof mapReduceConfigSchema>
 export type MapReduceAction = v.InferOutput<(typeof ownActions)[number]>

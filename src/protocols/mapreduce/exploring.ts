@@ -1,4 +1,4 @@
-import type { Exploring, Timing } from '../../engine/explore/exploring.ts'
+import type { ModelCheckSpec, TimerCategory } from '../../engine/explore/exploring.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from './config.ts'
 import type { NamenodeState } from './hdfs/state.ts'
@@ -14,7 +14,7 @@ import type {
   WorkerState,
 } from './state.ts'
 
-const TIMINGS: Partial<Record<MapReduceTimer['kind'], Timing>> = {
+const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
   mapped: 'never',
   worked: 'work',
   tick: 'watch',
@@ -28,7 +28,7 @@ const SIGNS: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping', 'pong', 'h
  * Returns the model checker's settings for a job, or for HDFS alone. With backup tasks, the master's behavior depends
  * on its clock. The state space is then infinite, and the search stops at its bounds.
  */
-export function exploring({ config }: Scenario): Exploring<MapReduceState, MapReduceMessage, MapReduceTimer> {
+export function exploring({ config }: Scenario): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
   const settings = settingsOf(config as MapReduceConfig)
   return {
     // Users' operations matter only in scenarios without a job.

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import type { Latency } from '../../engine/network/latency.ts'
-import { type Fault, fault, pathText } from '../../engine/scenario/fault.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
@@ -56,12 +56,13 @@ function readConfig({ config }: Fields): MapReduceConfig | undefined {
 }
 
 /** Reports duplicate worker names and file names. */
-function nameFaults({ workers, input }: MapReduceConfig): Fault[] {
-  const faults: Fault[] = []
+function nameFaults({ workers, input }: MapReduceConfig): ValidationError[] {
+  const faults: ValidationError[] = []
   const once = (names: readonly string[], path: readonly (string | number)[]) => {
     const seen = new Set<string>()
     names.forEach((name, i) => {
-      if (seen.has(name)) faults.push(fault(pathText([...path, i, 'name']), 'a name that is not already used', name))
+      if (seen.has(name))
+        faults.push(validationError(formatDocumentPath([...path, i, 'name']), 'a name that is not already used', name))
       seen.add(name)
     })
   }
@@ -80,51 +81,55 @@ function fileSizes(config: MapReduceConfig): number[] {
     : inputFiles(config).map(({ data }) => data.length)
 }
 
-function sizeFaults(config: MapReduceConfig, document: Fields): Fault[] {
+function sizeFaults(config: MapReduceConfig, document: Fields): ValidationError[] {
   const sizes = fileSizes(config)
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
-  if (bytes > LIMITS.bytes) return [fault('config.input', `at most ${LIMITS.bytes} bytes`, bytes)]
+  if (bytes > LIMITS.bytes) return [validationError('config.input', `at most ${LIMITS.bytes} bytes`, bytes)]
   const { block_bytes, split_bytes = block_bytes, reducers } = config
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
   const maps = sizes.reduce((sum, size) => sum + splitCount(size, split_bytes), 0)
-  const faults: Fault[] = []
+  const faults: ValidationError[] = []
   const most = (limit: number, what: string) => `at most ${limit} ${what}`
   if (blocks > LIMITS.blocks) {
-    faults.push(fault('config.block_bytes', most(LIMITS.blocks, 'input blocks'), blocks))
+    faults.push(validationError('config.block_bytes', most(LIMITS.blocks, 'input blocks'), blocks))
   }
   if (maps > LIMITS.splits) {
     const path = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
-    faults.push(fault(path, most(LIMITS.splits, 'splits'), maps))
+    faults.push(validationError(path, most(LIMITS.splits, 'splits'), maps))
   }
   if (maps * reducers > LIMITS.fetches) {
     faults.push(
-      fault('config.reducers', most(LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'), maps * reducers),
+      validationError(
+        'config.reducers',
+        most(LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'),
+        maps * reducers,
+      ),
     )
   }
   // Reduce output is also stored in blocks. Each word needs up to its own bytes plus a count.
   const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
   if (faults.length === 0 && outputBlocks > 4 * LIMITS.blocks + LIMITS.reducers) {
-    faults.push(fault('config.block_bytes', most(LIMITS.blocks, 'output blocks'), outputBlocks))
+    faults.push(validationError('config.block_bytes', most(LIMITS.blocks, 'output blocks'), outputBlocks))
   }
   const beats = heartbeats(config, bytes, maps, document)
   if (beats > LIMITS.heartbeats) {
     const words = `a job that needs at most ${LIMITS.heartbeats} worker heartbeats`
-    faults.push(fault('config.heartbeat_s', words, Math.round(beats)))
+    faults.push(validationError('config.heartbeat_s', words, Math.round(beats)))
   }
   return faults
 }
 
 /** Checks that users' writes and appends stay within the limits. Each record may start a new block. */
-function writeFaults({ block_bytes }: MapReduceConfig, { actions }: Fields): Fault[] {
+function writeFaults({ block_bytes }: MapReduceConfig, { actions }: Fields): ValidationError[] {
   const writes = Array.isArray(actions)
     ? (actions as Fields[]).filter((action) => action?.do === 'write' || action?.do === 'append')
     : []
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
-  if (bytes > LIMITS.bytes) return [fault('actions', `at most ${LIMITS.bytes} written bytes in total`, bytes)]
+  if (bytes > LIMITS.bytes) return [validationError('actions', `at most ${LIMITS.bytes} written bytes in total`, bytes)]
   if (blocks <= LIMITS.blocks) return []
-  return [fault('config.block_bytes', `at most ${LIMITS.blocks} written blocks in total`, blocks)]
+  return [validationError('config.block_bytes', `at most ${LIMITS.blocks} written blocks in total`, blocks)]
 }
 
 /** The number of timeouts that the estimate of a job's duration allows for. */
@@ -153,7 +158,7 @@ function usualDelay_ms({ network }: Fields): number {
   return read.success ? usual(read.output) : 0
 }
 
-function usual(latency: Latency): number {
+function usual(latency: LatencyDistribution): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {
     case 'uniform':
@@ -168,40 +173,42 @@ function usual(latency: Latency): number {
 }
 
 /** Reports invalid actions, such as unknown node names, a second submit, or a submit without input. */
-function actionFaults(document: Fields, config: Sizes, sound: Sound): Fault[] {
+function actionFaults(document: Fields, config: Sizes, sound: Sound): ValidationError[] {
   if (!Array.isArray(document.actions)) return []
   const workers = names(workersOf(config))
   const nodes = [CLIENT, MASTER, NAMENODE, ...workers]
   let submitted = false
   return (document.actions as Fields[]).flatMap((action, i) => {
     if (!sound(['actions', i])) return []
-    const faults: Fault[] = []
-    const path = (...rest: (string | number)[]) => pathText(['actions', i, ...rest])
+    const faults: ValidationError[] = []
+    const path = (...rest: (string | number)[]) => formatDocumentPath(['actions', i, ...rest])
     if (action.do === 'submit') {
-      if (submitted) faults.push(fault(path('do'), 'at most one submit action', 'submit'))
+      if (submitted) faults.push(validationError(path('do'), 'at most one submit action', 'submit'))
       submitted = true
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
     if (!hasInput && (action.do === 'submit' || action.do === 'resubmit')) {
-      faults.push(fault('config.input', 'an input for the job', undefined))
+      faults.push(validationError('config.input', 'an input for the job', undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {
-      faults.push(fault(path('do'), 'a scenario without config.input (HDFS without a job)', action.do))
+      faults.push(validationError(path('do'), 'a scenario without config.input (HDFS without a job)', action.do))
     }
     const { block_bytes } = config
     if (action.do === 'append' && block_bytes !== undefined && (action.bytes as number) > block_bytes / 4) {
       const most = Math.floor(block_bytes / 4)
-      faults.push(fault(path('bytes'), `a record of at most ${most} bytes (a quarter of a block)`, action.bytes))
+      faults.push(
+        validationError(path('bytes'), `a record of at most ${most} bytes (a quarter of a block)`, action.bytes),
+      )
     }
     const client = action.client as string | undefined
     if (client !== undefined && client !== CLIENT && !workers.includes(client)) {
-      faults.push(fault(path('client'), `${CLIENT} or a worker`, client, [CLIENT, ...workers]))
+      faults.push(validationError(path('client'), `${CLIENT} or a worker`, client, [CLIENT, ...workers]))
     }
     const node = action.node as string | undefined
     if (action.do === 'slow' && !workers.includes(node ?? '')) {
-      faults.push(fault(path('node'), 'the name of a worker', node, workers))
+      faults.push(validationError(path('node'), 'the name of a worker', node, workers))
     } else if (node !== undefined && !nodes.includes(node)) {
-      faults.push(fault(path('node'), `${CLIENT}, ${MASTER}, ${NAMENODE} or a worker`, node, nodes))
+      faults.push(validationError(path('node'), `${CLIENT}, ${MASTER}, ${NAMENODE} or a worker`, node, nodes))
     }
     if (action.do === 'partition') {
       const groups = action.groups as readonly (readonly string[])[]

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { countersOf } from './counters.ts'
 import { encodeFailure, formatFailureCode } from './failureCodes.ts'
 import type { Failure } from './failures.ts'
@@ -33,10 +33,10 @@ export function startJob(
     const isOver = before.phase === 'done' || before.phase === 'failed'
     if (isOver) ctx.send(CLIENT, { kind: 'jobEnded', run: before.run, why: before.why })
     ctx.explain?.({
-      says: say`The ${node(ctx.self)} has already accepted this job`,
+      says: say`The ${nodeSegment(ctx.self)} has already accepted this job`,
       sends: isOver
-        ? say`tells the ${node(CLIENT)} how the job ended`
-        : say`sends the ${node(CLIENT)} another confirmation`,
+        ? say`tells the ${nodeSegment(CLIENT)} how the job ended`
+        : say`sends the ${nodeSegment(CLIENT)} another confirmation`,
     })
     return
   }
@@ -65,8 +65,8 @@ export function startJob(
   ctx.explain?.({
     line: 'run.splits',
     value: counted(files.length, 'file'),
-    says: say`The ${node(ctx.self)} ${change('accepts the job')}`,
-    sends: say`asks the ${node(NAMENODE)} where the input blocks are stored`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('accepts the job')}`,
+    sends: say`asks the ${nodeSegment(NAMENODE)} where the input blocks are stored`,
   })
 }
 
@@ -103,7 +103,7 @@ export function makeTasks(
   ctx.explain?.({
     line: 'run.tasks',
     value: `M = ${job.maps.length}, R = ${reducers}`,
-    says: say`The ${node(ctx.self)} ${change(`creates ${counted(job.maps.length, 'map task')}`)}, one per input split, and ${counted(reducers, 'reducer')}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`creates ${counted(job.maps.length, 'map task')}`)}, one per input split, and ${counted(reducers, 'reducer')}`,
   })
 }
 
@@ -160,8 +160,8 @@ export function endJob(
     value: job.phase,
     ...(why === null
       ? {}
-      : { says: say`The ${node(ctx.self)} ${change('aborts the job')}: ${formatFailureCode(why)}` }),
-    sends: say`tells the ${node(CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
+      : { says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatFailureCode(why)}` }),
+    sends: say`tells the ${nodeSegment(CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
     milestone: failure === null ? milestones.jobDone() : milestones.jobFailed(),
   })
 }
@@ -178,8 +178,8 @@ export function closeJob(job: Job, ctx: MapReduceContext): void {
     ...(isLate ? { routine: true } : {}),
     says:
       job.why === null
-        ? say`The ${node(ctx.self)} has finished the job. The shuffle moved ${counted(SHUFFLED_BYTES, 'byte')}, and the output has ${counted(REDUCE_OUTPUT_RECORDS, 'key')}`
-        : say`The ${node(ctx.self)} has ended the job, which failed: ${formatFailureCode(job.why)}`,
+        ? say`The ${nodeSegment(ctx.self)} has finished the job. The shuffle moved ${counted(SHUFFLED_BYTES, 'byte')}, and the output has ${counted(REDUCE_OUTPUT_RECORDS, 'key')}`
+        : say`The ${nodeSegment(ctx.self)} has ended the job, which failed: ${formatFailureCode(job.why)}`,
   })
 }
 

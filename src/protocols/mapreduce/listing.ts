@@ -1,7 +1,7 @@
-import type { ListingLine, Procedure } from '../../engine/run/protocol.ts'
+import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
 
 /** Builds a procedure from its lines. Each two leading spaces add one level of indentation. */
-function procedure(name: string, signature: string, lines: readonly (readonly [string, string])[]): Procedure {
+function procedure(name: string, signature: string, lines: readonly (readonly [string, string])[]): ListingProcedure {
   return {
     name,
     signature,
@@ -13,7 +13,7 @@ function procedure(name: string, signature: string, lines: readonly (readonly [s
 }
 
 /** HDFS reads and writes as shown on the lecture slides, with Hadoop's names. */
-const HDFS: readonly Procedure[] = [
+const HDFS: readonly ListingProcedure[] = [
   procedure('write', 'client.write(file)', [
     ['allocate', 'pipeline = namenode.addBlock()'],
     ['send', 'send the block to pipeline[0]'],
@@ -50,7 +50,7 @@ const HDFS: readonly Procedure[] = [
 ]
 
 /** Record append: GFS (SOSP 2003), sections 3.1 to 3.3. */
-const APPEND: readonly Procedure[] = [
+const APPEND: readonly ListingProcedure[] = [
   procedure('append', 'client.append(file, record)', [
     ['locate', 'primary = namenode.findPrimary()'],
     ['push', 'push the record to all replicas'],
@@ -85,7 +85,7 @@ const APPEND: readonly Procedure[] = [
 ]
 
 /** Hadoop's balancer. */
-const BALANCE: readonly Procedure[] = [
+const BALANCE: readonly ListingProcedure[] = [
   procedure('balance', 'namenode.rebalance()', [
     ['pair', 'pair full and empty datanodes'],
     ['racks', 'never reduce a block’s rack count'],
@@ -96,7 +96,7 @@ const BALANCE: readonly Procedure[] = [
 ]
 
 /** HDFS block maintenance: GFS (SOSP 2003), sections 4.3 and 4.4, with Hadoop's names. */
-const UPKEEP: readonly Procedure[] = [
+const UPKEEP: readonly ListingProcedure[] = [
   procedure('repair', 'namenode.reReplicate()', [
     ['block', 'pick block with fewest replicas'],
     ['lease', 'if it is leased: revoke the lease'],
@@ -126,7 +126,7 @@ const UPKEEP: readonly Procedure[] = [
  * The pseudocode of a job, following "MapReduce: Simplified Data Processing on Large Clusters" (OSDI 2004), section 3.
  * The numbers before the lines refer to the paper's figure 1. The HDFS procedures come last.
  */
-export const LISTING: readonly Procedure[] = [
+export const LISTING: readonly ListingProcedure[] = [
   procedure('submit', 'client.submit(job)', [
     ['write', 'for each input file f: write(f)'],
     ['job', '(1) master.run(job)'],
@@ -182,4 +182,4 @@ export const LISTING: readonly Procedure[] = [
 ]
 
 /** The pseudocode for scenarios without a job. */
-export const HDFS_LISTING: readonly Procedure[] = [...HDFS, ...APPEND, ...UPKEEP, ...BALANCE]
+export const HDFS_LISTING: readonly ListingProcedure[] = [...HDFS, ...APPEND, ...UPKEEP, ...BALANCE]

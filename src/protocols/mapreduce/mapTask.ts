@@ -1,4 +1,4 @@
-import { change, type Explanation, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Sentence, type StepExplanation, say } from '../../engine/kernel/role.ts'
 import { PREVIEW_LINES } from './constants.ts'
 import { encodeFailure } from './failureCodes.ts'
 import type { Failure } from './failures.ts'
@@ -28,14 +28,14 @@ export function startMap(
   if (Object.hasOwn(w.maps, id)) {
     ctx.announce?.({
       routine: true,
-      says: say`Worker ${node(ctx.self)} ignores the assignment, because it has already started map task ${task}`,
+      says: say`Worker ${nodeSegment(ctx.self)} ignores the assignment, because it has already started map task ${task}`,
     })
     return
   }
   ctx.explain?.({
     line: 'map.read',
     value: `${split.length} B of ${split.file}`,
-    says: say`Worker ${node(ctx.self)} ${change(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
   })
   const read = startRead(id, split.file, split.offset, split.offset + split.length, settings, ctx)
   const started: MapAttempt = {
@@ -93,13 +93,13 @@ export function emitPairs(a: MapAttempt, settings: Settings, ctx: MapReduceConte
   ctx.explain?.(emitted(a, settings, ctx))
 }
 
-function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Explanation {
+function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): StepExplanation {
   const records = recordsIn(a.split, a.read.data, shape.map)
   const pairs = orFailure(() => emittedOf(records.slice(0, PREVIEW_LINES.counted), shape, a.split.file).flat())
   if (pairs instanceof FunctionError) {
     return {
       line: 'map.map',
-      says: say`Worker ${node(ctx.self)} runs map task ${a.task}, but ${change('map() fails')}`,
+      says: say`Worker ${nodeSegment(ctx.self)} runs map task ${a.task}, but ${changeSegment('map() fails')}`,
     }
   }
   if (records.length > PREVIEW_LINES.counted) {
@@ -108,13 +108,13 @@ function emitted(a: MapAttempt, { shape }: Settings, ctx: MapReduceContext): Exp
     return {
       line: 'map.map',
       value: lines,
-      says: say`Worker ${node(ctx.self)} ${change(`runs map() on ${lines}`)} for map task ${a.task} and emits ${first} …`,
+      says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`runs map() on ${lines}`)} for map task ${a.task} and emits ${first} …`,
     }
   }
   const says =
     pairs.length === 0
-      ? say`Worker ${node(ctx.self)} runs map task ${a.task}, which ${change('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
-      : say`Map task ${a.task} on worker ${node(ctx.self)} ${change(`emits ${counted(pairs.length, 'pair')}`)}: ${emittedText(pairs)}`
+      ? say`Worker ${nodeSegment(ctx.self)} runs map task ${a.task}, which ${changeSegment('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
+      : say`Map task ${a.task} on worker ${nodeSegment(ctx.self)} ${changeSegment(`emits ${counted(pairs.length, 'pair')}`)}: ${emittedText(pairs)}`
   return { line: 'map.map', value: counted(pairs.length, 'pair'), says }
 }
 
@@ -141,14 +141,14 @@ export function finishMap(a: MapAttempt, settings: Settings, ctx: MapReduceConte
 /** Returns a sentence such as "Worker w1 combines 8 pairs into 3 and writes the result to its local disk". */
 function wrote(emitted: number, written: number, settings: Settings, ctx: MapReduceContext): Sentence {
   if (emitted === 0)
-    return say`Worker ${node(ctx.self)} has no pairs, so it ${change('writes empty partitions')} to its local disk`
+    return say`Worker ${nodeSegment(ctx.self)} has no pairs, so it ${changeSegment('writes empty partitions')} to its local disk`
   if (!settings.shape.combiner) {
-    return say`Worker ${node(ctx.self)} partitions ${counted(written, 'pair')} by key and ${change('writes the partitions')} to its local disk`
+    return say`Worker ${nodeSegment(ctx.self)} partitions ${counted(written, 'pair')} by key and ${changeSegment('writes the partitions')} to its local disk`
   }
   if (written === emitted) {
-    return say`Worker ${node(ctx.self)} has no repeated keys to combine and ${change(`writes ${counted(written, 'pair')}`)} to its local disk`
+    return say`Worker ${nodeSegment(ctx.self)} has no repeated keys to combine and ${changeSegment(`writes ${counted(written, 'pair')}`)} to its local disk`
   }
-  return say`Worker ${node(ctx.self)} ${change(`combines ${counted(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
+  return say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`combines ${counted(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
 }
 
 /** Reports to the master that the map task is done. The report is repeated if a ping still lists the attempt. */
@@ -158,7 +158,7 @@ export function reportMap(a: MapAttempt, ctx: MapReduceContext): void {
   ctx.explain?.({
     line: 'map.done',
     value: `m${task}`,
-    sends: say`tells the ${node(MASTER)} that map task ${task} is done`,
+    sends: say`tells the ${nodeSegment(MASTER)} that map task ${task} is done`,
   })
 }
 

@@ -1,4 +1,4 @@
-import { change, node, type Role, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { assignAgain, sourcesOf } from './assign.ts'
 import { closeJob, endJob, makeTasks, startJob } from './job.ts'
 import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
@@ -59,7 +59,7 @@ export function master(settings: Settings): Role<MasterState, MapReduceMessage, 
       else
         ctx.announce?.({
           routine: true,
-          says: say`The ${node(ctx.self)} stops pinging the workers, because the job is over`,
+          says: say`The ${nodeSegment(ctx.self)} stops pinging the workers, because the job is over`,
         })
     },
 
@@ -102,7 +102,7 @@ function tick(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContex
   ctx.announce?.({
     line: 'tick.ping',
     routine: true,
-    says: say`The ${node(ctx.self)} checks that its workers are alive`,
+    says: say`The ${nodeSegment(ctx.self)} checks that its workers are alive`,
     sends: say`pings ${counted(live.length, 'worker')}`,
   })
 }
@@ -132,7 +132,10 @@ function pong(
     line: 'tick.ping',
     ...(lost.length > 0
       ? {}
-      : { routine: true, says: say`The ${node(ctx.self)} receives a heartbeat from worker ${node(from)}` }),
+      : {
+          routine: true,
+          says: say`The ${nodeSegment(ctx.self)} receives a heartbeat from worker ${nodeSegment(from)}`,
+        }),
   })
 }
 
@@ -140,7 +143,7 @@ function pong(
 function tellAgain(job: Job, attempt: AttemptId, worker: string, ctx: MapReduceContext): void {
   const sources = sourcesOf(job, taskOf(attempt).task).filter((source) => source !== null)
   ctx.send(worker, { kind: 'outputs', attempt, version: job.version, complete: true, sources })
-  ctx.explain?.({ sends: say`resends the map output locations to worker ${node(worker)}` })
+  ctx.explain?.({ sends: say`resends the map output locations to worker ${nodeSegment(worker)}` })
 }
 
 /** Handles a worker that registers again. The tasks that ran there before are lost. */
@@ -157,7 +160,7 @@ function register(m: MasterState, from: string, epoch: number, settings: Setting
   ctx.explain?.({
     line: 'tick.ping',
     value: from,
-    says: say`The ${node(ctx.self)} ${change(`registers worker ${from}`)} as alive`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`registers worker ${from}`)} as alive`,
     sends: say`confirms the registration`,
   })
   if (job?.phase === 'running') schedule(m, job, settings, ctx)
@@ -170,7 +173,7 @@ function hasCopied(job: Job, id: string, ctx: MapReduceContext): void {
   if (record === undefined || record.copied) return
   record.copied = true
   ctx.explain?.({
-    says: say`The ${node(ctx.self)} learns that reducer ${task} has fetched all its input${mayForgetOutputs(job) ? ', which ends the shuffle' : ''}`,
+    says: say`The ${nodeSegment(ctx.self)} learns that reducer ${task} has fetched all its input${mayForgetOutputs(job) ? ', which ends the shuffle' : ''}`,
   })
   if (mayForgetOutputs(job)) ctx.announce?.({ milestone: milestones.shuffleDone() })
 }
@@ -180,17 +183,17 @@ function noAnswer(m: MasterState, job: Job, settings: Settings, ctx: MapReduceCo
   job.timer = null
   job.tries++
   const asked = job.phase === 'splitting' ? NAMENODE : CLIENT
-  ctx.explain?.({ says: say`The ${node(ctx.self)} times out waiting for the ${node(asked)}` })
+  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(asked)}` })
   if (job.phase === 'splitting') {
     if (job.tries >= MAX_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
     ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
     ctx.explain?.({
-      sends: say`asks the ${node(NAMENODE)} again for the blocks of ${listed([...job.files])}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} again for the blocks of ${listed([...job.files])}`,
     })
   } else {
     if (job.tries >= MAX_TRIES) return
     ctx.send(CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
-    ctx.explain?.({ sends: say`tells the ${node(CLIENT)} again that the job has ended` })
+    ctx.explain?.({ sends: say`tells the ${nodeSegment(CLIENT)} again that the job has ended` })
   }
   job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
 }

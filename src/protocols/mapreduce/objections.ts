@@ -1,13 +1,13 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Fault } from '../../engine/scenario/fault.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { fileNames } from './hdfs/writeLeases.ts'
 import { CLIENT, type MapReduceState, NAMENODE } from './state.ts'
 import { clusterOf } from './world.ts'
 
 /** Returns the reasons why a user action is not possible in the current state of the cluster. */
-export function objections(action: Action, world: World<MapReduceState>): Fault[] {
-  const because = (text: string): Fault[] => [{ path: '', text }]
+export function objections(action: ScenarioAction, world: World<MapReduceState>): ValidationError[] {
+  const because = (text: string): ValidationError[] => [{ path: '', text }]
   if (action.do === 'submit' || action.do === 'resubmit') {
     if (world.status(CLIENT) !== 'up') return because('The client is down.')
     const { client } = clusterOf(world)

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { decodeFailure, encodeFailure, formatFailureCode } from './failureCodes.ts'
 import { endJob } from './job.ts'
 import type { JobMessage } from './messages.ts'
@@ -48,8 +48,8 @@ export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, 
     line: 'done.keep',
     value: `m${task} on ${record.worker}`,
     says: isLast
-      ? say`The ${node(ctx.self)} learns that map task ${task} is done, ${change('ending the map phase')}`
-      : say`The ${node(ctx.self)} records that ${change(`map task ${task} is done`)} and that its output is on worker ${node(record.worker)}`,
+      ? say`The ${nodeSegment(ctx.self)} learns that map task ${task} is done, ${changeSegment('ending the map phase')}`
+      : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`map task ${task} is done`)} and that its output is on worker ${nodeSegment(record.worker)}`,
     ...(isLast ? { milestone: job.barriers > 1 ? milestones.mapsDoneAgain() : milestones.mapsDone() } : {}),
   })
   killOthers(m, found, 'map', task, ctx)
@@ -80,8 +80,8 @@ export function reduceDone(
     line: 'done.keep',
     value: `r${task}`,
     says: isLast
-      ? say`The ${node(ctx.self)} learns that reducer ${task} is done, ${change('ending the reduce phase')}`
-      : say`The ${node(ctx.self)} records that ${change(`reducer ${task} is done`)}`,
+      ? say`The ${nodeSegment(ctx.self)} learns that reducer ${task} is done, ${changeSegment('ending the reduce phase')}`
+      : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`reducer ${task} is done`)}`,
     ...(isLast ? {} : { milestone: milestones.reduceDone(task) }),
   })
   killOthers(m, found, 'reduce', task, ctx)
@@ -105,7 +105,7 @@ export function attemptFailed(
   ctx.explain?.({
     line: 'tick.rerun',
     value: message.attempt,
-    says: say`The ${node(ctx.self)} learns that ${change(`an attempt at ${formatTask(message.attempt)} has failed`)}: ${formatFailureCode(message.why)}`,
+    says: say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`an attempt at ${formatTask(message.attempt)} has failed`)}: ${formatFailureCode(message.why)}`,
   })
   if (failures(found) >= MAX_FAILURES) {
     const cause = decodeFailure(message.why)
@@ -128,7 +128,7 @@ export function fetchFailed(
   if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running') return notCounted(ctx)
   found.fetchFailures++
   ctx.explain?.({
-    says: say`The ${node(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${node(found.output.worker)}`,
+    says: say`The ${nodeSegment(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${nodeSegment(found.output.worker)}`,
   })
   if (!gone && found.fetchFailures < MAX_FETCH_FAILURES) return
   const record = found.attempts[attempt] as AttemptRecord
@@ -139,7 +139,7 @@ export function fetchFailed(
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }
   loseOutput(job, map)
-  ctx.explain?.({ line: 'tick.rerun', value: `m${map}`, says: say`It must ${change('re-execute')} the task` })
+  ctx.explain?.({ line: 'tick.rerun', value: `m${map}`, says: say`It must ${changeSegment('re-execute')} the task` })
   announce(job, [map], ctx)
 }
 
@@ -171,8 +171,8 @@ export function workerLost(
     value: name,
     outcome: true,
     says: hasTimedOut
-      ? say`The ${node(ctx.self)} ${change(`marks worker ${name} dead`)} after missed heartbeats`
-      : say`The ${node(ctx.self)} learns that ${change(`worker ${name} has restarted`)}`,
+      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks worker ${name} dead`)} after missed heartbeats`
+      : say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`worker ${name} has restarted`)}`,
     milestone: milestones.workerFailed(name),
   })
   if (lines.reexecutesTasks) again.push(...runLostMapsAgain(m, job, ctx))
@@ -180,7 +180,7 @@ export function workerLost(
   ctx.explain?.({
     line: 'tick.rerun',
     value: again.join(', '),
-    says: say`It must ${change('re-execute')} ${formatTasks(again)}`,
+    says: say`It must ${changeSegment('re-execute')} ${formatTasks(again)}`,
   })
 }
 
@@ -269,7 +269,7 @@ function killOthers(
     ctx.explain?.({
       line: 'done.kill',
       value: attempt,
-      sends: say`kills the attempt on ${node(record.worker)}`,
+      sends: say`kills the attempt on ${nodeSegment(record.worker)}`,
     })
   }
 }
@@ -300,6 +300,6 @@ function notCounted(ctx: MapReduceContext): void {
     outcome: false,
     value: 'first',
     routine: true,
-    says: say`The ${node(ctx.self)} ignores this task report, because it is a duplicate or out of date`,
+    says: say`The ${nodeSegment(ctx.self)} ignores this task report, because it is a duplicate or out of date`,
   })
 }

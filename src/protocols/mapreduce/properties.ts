@@ -1,4 +1,11 @@
-import { HOLDS, holdsUnless, propertySuite, undecided, type Verdict, vacuous } from '../../engine/explore/property.ts'
+import {
+  createPropertySuite,
+  holdsUnless,
+  type PropertyVerdict,
+  undecidedVerdict,
+  VERDICT_HOLDS,
+  vacuousVerdict,
+} from '../../engine/explore/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { checkMapOutput } from './functions/outputLimit.ts'
 import { FunctionError, orFailure } from './functions/sandbox.ts'
@@ -185,20 +192,20 @@ export function copiedTwice({ copied, id }: ReduceAttempt): readonly string[] {
   return where
 }
 
-const NO_JOB = undecided('no job yet')
-const FAILED = vacuous('the job has failed')
+const NO_JOB = undecidedVerdict('no job yet')
+const FAILED = vacuousVerdict('the job has failed')
 
-const NO_DIRECT_COUNT = undecided('your functions fail even on one machine')
+const NO_DIRECT_COUNT = undecidedVerdict('your functions fail even on one machine')
 
-function whenComplete({ files, reducers, wrong, expected }: Output, holds: boolean): Verdict {
+function whenComplete({ files, reducers, wrong, expected }: Output, holds: boolean): PropertyVerdict {
   if (reducers === 0) return NO_JOB
   if (files === reducers && expected.hasFailed) return NO_DIRECT_COUNT
-  if (files === reducers && holds) return HOLDS
+  if (files === reducers && holds) return VERDICT_HOLDS
   return { holds: false, ...(wrong.length > 0 ? { where: wrong } : {}) }
 }
 
 /** The safety and liveness properties of MapReduce and HDFS. */
-export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey, [
+export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(survey, [
   {
     name: 'EachSplitCountedOnce',
     label: 'Each input split is counted once',
@@ -207,7 +214,7 @@ export const mapReduceProperties = propertySuite<MapReduceState, Survey>(survey,
     kind: 'always',
     check({ cluster }) {
       const { job } = cluster.master
-      if (job === null) return vacuous('no job yet')
+      if (job === null) return vacuousVerdict('no job yet')
       const where = cluster.workers.flatMap(({ state }) => Object.values(state.reduces).flatMap(copiedTwice))
       return where.length === 0 && job.phase === 'failed' ? FAILED : holdsUnless(where)
     },

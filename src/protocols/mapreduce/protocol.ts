@@ -1,7 +1,7 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeOf } from '../../engine/scenario/bends.ts'
+import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import { client } from './client.ts'
 import { type MapReduceAction, type MapReduceConfig, workersOf } from './config.ts'
 import { exploring } from './exploring.ts'
@@ -33,7 +33,7 @@ import { clusterOf, isRunning } from './world.ts'
 
 export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
-const asked = (user: string | undefined, command: UserCommand): Instruction<MapReduceCommand> => ({
+const asked = (user: string | undefined, command: UserCommand): KernelInstruction<MapReduceCommand> => ({
   do: 'command',
   node: user ?? CLIENT,
   command,
@@ -57,7 +57,7 @@ export const mapreduce: MapReduceProtocol = {
   listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : LISTING),
   parameters,
   behavior: (scenario) => {
-    const settings = settingsOf(scenario.config as MapReduceConfig, codeOf(scenario))
+    const settings = settingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
     const roles: Readonly<Record<string, AnyRole>> = {
       [CLIENT]: client(settings) as unknown as AnyRole,

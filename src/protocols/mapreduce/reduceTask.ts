@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { encodeFailure } from './failureCodes.ts'
 import type { Failure } from './failures.ts'
 import { checkReduceOutput } from './functions/outputLimit.ts'
@@ -37,14 +37,14 @@ export function startReduce(
   if (Object.hasOwn(w.reduces, id)) {
     ctx.announce?.({
       routine: true,
-      says: say`Worker ${node(ctx.self)} ignores the assignment, because it has already started reducer ${task}`,
+      says: say`Worker ${nodeSegment(ctx.self)} ignores the assignment, because it has already started reducer ${task}`,
     })
     return
   }
   ctx.explain?.({
     line: 'reduce.for',
     value: counted(sources.length, 'map task'),
-    says: say`Worker ${node(ctx.self)} ${change(`starts reducer ${task}`)}`,
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts reducer ${task}`)}`,
   })
   const started: ReduceAttempt = {
     id,
@@ -83,7 +83,7 @@ export function hearOfOutputs(
     // location again.
     ctx.announce?.({
       routine: true,
-      says: say`Reducer ${a.task} on ${node(ctx.self)} ignores these map output locations, because it already has newer ones`,
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} ignores these map output locations, because it already has newer ones`,
     })
     return
   }
@@ -100,8 +100,8 @@ export function hearOfOutputs(
       .join(', '),
     says:
       there.length > 0
-        ? say`Reducer ${a.task} on ${node(ctx.self)} learns where to fetch the output of ${formatTasks(there)}`
-        : say`Reducer ${a.task} on ${node(ctx.self)} learns that the output of ${formatTasks(lost)} is lost`,
+        ? say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns where to fetch the output of ${formatTasks(there)}`
+        : say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that the output of ${formatTasks(lost)} is lost`,
   })
   copyNext(w, a, settings, ctx)
 }
@@ -145,14 +145,14 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
       ctx.explain?.({
         line: 'reduce.fetch',
         value: `m${map} on ${worker}`,
-        sends: say`asks ${node(worker)} for partition ${a.task} of map task ${map}`,
+        sends: say`asks ${nodeSegment(worker)} for partition ${a.task} of map task ${map}`,
       })
     }
   }
   const [first] = localPieces
   if (first !== undefined)
     ctx.explain?.({
-      says: say`It reads ${change(localPieces.length === 1 ? briefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
+      says: say`It reads ${changeSegment(localPieces.length === 1 ? briefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
     })
   const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
@@ -164,7 +164,7 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
   ctx.explain?.({
     line: 'reduce.sort',
     value: counted(bytes, 'byte'),
-    says: say`It ${change('has all its input')} and starts to sort`,
+    says: say`It ${changeSegment('has all its input')} and starts to sort`,
   })
 }
 
@@ -190,12 +190,12 @@ export function serveFetch(w: WorkerState, message: Received<'fetch'>, from: str
     value: piece === null ? 'none' : counted(piece.records, 'pair'),
     says:
       piece === null
-        ? say`Worker ${node(ctx.self)} no longer has the output of map task ${map}`
-        : say`Worker ${node(ctx.self)} reads partition ${partition} of map task ${map}’s output from its local disk`,
+        ? say`Worker ${nodeSegment(ctx.self)} no longer has the output of map task ${map}`
+        : say`Worker ${nodeSegment(ctx.self)} reads partition ${partition} of map task ${map}’s output from its local disk`,
     sends:
       piece === null
-        ? say`reports this to reducer ${partition} on ${node(from)}`
-        : say`sends ${call(briefly(piece))} to reducer ${partition} on ${node(from)}`,
+        ? say`reports this to reducer ${partition} on ${nodeSegment(from)}`
+        : say`sends ${callSegment(briefly(piece))} to reducer ${partition} on ${nodeSegment(from)}`,
   })
 }
 
@@ -210,7 +210,7 @@ export function receivePiece(
   const { fetching } = a
   if (fetching?.map !== map || fetching.attempt !== attempt) {
     ctx.explain?.({
-      says: say`Reducer ${a.task} on ${node(ctx.self)} ignores the output of map task ${map}, because this reply arrived too late`,
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} ignores the output of map task ${map}, because this reply arrived too late`,
     })
     return
   }
@@ -219,7 +219,7 @@ export function receivePiece(
   if (piece === null) {
     a.stalled.push(map)
     ctx.explain?.({
-      says: say`Reducer ${a.task} on ${node(ctx.self)} learns that worker ${node(worker)} has lost its map output`,
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} has lost its map output`,
     })
     reportLoss(a, map, attempt, true, ctx)
   } else {
@@ -227,7 +227,7 @@ export function receivePiece(
     ctx.explain?.({
       line: 'reduce.fetch',
       value: counted(piece.records, 'pair'),
-      says: say`Reducer ${a.task} on ${node(ctx.self)} receives ${change(briefly(piece))} from map task ${map}`,
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} receives ${changeSegment(briefly(piece))} from map task ${map}`,
     })
   }
   copyNext(w, a, settings, ctx)
@@ -240,7 +240,9 @@ export function noPiece(w: WorkerState, a: ReduceAttempt, settings: Settings, ct
   a.fetching = null
   a.timer = null
   a.stalled.push(map)
-  ctx.explain?.({ says: say`Reducer ${a.task} on ${node(ctx.self)} times out waiting for ${node(worker)}` })
+  ctx.explain?.({
+    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} times out waiting for ${nodeSegment(worker)}`,
+  })
   reportLoss(a, map, attempt, false, ctx)
   copyNext(w, a, settings, ctx)
 }
@@ -258,7 +260,7 @@ function reportLoss(a: ReduceAttempt, map: number, attempt: number, gone: boolea
   ctx.explain?.({
     line: 'reduce.wait',
     value: `m${map} failed`,
-    sends: say`reports to the ${node(MASTER)} that the fetch from map task ${map} failed`,
+    sends: say`reports to the ${nodeSegment(MASTER)} that the fetch from map task ${map} failed`,
   })
 }
 
@@ -295,7 +297,7 @@ export function finishSort(a: ReduceAttempt, settings: Settings, ctx: MapReduceC
   ctx.explain?.({
     line: 'reduce.emit',
     value: briefly({ data: a.output, records: output.length }),
-    says: say`Reducer ${a.task} on ${node(ctx.self)} groups ${counted(report.inputRecords, 'pair')} by key and ${change(`reduces them to ${counted(output.length, 'pair')}`)}`,
+    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} groups ${counted(report.inputRecords, 'pair')} by key and ${changeSegment(`reduces them to ${counted(output.length, 'pair')}`)}`,
   })
   a.write = startWrite(a.id, partName(a.task), formatOutputFile(output), settings, ctx)
 }
@@ -307,7 +309,7 @@ export function reduceGoesOn(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.write.phase !== 'done') return
   a.phase = 'done'
   ctx.explain?.({
-    says: say`Worker ${node(ctx.self)} has ${change(`written output file ${partName(a.task)}`)} to HDFS`,
+    says: say`Worker ${nodeSegment(ctx.self)} has ${changeSegment(`written output file ${partName(a.task)}`)} to HDFS`,
   })
   reportReduce(a, ctx)
 }
@@ -319,7 +321,7 @@ export function reportReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
   ctx.explain?.({
     line: 'reduce.done',
     value: `r${task}`,
-    sends: say`tells the ${node(MASTER)} that reducer ${task} is done`,
+    sends: say`tells the ${nodeSegment(MASTER)} that reducer ${task} is done`,
   })
 }
 

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { type FailureCode, formatFailureCode } from './failureCodes.ts'
 import type { MapReduceContext } from './settings.ts'
 import { type AttemptId, MASTER } from './state.ts'
@@ -8,7 +8,7 @@ import { formatTask } from './taskNames.ts'
 export function reportFailure(attempt: AttemptId, why: FailureCode, ctx: MapReduceContext): void {
   ctx.send(MASTER, { kind: 'attemptFailed', attempt, why })
   ctx.explain?.({
-    says: say`Worker ${node(ctx.self)} ${change(`cannot finish ${formatTask(attempt)}`)}: ${formatFailureCode(why)}`,
-    sends: say`reports the failure to the ${node(MASTER)}`,
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`cannot finish ${formatTask(attempt)}`)}: ${formatFailureCode(why)}`,
+    sends: say`reports the failure to the ${nodeSegment(MASTER)}`,
   })
 }

@@ -1,5 +1,5 @@
-import type { Operation, World } from '../../engine/kernel/world.ts'
-import { operationIn } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { findOperationById } from '../../engine/kernel/world.ts'
 import { countersOf } from './counters.ts'
 import { formatFailureCode } from './failureCodes.ts'
 import { combinerFault } from './functions/combinerFault.ts'
@@ -24,7 +24,7 @@ export function result(world: World<MapReduceState>): Record<string, unknown> {
   const cluster = clusterOf(world)
   const { job } = cluster.master
   const combined = combinerFault(cluster)
-  const lasted = job === null ? undefined : operationIn(world.operations, job.operation)
+  const lasted = job === null ? undefined : findOperationById(world.operations, job.operation)
   const failure = job?.why ?? cluster.client.why
   return {
     status: statusOf(cluster),
@@ -51,7 +51,7 @@ export function result(world: World<MapReduceState>): Record<string, unknown> {
 function asked(
   { operations }: World<MapReduceState>,
   verb: string,
-  detailsOf?: (operation: Operation) => object,
+  detailsOf?: (operation: UserOperation) => object,
 ): object[] {
   return operations
     .filter(({ description }) => (description as { do: string }).do === verb)
@@ -127,7 +127,7 @@ function attempts({ maps, reduces }: Job, world: World<MapReduceState>) {
 
 function attempt(task: string, id: AttemptId, record: AttemptRecord, world: World<MapReduceState>) {
   const { attempt, worker, state, locality, backup, operation, why } = record
-  const times = operationIn(world.operations, operation)
+  const times = findOperationById(world.operations, operation)
   return {
     task,
     attempt,

@@ -1,4 +1,4 @@
-import { change, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import { type Assigned, assignMap, assignReduce } from './assign.ts'
 import { attemptsAt, freeWorkers, occupy, workerForMap, workerForReduce } from './candidates.ts'
 import type { MapReduceContext, Settings } from './settings.ts'
@@ -77,7 +77,7 @@ export function startBackups(m: MasterState, job: Job, ctx: MapReduceContext): n
   )
   if (given.length > 0) {
     ctx.explain?.({
-      says: say`The ${node(ctx.self)} detects ${change(given.length === 1 ? 'a straggler' : 'stragglers')}`,
+      says: say`The ${nodeSegment(ctx.self)} detects ${changeSegment(given.length === 1 ? 'a straggler' : 'stragglers')}`,
       sends: say`assigns ${given.length === 1 ? 'a backup' : 'backups'} of ${assignments(given)}`,
     })
   }
@@ -118,7 +118,7 @@ function assignments(given: readonly Assigned[]): Sentence {
   if (given.length > SHOWN) return say`${given.length} tasks to idle workers`
   const workers = given.flatMap(({ worker }, i) => {
     const separator = i === 0 ? '' : i === given.length - 1 ? ' and ' : ', '
-    return say`${separator}${node(worker)}`
+    return say`${separator}${nodeSegment(worker)}`
   })
   const tasks = formatTasks(
     given.map(({ task }) => task),

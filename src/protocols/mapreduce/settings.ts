@@ -1,14 +1,14 @@
-import type { Address, Context } from '../../engine/kernel/role.ts'
+import type { Address, HandlerContext } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
-import type { Transit } from '../../engine/network/transit.ts'
-import { codeOf } from '../../engine/scenario/bends.ts'
+import type { TransitDelays } from '../../engine/network/transit.ts'
+import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import { type MapReduceConfig, workersOf } from './config.ts'
 import { countFiles } from './input.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
 import type { MapFunction } from './state.ts'
 import type { JobShape } from './wordCount.ts'
 
-export type MapReduceContext = Context<MapReduceMessage, MapReduceTimer>
+export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer>
 
 export { MAX_TRIES } from './constants.ts'
 
@@ -31,7 +31,7 @@ export interface Settings {
   /** Returns the time to sort and reduce `bytes` on a worker of this speed. */
   reduceTime(bytes: number, speed: number): Microseconds
   /** Returns the transit time of a message: the network delay plus the time to transfer its data at `net_mb_s`. */
-  transit(message: MapReduceMessage, network: Transit, from: Address, to: Address): Microseconds
+  transit(message: MapReduceMessage, network: TransitDelays, from: Address, to: Address): Microseconds
   readonly isHdfsOnly: boolean
   /**
    * Whether block reports and re-replication run from the start. In the MapReduce lab's jobs, they start on demand
@@ -63,7 +63,7 @@ const PACKET = 64 * 1024
 /** The rate at which a datanode sends blocks for the balancer (`dfs.datanode.balance.bandwidthPerSec`). */
 const BALANCER_mb_s = 1
 
-export function settingsOf(config: MapReduceConfig, code = codeOf({})): Settings {
+export function settingsOf(config: MapReduceConfig, code = codeVariantOf({})): Settings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const timeout_us = fromSeconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.

@@ -1,9 +1,9 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { node, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { separates } from '../../engine/network/partition.ts'
-import type { Stuck } from '../../engine/run/protocol.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { decodeFailure, formatFailureCode } from './failureCodes.ts'
 import { rootCause } from './failures.ts'
 import { combinerFault } from './functions/combinerFault.ts'
@@ -14,7 +14,7 @@ import { listed } from './words.ts'
 import { clusterOf, isRunning } from './world.ts'
 
 /** Returns the work that is unfinished when the run can make no more progress, with possible remedies. */
-export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scenario): Stuck[] {
+export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
   const cluster = clusterOf(world)
   const { client, master, namenode } = cluster
   // A scenario with only HDFS has no job to wait for.
@@ -39,14 +39,14 @@ export function stuck(world: World<MapReduceState>, { actions, until_ms }: Scena
   if (isDown(MASTER)) return [waitsForMaster]
   return [
     {
-      says: say`The job has ended, but the ${node(CLIENT)} never received the master’s notification`,
+      says: say`The job has ended, but the ${nodeSegment(CLIENT)} never received the master’s notification`,
       remedy: { label: 'Ask the master again', actions: [...healing(world), { do: 'resubmit' }] },
     },
   ]
 }
 
 /** Reports a job that failed in a user-defined function. Running the job again would not help. */
-export function ownFault(end: World<MapReduceState>): Stuck | undefined {
+export function ownFault(end: World<MapReduceState>): StuckWork | undefined {
   const { job } = clusterOf(end).master
   if (job?.phase !== 'failed' || job.why === null) return undefined
   const { kind } = rootCause(decodeFailure(job.why))
@@ -55,24 +55,24 @@ export function ownFault(end: World<MapReduceState>): Stuck | undefined {
 }
 
 /** Describes a job that was submitted while the client was down. */
-const unheard = (isDown: boolean): Stuck => ({
+const unheard = (isDown: boolean): StuckWork => ({
   says: isDown
-    ? say`The job has not started, because the ${node(CLIENT)} is down`
-    : say`The job has not started, because the ${node(CLIENT)} was down when it should have submitted the job`,
+    ? say`The job has not started, because the ${nodeSegment(CLIENT)} is down`
+    : say`The job has not started, because the ${nodeSegment(CLIENT)} was down when it should have submitted the job`,
   remedy: {
     label: isDown ? 'Recover the client and run the job' : 'Run the job',
     actions: [...(isDown ? [{ do: 'recover', node: CLIENT }] : []), { do: 'resubmit' }],
   },
 })
 
-const waitsForClient: Stuck = {
-  says: say`The job cannot finish, because the ${node(CLIENT)} is down`,
+const waitsForClient: StuckWork = {
+  says: say`The job cannot finish, because the ${nodeSegment(CLIENT)} is down`,
   remedy: { label: 'Recover the client', actions: [{ do: 'recover', node: CLIENT }] },
 }
 
 /** A recovered master aborts its job, so the job must be run again (Dean and Ghemawat, OSDI 2004). */
-const waitsForMaster: Stuck = {
-  says: say`The job cannot finish, because the ${node(MASTER)} is down`,
+const waitsForMaster: StuckWork = {
+  says: say`The job cannot finish, because the ${nodeSegment(MASTER)} is down`,
   remedy: {
     label: 'Recover the master and rerun the job',
     actions: [{ do: 'recover', node: MASTER }, { do: 'resubmit' }],
@@ -80,7 +80,7 @@ const waitsForMaster: Stuck = {
 }
 
 /** Describes a failed job. The remedy heals the network, recovers all crashed nodes and resubmits the job. */
-function failed(why: string, world: World<MapReduceState>): Stuck {
+function failed(why: string, world: World<MapReduceState>): StuckWork {
   const down = world.addresses.filter((address) => world.status(address) === 'crashed').map(String)
   const heal = healing(world)
   const steps = [
@@ -99,7 +99,7 @@ function failed(why: string, world: World<MapReduceState>): Stuck {
 }
 
 /** Returns a heal action if a network partition separates any node from the master. */
-function healing(world: World<MapReduceState>): Action[] {
-  const isCut = world.addresses.some((address) => separates(world.networkPartition, address, MASTER))
+function healing(world: World<MapReduceState>): ScenarioAction[] {
+  const isCut = world.addresses.some((address) => partitionSeparates(world.networkPartition, address, MASTER))
   return isCut ? [{ do: 'heal' }] : []
 }

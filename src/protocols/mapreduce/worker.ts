@@ -1,4 +1,4 @@
-import { change, node, type Role, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { FailureCode } from './failureCodes.ts'
 import { beat, copy, discard, keep, relayFailed, relayStored, serve, store } from './hdfs/datanode.ts'
 import {
@@ -121,7 +121,7 @@ export function worker(settings: Settings): Role<WorkerState, MapReduceMessage, 
         case 'silence':
           w.watchdog = null
           ctx.explain?.({
-            says: say`Worker ${node(ctx.self)} times out waiting for a ping from the ${node(MASTER)}`,
+            says: say`Worker ${nodeSegment(ctx.self)} times out waiting for a ping from the ${nodeSegment(MASTER)}`,
           })
           return register(w, settings, ctx)
       }
@@ -139,8 +139,8 @@ export function worker(settings: Settings): Role<WorkerState, MapReduceMessage, 
       ctx.announce?.({
         says:
           w.slow === 1
-            ? say`Worker ${node(ctx.self)} ${change('runs at normal speed')} from now on`
-            : say`Worker ${node(ctx.self)} changes speed: any work that it starts from now on ${change(`takes ${w.slow} times as long`)} as normal`,
+            ? say`Worker ${nodeSegment(ctx.self)} ${changeSegment('runs at normal speed')} from now on`
+            : say`Worker ${nodeSegment(ctx.self)} changes speed: any work that it starts from now on ${changeSegment(`takes ${w.slow} times as long`)} as normal`,
         milestone: w.slow > before ? milestones.slowDown(String(ctx.self)) : milestones.speedUp(String(ctx.self)),
       })
     },
@@ -154,8 +154,8 @@ export function worker(settings: Settings): Role<WorkerState, MapReduceMessage, 
       forgetTasks(w)
       ctx.explain?.({
         says: settings.isHdfsOnly
-          ? say`Datanode ${node(ctx.self)} ${change('recovers')}, and its blocks are still on its disk`
-          : say`Worker ${node(ctx.self)} recovers with its HDFS blocks, but ${change('has lost its tasks and map output')}`,
+          ? say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('recovers')}, and its blocks are still on its disk`
+          : say`Worker ${nodeSegment(ctx.self)} recovers with its HDFS blocks, but ${changeSegment('has lost its tasks and map output')}`,
       })
       forgetUsers(w, ctx)
       if (settings.keepsBlocks || w.reportsBlocks) beat(w, true, settings, ctx)
@@ -179,7 +179,7 @@ function register(w: WorkerState, settings: Settings, ctx: MapReduceContext): vo
   w.registrations++
   watch(w, settings, ctx)
   ctx.send(MASTER, { kind: 'register', epoch: w.epoch })
-  ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${node(MASTER)}` })
+  ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${nodeSegment(MASTER)}` })
 }
 
 /** Restarts the timer that waits for the master's next message. */
@@ -206,8 +206,8 @@ function registered(
   }
   ctx.explain?.({
     says: forget
-      ? say`Worker ${node(ctx.self)} learns that the master had marked it dead, so it ${change('discards its tasks')}`
-      : say`Worker ${node(ctx.self)} learns that it is registered with the ${node(MASTER)} again`,
+      ? say`Worker ${nodeSegment(ctx.self)} learns that the master had marked it dead, so it ${changeSegment('discards its tasks')}`
+      : say`Worker ${nodeSegment(ctx.self)} learns that it is registered with the ${nodeSegment(MASTER)} again`,
   })
 }
 
@@ -223,7 +223,7 @@ function answerPing(
   ctx.announce?.({
     line: 'ping.answer',
     routine: true,
-    says: say`Worker ${node(ctx.self)} answers the master’s ping with a heartbeat`,
+    says: say`Worker ${nodeSegment(ctx.self)} answers the master’s ping with a heartbeat`,
   })
   const unknown: AttemptId[] = []
   const versions: { attempt: AttemptId; version: number; copied: boolean }[] = []
@@ -250,7 +250,7 @@ function kill(w: WorkerState, id: AttemptId, ctx: MapReduceContext): void {
   if (map !== undefined) killMap(map, ctx)
   if (reduce !== undefined) killReduce(reduce, ctx)
   ctx.explain?.({
-    says: say`Worker ${node(ctx.self)} ${change(`stops running ${formatTask(id)}`)}, because the master no longer needs this attempt`,
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`stops running ${formatTask(id)}`)}, because the master no longer needs this attempt`,
   })
 }
 

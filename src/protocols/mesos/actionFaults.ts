@@ -1,4 +1,4 @@
-import { type Fault, fault, pathText } from '../../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import { DownNodes } from '../downNodes.ts'
 import { groupFaults } from '../groupFaults.ts'
 import { type Cast, type Fields, listAt, type Path, type Sound } from './cast.ts'
@@ -8,10 +8,10 @@ import { type Cast, type Fields, listAt, type Path, type Sound } from './cast.ts
  * happen at an unknown point in that order, so only their names are checked, and the nodes that they add count as
  * present.
  */
-export function actionFaults(document: Fields, cast: Cast, sound: Sound): Fault[] {
+export function actionFaults(document: Fields, cast: Cast, sound: Sound): ValidationError[] {
   if (!Array.isArray(document.actions)) return []
   const actions = document.actions as Fields[]
-  const faults: Fault[] = []
+  const faults: ValidationError[] = []
   const down = new DownNodes(
     actions.filter((action, i) => sound(['actions', i]) && action.at_step !== undefined).map(({ node }) => node),
   )
@@ -31,7 +31,7 @@ export function actionFaults(document: Fields, cast: Cast, sound: Sound): Fault[
 }
 
 /** Validates an action against the current cluster membership, then applies the action's changes to that membership. */
-function faultsOf(action: Fields, path: Path, cast: Cast, down: DownNodes): Fault[] {
+function faultsOf(action: Fields, path: Path, cast: Cast, down: DownNodes): ValidationError[] {
   const there = (name: unknown) => (cast.isPresent(name) ? cast.roleOf(name) : undefined)
   const faults = [...entranceOf(action, path, cast), ...namesIn(action, path, cast, there)]
   const { do: verb, node } = action
@@ -44,7 +44,7 @@ function faultsOf(action: Fields, path: Path, cast: Cast, down: DownNodes): Faul
 }
 
 /** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
-function entranceOf(action: Fields, path: Path, cast: Cast): Fault[] {
+function entranceOf(action: Fields, path: Path, cast: Cast): ValidationError[] {
   if (action.do === 'addAgent') {
     return cast.addNode((action.agent as Fields).name, 'agent', [...path, 'agent', 'name'])
   }
@@ -61,7 +61,7 @@ function entranceOf(action: Fields, path: Path, cast: Cast): Fault[] {
 type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined
 
 /** Checks that every name in an action refers to a node of the right kind. */
-function namesIn(action: Fields, path: Path, cast: Cast, roleOf: RoleOf): Fault[] {
+function namesIn(action: Fields, path: Path, cast: Cast, roleOf: RoleOf): ValidationError[] {
   if (cast.isIncomplete) return []
   const wordsFor = (name: unknown, role: 'agent' | 'framework' | 'node'): string | undefined => {
     const found = roleOf(name)
@@ -70,9 +70,11 @@ function namesIn(action: Fields, path: Path, cast: Cast, roleOf: RoleOf): Fault[
     const one = { agent: 'the name of an agent', framework: 'the name of a framework' }
     return `${role === 'node' ? 'the name of a master, agent or framework' : one[role]} that exists at that time`
   }
-  const demand = (name: unknown, role: 'agent' | 'framework' | 'node', where: Path): Fault[] => {
+  const demand = (name: unknown, role: 'agent' | 'framework' | 'node', where: Path): ValidationError[] => {
     const words = typeof name === 'string' ? wordsFor(name, role) : undefined
-    return words === undefined ? [] : [fault(pathText([...path, ...where]), words, name, cast.namesOf(role))]
+    return words === undefined
+      ? []
+      : [validationError(formatDocumentPath([...path, ...where]), words, name, cast.namesOf(role))]
   }
   const agents = Array.isArray(action.agents) ? action.agents : []
   const groups = Array.isArray(action.groups) ? action.groups : []

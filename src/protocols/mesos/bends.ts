@@ -1,7 +1,7 @@
-import type { Bend, Code } from '../../engine/scenario/bends.ts'
+import type { CodeMutation, CodeVariant } from '../../engine/scenario/bends.ts'
 
 /** The lines of the Mesos listing that a scenario can disable or replace. */
-export const bends: readonly Bend[] = [
+export const bends: readonly CodeMutation[] = [
   { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
   { line: 'accept.book', canDisable: true },
   { line: 'decline.back', canDisable: true },
@@ -22,7 +22,7 @@ export interface Lines {
   readonly rescindsOffers: boolean
 }
 
-export const linesOf = (code: Code): Lines => ({
+export const linesOf = (code: CodeVariant): Lines => ({
   countsTwice: code.formOf('register.agent') === 'twice',
   recordsAllocations: code.has('accept.book'),
   freesDeclined: code.has('decline.back'),

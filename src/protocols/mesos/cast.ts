@@ -1,4 +1,4 @@
-import { type Fault, fault, pathText } from '../../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import { taskNames } from './specs.ts'
 import { masterNames } from './state.ts'
 
@@ -30,9 +30,9 @@ export class Cast {
   }
 
   /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
-  addNode(name: unknown, role: 'agent' | 'framework', path: Path): Fault[] {
+  addNode(name: unknown, role: 'agent' | 'framework', path: Path): ValidationError[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
-      return [fault(pathText(path), 'a name that is not already in use', name)]
+      return [validationError(formatDocumentPath(path), 'a name that is not already in use', name)]
     }
     this.#roles.set(name, role)
     return []
@@ -67,11 +67,11 @@ export class Cast {
   }
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
-  addTasks(framework: Fields, path: Path): Fault[] {
+  addTasks(framework: Fields, path: Path): ValidationError[] {
     return listAt(framework, 'tasks').flatMap((task, i) => this.addTask(framework.name, task, [...path, 'tasks', i]))
   }
 
-  addTask(framework: unknown, task: Fields, path: Path): Fault[] {
+  addTask(framework: unknown, task: Fields, path: Path): ValidationError[] {
     const count = (task.count as number | undefined) ?? 1
     const known = this.#tasksOf.get(framework) ?? new Set<string>()
     this.#tasksOf.set(framework, known)
@@ -81,16 +81,22 @@ export class Cast {
     for (const name of names) known.add(name)
     return twice === undefined
       ? []
-      : [fault(pathText([...path, 'name']), 'a task name that is unique within the framework', twice)]
+      : [
+          validationError(
+            formatDocumentPath([...path, 'name']),
+            'a task name that is unique within the framework',
+            twice,
+          ),
+        ]
   }
 
   /** Returns a validation error for each name that is not an agent at any time in the scenario. */
-  validateAgentNames(names: unknown, path: Path): Fault[] {
+  validateAgentNames(names: unknown, path: Path): ValidationError[] {
     if (this.isIncomplete || !Array.isArray(names)) return []
     return names.flatMap((name, i) =>
       this.#roles.get(name) === 'agent'
         ? []
-        : [fault(pathText([...path, i]), 'the name of an agent', name, this.namesOf('agent'))],
+        : [validationError(formatDocumentPath([...path, i]), 'the name of an agent', name, this.namesOf('agent'))],
     )
   }
 }

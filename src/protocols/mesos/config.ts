@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { action, atLeast, commonActions, integer } from '../../engine/scenario/schema.ts'
-import { about, choice, fields, isObject } from '../../engine/scenario/shapes.ts'
+import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
+import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/shapes.ts'
 
 /** Size limits of a scenario, chosen so that the page can display the run and the recording fits in memory. */
 export const MESOS_LIMITS = {
@@ -63,11 +63,14 @@ const rare = {
   net_mbps: v.optional(quantity('Network bandwidth in Mb/s.', 0, 10_000_000)),
 }
 const resources = { cpus, mem_gb, ...rare }
-const weight = about('Weight for fair sharing. A weight of 2 gives twice the share.', atLeast(0.001, 1000))
-const seconds = (min: number) => atLeast(min, MESOS_LIMITS.seconds)
+const weight = withDescription(
+  'Weight for fair sharing. A weight of 2 gives twice the share.',
+  numberSchema(0.001, 1000),
+)
+const seconds = (min: number) => numberSchema(min, MESOS_LIMITS.seconds)
 const ROLE_WORDS =
   '"*" or a role name of at most 24 characters. A name starts with a letter and may contain letters, digits, spaces, "_", "." and "-". Use "/" to nest roles'
-const role = about(
+const role = withDescription(
   'The role: a group of frameworks that can be given a weight and a quota. "a/b" is a role nested in "a".',
   v.pipe(
     v.string(ROLE_WORDS),
@@ -78,7 +81,7 @@ const role = about(
     v.check((found) => !(found in Object.prototype), ROLE_WORDS),
   ),
 )
-const topRole = about(
+const topRole = withDescription(
   'A top-level role.',
   v.pipe(
     role,
@@ -92,9 +95,9 @@ const quotaFields = {
   mem_gb: v.optional(quantity('Memory in GB guaranteed to the role.', 0, 1_000_000)),
   ...rare,
   limit: v.optional(
-    about(
+    withDescription(
       'The maximum resources that the role may hold. If omitted, there is no limit.',
-      fields({
+      strictObjectSchema({
         cpus: v.optional(quantity('Number of CPUs.', 0, 10_000)),
         mem_gb: v.optional(quantity('Memory in GB.', 0, 1_000_000)),
         ...rare,
@@ -103,21 +106,24 @@ const quotaFields = {
   ),
 }
 
-const agent = fields({
-  name: about('The name of the agent.', nodeName),
+const agent = strictObjectSchema({
+  name: withDescription('The name of the agent.', nodeName),
   ...resources,
-  rack: v.optional(about('The rack that contains the agent.', nodeName)),
+  rack: v.optional(withDescription('The rack that contains the agent.', nodeName)),
 })
 
-const agents = choice(
+const agents = unionByShape(
   [
-    about(
+    withDescription(
       'A list of agents.',
       v.pipe(v.array(agent), v.maxLength(MESOS_LIMITS.agents, `at most ${MESOS_LIMITS.agents} agents`)),
     ),
-    about(
+    withDescription(
       'Identical agents, named S1, S2, …',
-      fields({ count: about('Number of agents.', integer(0, MESOS_LIMITS.agents)), ...resources }),
+      strictObjectSchema({
+        count: withDescription('Number of agents.', integerSchema(0, MESOS_LIMITS.agents)),
+        ...resources,
+      }),
     ),
   ],
   'a list of agents, or {"count", "cpus", "mem_gb"}',
@@ -126,121 +132,129 @@ const agents = choice(
 
 const prefers = v.pipe(v.array(nodeName), v.maxLength(MESOS_LIMITS.prefers, `at most ${MESOS_LIMITS.prefers} agents`))
 
-const task = fields({
+const task = strictObjectSchema({
   name: v.optional(
-    about('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
+    withDescription('The name of the task. If omitted, a framework’s tasks are named task 1, task 2, …', taskName),
   ),
-  job: v.optional(about('The job that the task belongs to.', taskName)),
+  job: v.optional(withDescription('The job that the task belongs to.', taskName)),
   ...resources,
   duration_s: v.optional(
-    about('Running time in seconds. If omitted, the task runs until a finish action ends it.', seconds(0.001)),
+    withDescription(
+      'Running time in seconds. If omitted, the task runs until a finish action ends it.',
+      seconds(0.001),
+    ),
   ),
-  prefers: v.optional(about('The agents that store the task’s input.', prefers), []),
+  prefers: v.optional(withDescription('The agents that store the task’s input.', prefers), []),
   count: v.optional(
-    about(
+    withDescription(
       'Number of identical tasks to create. For example, a count of 3 with the name "task 1" creates task 1, task 2 and task 3.',
-      integer(1, MESOS_LIMITS.tasks),
+      integerSchema(1, MESOS_LIMITS.tasks),
     ),
     1,
   ),
 })
 
 const tasks = v.pipe(v.array(task), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} tasks`))
-const refuse_s = about(
+const refuse_s = withDescription(
   'After a framework declines resources, the master waits this many seconds before it offers them to that framework again.',
   seconds(0),
 )
 
 /** A framework's own decision times override those of the cluster. */
 const thinking = {
-  decision_s: v.optional(about('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0))),
-  per_task_s: v.optional(about('Additional decision time in seconds for each task of the job.', seconds(0))),
+  decision_s: v.optional(
+    withDescription('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0)),
+  ),
+  per_task_s: v.optional(withDescription('Additional decision time in seconds for each task of the job.', seconds(0))),
 }
 
-const framework = fields({
-  name: about('The name of the framework.', nodeName),
+const framework = strictObjectSchema({
+  name: withDescription('The name of the framework.', nodeName),
   role: v.optional(role, '*'),
   weight: v.optional(weight, 1),
   policy: v.optional(
-    about(
+    withDescription(
       'How the framework answers offers. "greedy": uses a preferred agent if one is offered, otherwise any agent. "delay": waits up to wait_s for a preferred agent. "manual": the user answers.',
       v.picklist(['greedy', 'delay', 'manual']),
     ),
     'greedy',
   ),
   wait_s: v.optional(
-    about('With the delay policy, the number of seconds that a job waits for a preferred agent.', seconds(0)),
+    withDescription('With the delay policy, the number of seconds that a job waits for a preferred agent.', seconds(0)),
     5,
   ),
   refuse_s: v.optional(refuse_s, 5),
   suppresses: v.optional(
-    about(
+    withDescription(
       'If true, the framework asks the master to stop sending offers while it has no waiting tasks. If false, it keeps receiving and declining offers.',
       v.boolean('true or false'),
     ),
     true,
   ),
   tasksPerOffer: v.optional(
-    about(
+    withDescription(
       'Maximum number of tasks that the framework launches per offer. It declines the rest of the offer, and the master may offer those resources to it again at once.',
-      integer(1, MESOS_LIMITS.tasks),
+      integerSchema(1, MESOS_LIMITS.tasks),
     ),
   ),
   failover_timeout_s: v.optional(
-    about(
+    withDescription(
       'Seconds that the framework’s tasks keep running after its scheduler disconnects. If omitted, they are never killed.',
       seconds(0),
     ),
   ),
-  tasks: v.optional(about('The framework’s tasks, in queue order.', tasks), []),
+  tasks: v.optional(withDescription('The framework’s tasks, in queue order.', tasks), []),
   ...thinking,
 })
 
-export const mesosConfigSchema = fields({
-  agents: about('The machines of the cluster.', agents),
-  frameworks: about(
+export const mesosConfigSchema = strictObjectSchema({
+  agents: withDescription('The machines of the cluster.', agents),
+  frameworks: withDescription(
     'The frameworks that share the cluster.',
     v.pipe(v.array(framework), v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} frameworks`)),
   ),
   allocator: v.optional(
-    about(
+    withDescription(
       'The allocation module, which picks the framework that gets the next offer. "drf": lowest dominant share. "fair": lowest CPU share. "priority": first in the list of frameworks.',
       v.picklist(['drf', 'fair', 'priority']),
     ),
     'drf',
   ),
   allocation_interval_s: v.optional(
-    about(
+    withDescription(
       'Seconds between allocation rounds, in which the master offers free resources. An extra round runs when a framework registers or asks for offers again.',
       seconds(0.1),
     ),
     1,
   ),
   offer_timeout_s: v.optional(
-    about('Seconds after which the master withdraws an offer that the framework has not answered.', seconds(0.001)),
+    withDescription(
+      'Seconds after which the master withdraws an offer that the framework has not answered.',
+      seconds(0.001),
+    ),
   ),
   report_interval_s: v.optional(
-    about(
+    withDescription(
       'Seconds between an agent’s reports. The master marks an agent dead after five missed reports.',
       seconds(0.1),
     ),
     REPORT_INTERVAL_s,
   ),
   quota: v.optional(
-    about(
+    withDescription(
       'Quotas: resources that are reserved for a role (a group of frameworks), even if other roles want them.',
       v.pipe(
-        v.array(fields(quotaFields)),
+        v.array(strictObjectSchema(quotaFields)),
         v.maxLength(MESOS_LIMITS.frameworks, `at most ${MESOS_LIMITS.frameworks} roles`),
       ),
     ),
   ),
   masters: v.optional(
-    about('Number of masters. The first is the leader, and the others are standbys.', integer(1, 5)),
+    withDescription('Number of masters. The first is the leader, and the others are standbys.', integerSchema(1, 5)),
     1,
   ),
   scheduler: v.optional(
-    about(
+    withDescription(
       'The scheduler architecture. "mesos": the master offers resources, and the frameworks place their tasks. "static": each framework has its own partition of the agents. "global": the master knows all tasks in advance and places them. "sharedState": all frameworks see all free resources, and the first framework to claim a resource gets it.',
       v.picklist(['mesos', 'static', 'global', 'sharedState']),
     ),
@@ -249,17 +263,17 @@ export const mesosConfigSchema = fields({
   ...thinking,
 })
 
-const frameworkName = about('The name of the framework.', nodeName)
+const frameworkName = withDescription('The name of the framework.', nodeName)
 const refuse = v.optional(refuse_s)
 
-const launch = fields({
-  task: about('The name of a waiting task or of a new task.', taskName),
-  agent: about('An agent that is included in the offer.', nodeName),
+const launch = strictObjectSchema({
+  task: withDescription('The name of a waiting task or of a new task.', taskName),
+  agent: withDescription('An agent that is included in the offer.', nodeName),
   cpus: v.optional(cpus),
   mem_gb: v.optional(mem_gb),
   ...rare,
   duration_s: v.optional(
-    about(
+    withDescription(
       'Running time of a new task in seconds. If omitted, the task runs until a finish action ends it.',
       seconds(0.001),
     ),
@@ -267,39 +281,39 @@ const launch = fields({
 })
 
 const ownActions = [
-  action('addAgent', 'Adds an agent to the cluster.', { agent: about('The new agent.', agent) }),
-  action('removeAgent', 'Removes an agent from the cluster. Its tasks are lost.', {
-    agent: about('The name of the agent.', nodeName),
+  defineActionSchema('addAgent', 'Adds an agent to the cluster.', { agent: withDescription('The new agent.', agent) }),
+  defineActionSchema('removeAgent', 'Removes an agent from the cluster. Its tasks are lost.', {
+    agent: withDescription('The name of the agent.', nodeName),
   }),
-  action('addFramework', 'Adds a framework to the cluster.', {
-    framework: about('The new framework.', framework),
+  defineActionSchema('addFramework', 'Adds a framework to the cluster.', {
+    framework: withDescription('The new framework.', framework),
   }),
-  action('removeFramework', 'Removes a framework from the cluster. Its tasks are killed.', {
+  defineActionSchema('removeFramework', 'Removes a framework from the cluster. Its tasks are killed.', {
     framework: frameworkName,
   }),
-  action('submit', 'Submits new tasks to a framework.', {
+  defineActionSchema('submit', 'Submits new tasks to a framework.', {
     framework: frameworkName,
-    task: about('The task to submit.', task),
+    task: withDescription('The task to submit.', task),
   }),
-  action(
+  defineActionSchema(
     'accept',
     'Accepts the offers that a framework has not answered yet. The framework launches the given tasks and declines the remaining resources.',
     {
       framework: frameworkName,
-      launches: about(
+      launches: withDescription(
         'The tasks to launch, each with its agent.',
         v.pipe(v.array(launch), v.maxLength(MESOS_LIMITS.tasks, `at most ${MESOS_LIMITS.tasks} launches`)),
       ),
       refuse_s: refuse,
     },
   ),
-  action(
+  defineActionSchema(
     'decline',
     'Declines the offers that a framework has not answered yet, either completely or only for some agents.',
     {
       framework: frameworkName,
       agents: v.optional(
-        about(
+        withDescription(
           'The agents whose resources are declined. If omitted, all offered resources are declined.',
           v.pipe(
             v.array(nodeName),
@@ -311,35 +325,39 @@ const ownActions = [
       refuse_s: refuse,
     },
   ),
-  action(
+  defineActionSchema(
     'revive',
     'Makes the master send offers to a framework again, including resources that the framework declined earlier.',
     { framework: frameworkName },
   ),
-  action('suppress', 'Makes the master stop sending offers to a framework until the framework asks for them again.', {
-    framework: frameworkName,
-  }),
-  action('configure', 'Changes how a framework answers future offers.', {
+  defineActionSchema(
+    'suppress',
+    'Makes the master stop sending offers to a framework until the framework asks for them again.',
+    {
+      framework: frameworkName,
+    },
+  ),
+  defineActionSchema('configure', 'Changes how a framework answers future offers.', {
     framework: frameworkName,
     refuse_s: refuse,
     suppresses: v.optional(
-      about(
+      withDescription(
         'If true, the framework asks the master to stop sending offers while it has no waiting tasks.',
         v.boolean('true or false'),
       ),
     ),
   }),
-  action('finish', 'Finishes a running task immediately.', {
+  defineActionSchema('finish', 'Finishes a running task immediately.', {
     framework: frameworkName,
-    task: about('The name of the task.', taskName),
+    task: withDescription('The name of the task.', taskName),
   }),
-  action('setWeight', 'Changes the weight of a role.', { role, weight }),
-  action('setQuota', 'Sets the guaranteed resources of a role and, optionally, its limit.', quotaFields),
-  action('failMaster', 'Crashes the leading master.', {}),
-  action('allocate', 'Makes the master run an allocation round immediately.', {}),
+  defineActionSchema('setWeight', 'Changes the weight of a role.', { role, weight }),
+  defineActionSchema('setQuota', 'Sets the guaranteed resources of a role and, optionally, its limit.', quotaFields),
+  defineActionSchema('failMaster', 'Crashes the leading master.', {}),
+  defineActionSchema('allocate', 'Makes the master run an allocation round immediately.', {}),
 ] as const
 
-export const mesosActionSchema = v.variant('do', [...ownActions, ...commonActions(nodeName)])
+export const mesosActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(nodeName)])
 
 export type MesosConfig = v.InferOutput<typeof mesosConfigSchema>
 export type MesosAction = v.InferOutput<(typeof ownActions)[number]>

@@ -1,4 +1,4 @@
-import { node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { bookOf, hasSuccessor, leaderOf } from './leader.ts'
 import { MISSING_REPORTS } from './master/agents.ts'
@@ -9,7 +9,7 @@ import { theMaster } from './subjects.ts'
 
 /** Returns a sentence that says which node crashes, which node will detect the crash, and when. */
 export function crashWords(name: string, world: World<MesosState>): Sentence {
-  const crashes = say`${node(name)} crashes`
+  const crashes = say`${nodeSegment(name)} crashes`
   const leader = leaderOf(world)
   const seconds = (missing: number) => ((missing + 1) * bookOf(world).report_us) / 1e6
   switch (world.state(name)?.role) {

@@ -1,9 +1,9 @@
-import type { Bounds, Exploring, Timing } from '../../engine/explore/exploring.ts'
+import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/explore/exploring.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MesosMessage, MesosTimer } from './messages.ts'
 import type { AgentEntry, AgentState, FrameworkState, MasterState, MesosState, Task } from './state.ts'
 
-const TIMINGS: Readonly<Record<MesosTimer['kind'], Timing>> = {
+const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   taskEnds: 'work',
   thought: 'work',
   patience: 'work',
@@ -24,8 +24,8 @@ const SIGNS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat',
 export function exploring(
   _: Scenario,
   __: string | undefined,
-  { losses, duplicates }: Bounds,
-): Exploring<MesosState, MesosMessage, MesosTimer> {
+  { losses, duplicates }: ModelCheckBounds,
+): ModelCheckSpec<MesosState, MesosMessage, MesosTimer> {
   const isReliable = losses + duplicates === 0
   return {
     ignoresOperations: true,

@@ -1,4 +1,4 @@
-import { type Fault, fault, pathText } from '../../engine/scenario/fault.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { actionFaults } from './actionFaults.ts'
@@ -33,7 +33,7 @@ export const mesosFormat: ScenarioFormat = {
   },
 }
 
-function agentFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
+function agentFaults(config: Fields, cast: Cast, sound: Sound): ValidationError[] {
   if (!sound(['config', 'agents'])) cast.isIncomplete = true
   const { agents } = config
   if (!Array.isArray(agents)) {
@@ -48,7 +48,7 @@ function agentFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
   })
 }
 
-function frameworkFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
+function frameworkFaults(config: Fields, cast: Cast, sound: Sound): ValidationError[] {
   if (!sound(['config', 'frameworks'])) cast.isIncomplete = true
   return listAt(config, 'frameworks').flatMap((framework, i) => {
     const path = ['config', 'frameworks', i]
@@ -58,7 +58,7 @@ function frameworkFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
 }
 
 /** Checks that each role has at most one initial quota, and that no guarantee exceeds its limit. */
-function quotaFaults(document: Fields, sound: Sound): Fault[] {
+function quotaFaults(document: Fields, sound: Sound): ValidationError[] {
   const soundOf = (quotas: Fields[], path: Path) =>
     quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((one) => sound(one.path))
   const given = soundOf(listAt(document.config as Fields, 'quota'), ['config', 'quota'])
@@ -66,23 +66,23 @@ function quotaFaults(document: Fields, sound: Sound): Fault[] {
   const roles = given.map(({ quota }) => quota.role)
   const repeated = given.flatMap(({ quota: { role }, path }, i) =>
     roles.indexOf(role) < i
-      ? [fault(pathText([...path, 'role']), 'a role that does not already have a quota', role)]
+      ? [validationError(formatDocumentPath([...path, 'role']), 'a role that does not already have a quota', role)]
       : [],
   )
   return [...repeated, ...[...given, ...set].flatMap(({ quota, path }) => beyondLimit(quota, path))]
 }
 
-function beyondLimit(quota: Fields, path: Path): Fault[] {
+function beyondLimit(quota: Fields, path: Path): ValidationError[] {
   const limit = (quota.limit ?? {}) as Readonly<Record<string, number>>
   return Object.entries(limit).flatMap(([kind, most]) =>
     Number(quota[kind] ?? 0) > most
-      ? [fault(pathText([...path, kind]), `at most ${most}, the role’s limit`, quota[kind])]
+      ? [validationError(formatDocumentPath([...path, kind]), `at most ${most}, the role’s limit`, quota[kind])]
       : [],
   )
 }
 
 /** Checks that every preferred agent of a task exists at the start or is added later. */
-function preferenceFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
+function preferenceFaults(config: Fields, cast: Cast, sound: Sound): ValidationError[] {
   return listAt(config, 'frameworks').flatMap((framework, f) =>
     listAt(framework, 'tasks').flatMap((task, t) => {
       const path = ['config', 'frameworks', f, 'tasks', t, 'prefers']
@@ -91,10 +91,10 @@ function preferenceFaults(config: Fields, cast: Cast, sound: Sound): Fault[] {
   )
 }
 
-function tooMany(cast: Cast): Fault[] {
-  const faults: Fault[] = []
+function tooMany(cast: Cast): ValidationError[] {
+  const faults: ValidationError[] = []
   const limit = (path: string, what: string, most: number, found: number) => {
-    if (found > most) faults.push(fault(path, `at most ${most} ${what} in total`, found))
+    if (found > most) faults.push(validationError(path, `at most ${most} ${what} in total`, found))
   }
   limit('config.agents', 'agents', MESOS_LIMITS.agents, cast.count('agent'))
   limit('config.frameworks', 'frameworks', MESOS_LIMITS.frameworks, cast.count('framework'))

@@ -1,9 +1,9 @@
-import type { Procedure } from '../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { MesosConfig } from './config.ts'
 import { schedulingListing } from './schedulers/listing.ts'
 
 /** Returns the pseudocode for the lecture's figures (CS162 slides 57 to 61), using the terms of the Mesos paper. */
-export function mesosListing(config: MesosConfig): readonly Procedure[] {
+export function mesosListing(config: MesosConfig): readonly ListingProcedure[] {
   return [
     ...schedulingListing(config),
     {

@@ -1,4 +1,4 @@
-import { type Fault, fault } from '../../engine/scenario/fault.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import { type Fields, listAt, type Sound } from './cast.ts'
 import { type MesosConfig, REPORT_INTERVAL_s, type TaskConfig } from './config.ts'
 import { amountOf, KINDS, type Resources, sum } from './resources.ts'
@@ -17,7 +17,7 @@ const MAX_REPORTS = 500_000
  * agents and a short interval would consist almost entirely of reports. The error names the shortest allowed interval.
  * The check is skipped unless the schema has accepted the config, the actions and `until_ms`.
  */
-export function reportFaults(document: Fields, sound: Sound): Fault[] {
+export function reportFaults(document: Fields, sound: Sound): ValidationError[] {
   if (!sound(['config']) || !sound(['actions']) || !sound(['until_ms'])) return []
   const config = document.config as Fields
   const agents = agentSpecs(config.agents as MesosConfig['agents'])
@@ -27,7 +27,11 @@ export function reportFaults(document: Fields, sound: Sound): Fault[] {
   const interval_s = (config.report_interval_s as number | undefined) ?? REPORT_INTERVAL_s
   if (interval_s >= least_s) return []
   return [
-    fault('config.report_interval_s', `at least ${least_s} for this number of agents and this run length`, interval_s),
+    validationError(
+      'config.report_interval_s',
+      `at least ${least_s} for this number of agents and this run length`,
+      interval_s,
+    ),
   ]
 }
 

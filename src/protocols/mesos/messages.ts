@@ -1,4 +1,4 @@
-import type { Context } from '../../engine/kernel/role.ts'
+import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { Quota } from './allocator/quota.ts'
 import { type Part, type Resources, words } from './resources.ts'
@@ -141,7 +141,7 @@ export type MesosTimer =
   /** A framework's decision time for an offer has elapsed. */
   | { readonly kind: 'thought'; readonly offer: number }
 
-export type MesosContext = Context<MesosMessage, MesosTimer>
+export type MesosContext = HandlerContext<MesosMessage, MesosTimer>
 
 export type MesosCommand =
   /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */

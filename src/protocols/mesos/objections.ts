@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Fault } from '../../engine/scenario/fault.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosAction } from './config.ts'
 import { leaderOf } from './leader.ts'
 import { demandOf, fits, NOTHING, plus, type Resources, words } from './resources.ts'
@@ -8,10 +8,10 @@ import { taskSpecs } from './specs.ts'
 import { spellOut } from './spellOut.ts'
 import type { FrameworkState, MesosState } from './state.ts'
 
-const because = (text: string): Fault[] => [{ path: '', text }]
+const because = (text: string): ValidationError[] => [{ path: '', text }]
 
 /** Returns the reasons why a user action cannot be performed in the current state of the cluster. */
-export function objections(action: Action, world: World<MesosState>): Fault[] {
+export function objections(action: ScenarioAction, world: World<MesosState>): ValidationError[] {
   if (action.do === 'recover') {
     return world.status(String(action.node)) === 'crashed'
       ? []
@@ -24,7 +24,7 @@ export function objections(action: Action, world: World<MesosState>): Fault[] {
   return own === undefined ? [] : ownObjections(own, world)
 }
 
-function ownObjections(action: MesosAction, world: World<MesosState>): Fault[] {
+function ownObjections(action: MesosAction, world: World<MesosState>): ValidationError[] {
   switch (action.do) {
     case 'addAgent':
       return taken(action.agent.name, world)
@@ -59,22 +59,22 @@ function ownObjections(action: MesosAction, world: World<MesosState>): Fault[] {
   }
 }
 
-function taken(name: string, world: World<MesosState>): Fault[] {
+function taken(name: string, world: World<MesosState>): ValidationError[] {
   return world.status(name) === undefined ? [] : because(`The name ${name} is already in use. Choose another name.`)
 }
 
-function needsMaster(world: World<MesosState>): Fault[] {
+function needsMaster(world: World<MesosState>): ValidationError[] {
   return world.status(leaderOf(world)) === 'up' ? [] : because('The master is down at this step.')
 }
 
-function needs(role: MesosState['role'], name: string, world: World<MesosState>): Fault[] {
+function needs(role: MesosState['role'], name: string, world: World<MesosState>): ValidationError[] {
   const isThere = world.state(name)?.role === role && world.status(name) !== 'stopped'
   return isThere ? [] : because(`There is no ${role} named ${name} at this step.`)
 }
 
 type OfFramework = Extract<MesosAction, { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }>
 
-function frameworkObjections(action: OfFramework, world: World<MesosState>): Fault[] {
+function frameworkObjections(action: OfFramework, world: World<MesosState>): ValidationError[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework' || world.status(action.framework) !== 'up') {
     return because(`No framework named ${action.framework} is running at this step.`)
@@ -101,7 +101,7 @@ function frameworkObjections(action: OfFramework, world: World<MesosState>): Fau
 function launchObjections(
   { framework, launches }: Extract<MesosAction, { do: 'accept' }>,
   state: FrameworkState,
-): Fault[] {
+): ValidationError[] {
   const left = new Map<string, Resources>()
   for (const { agent, ...part } of state.offers.flatMap(({ parts }) => parts)) {
     left.set(agent, plus(left.get(agent) ?? NOTHING, part))

@@ -1,5 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { separates } from '../../engine/network/partition.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
 import { believedOf } from './framework/heartbeat.ts'
 import { waitsForInput } from './framework/waits.ts'
 import { bookOf, hasSuccessor, leaderOf } from './leader.ts'
@@ -50,7 +50,7 @@ export function unfinished(world: World<MesosState>): boolean {
 /** Returns whether a node still follows an earlier leader and will be notified of the current one. */
 function willFollow({ epoch }: AgentState | FrameworkState, name: string, world: World<MesosState>): boolean {
   const master = bookOf(world)
-  const isCut = separates(world.networkPartition, name, leaderOf(world))
+  const isCut = partitionSeparates(world.networkPartition, name, leaderOf(world))
   return epoch < master.epoch && master.calls < PATIENCE && !isCut
 }
 
@@ -90,7 +90,7 @@ function frameworkIsUnsettled(
 ): boolean {
   const entry = master.frameworks[name]
   if (isRemoved(master, name)) {
-    const isCut = separates(world.networkPartition, name, leaderOf(world))
+    const isCut = partitionSeparates(world.networkPartition, name, leaderOf(world))
     return isUp && !isCut && (entry?.silent ?? master.calls) < PATIENCE
   }
   const open = master.offers.filter(({ framework }) => framework === name)

@@ -1,13 +1,19 @@
-import { holdsUnless, type Property, propertySuite, type Verdict, vacuous } from '../../engine/explore/property.ts'
+import {
+  createPropertySuite,
+  holdsUnless,
+  type Property,
+  type PropertyVerdict,
+  vacuousVerdict,
+} from '../../engine/explore/property.ts'
 import { ClusterInMotion } from './clusterInMotion.ts'
 import { type Standings, survey } from './standings.ts'
 import type { MesosState } from './state.ts'
 
-const ofAgents = ({ hasAgents }: Standings, ...inTheWay: ReadonlySet<string>[]): Verdict =>
-  hasAgents ? holdsUnless(inTheWay.flatMap((names) => [...names])) : vacuous('no agents yet')
+const ofAgents = ({ hasAgents }: Standings, ...inTheWay: ReadonlySet<string>[]): PropertyVerdict =>
+  hasAgents ? holdsUnless(inTheWay.flatMap((names) => [...names])) : vacuousVerdict('no agents yet')
 
 /** The invariants of a Mesos cluster. */
-const properties: readonly (Property & { readonly check: (found: Standings) => Verdict })[] = [
+const properties: readonly (Property & { readonly check: (found: Standings) => PropertyVerdict })[] = [
   {
     name: 'NoAgentOverCapacity',
     label: 'No agent exceeds its capacity',
@@ -37,18 +43,18 @@ const properties: readonly (Property & { readonly check: (found: Standings) => V
     label: 'Every task has started',
     meaning: 'Every task of a live framework has been launched, so no task is still waiting for resources.',
     kind: 'eventually',
-    check: ({ hasTasks, waiting }) => (hasTasks ? holdsUnless([...waiting]) : vacuous('no tasks yet')),
+    check: ({ hasTasks, waiting }) => (hasTasks ? holdsUnless([...waiting]) : vacuousVerdict('no tasks yet')),
   },
 ]
 
 /** Drops the list of violating nodes from a verdict. That list is computed again when it is displayed. */
-function inShort(verdict: Verdict): Verdict {
+function inShort(verdict: PropertyVerdict): PropertyVerdict {
   return verdict.where === undefined ? verdict : NOT_SO
 }
 
-const NOT_SO: Verdict = { holds: false }
+const NOT_SO: PropertyVerdict = { holds: false }
 
-export const mesosProperties = propertySuite<MesosState, Standings>(survey, properties, (world) => {
+export const mesosProperties = createPropertySuite<MesosState, Standings>(survey, properties, (world) => {
   const cluster = new ClusterInMotion(world)
   return {
     sent: () => {},

@@ -1,9 +1,9 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Role } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeOf } from '../../engine/scenario/bends.ts'
+import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { agentRole } from './agent/role.ts'
 import { linesOf } from './bends.ts'
@@ -36,14 +36,14 @@ type MesosRole = Role<MesosState, MesosMessage, MesosTimer, MesosCommand>
 const MAINTENANCE: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
 const LONGEST_DELAY_us = fromSeconds(60)
 
-type Do = Instruction<MesosCommand>
+type Do = KernelInstruction<MesosCommand>
 
 /**
  * Returns a role that dispatches on `state.role`. The address cannot determine the role, because agents and frameworks
  * may join under any name.
  */
 function nodeOf(scenario: Scenario): MesosRole {
-  const lines = linesOf(codeOf(scenario))
+  const lines = linesOf(codeVariantOf(scenario))
   const roles = {
     master: masterRole(lines) as MesosRole,
     agent: agentRole as MesosRole,

@@ -1,5 +1,5 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import type { Operation, World } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { dominantShare } from './allocator/modules.ts'
 import { bookOf } from './leader.ts'
 import { clusterTotal } from './master/book.ts'
@@ -19,7 +19,7 @@ export type Description =
   | ({ readonly of: 'task'; readonly agent: string; readonly session: number } & Attempt & Resources)
   | { readonly of: 'agent'; readonly agent: string; readonly session: number; readonly total: Resources }
 
-type Described<D> = Omit<Operation, 'description'> & { readonly description: D }
+type Described<D> = Omit<UserOperation, 'description'> & { readonly description: D }
 
 function operationsOf<K extends Description['of']>(
   world: World<MesosState>,

@@ -1,5 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosAction } from './config.ts'
 import { bookOf } from './leader.ts'
 import { spellOut } from './spellOut.ts'
@@ -9,7 +9,7 @@ import type { MesosState } from './state.ts'
  * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
  * `Protocol.skipsAction`.
  */
-export function skipsAction(action: Action, world: World<MesosState>): true | undefined {
+export function skipsAction(action: ScenarioAction, world: World<MesosState>): true | undefined {
   const own = spellOut(action)
   return own === undefined || hasTarget(own, world) ? undefined : true
 }

@@ -1,8 +1,8 @@
-import { node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { separates } from '../../engine/network/partition.ts'
-import type { Stuck } from '../../engine/run/protocol.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { leftOfLimit, unmet } from './allocator/quota.ts'
 import { plan } from './framework/placement.ts'
 import { bookOf, leaderOf } from './leader.ts'
@@ -20,7 +20,7 @@ export type TaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
 
-export interface Diagnosis extends Stuck {
+export interface Diagnosis extends StuckWork {
   readonly claim?: TaskClaim | undefined
 }
 
@@ -66,18 +66,18 @@ function claimAbout(framework: string, world: Cluster): TaskClaim {
 
 function formatClaim(claim: TaskClaim): Sentence {
   return claim.kind === 'finishedUnnoticed'
-    ? say`${node(claim.framework)} does not know that ${claim.task} has finished`
-    : say`${node(claim.framework)}’s tasks are waiting`
+    ? say`${nodeSegment(claim.framework)} does not know that ${claim.task} has finished`
+    : say`${nodeSegment(claim.framework)}’s tasks are waiting`
 }
 
 /**
  * Returns why a node is out of contact with the master ("is down"), and the action that fixes it. Returns undefined if
  * it is in contact.
  */
-function parted(name: string, world: Cluster): { why: string; label: string; action: Action } | undefined {
+function parted(name: string, world: Cluster): { why: string; label: string; action: ScenarioAction } | undefined {
   if (world.status(name) === 'crashed')
     return { why: 'is down', label: `Recover ${name}`, action: { do: 'recover', node: name } }
-  return separates(world.networkPartition, name, leaderOf(world))
+  return partitionSeparates(world.networkPartition, name, leaderOf(world))
     ? { why: 'cannot reach the master', label: 'Heal the network', action: { do: 'heal' } }
     : undefined
 }
@@ -89,7 +89,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   if (away !== undefined) {
     const claim = claimAbout(name, world)
     return {
-      ...help(say`${formatClaim(claim)}, because ${node(name)} ${away.why}`, away.label, away.action),
+      ...help(say`${formatClaim(claim)}, because ${nodeSegment(name)} ${away.why}`, away.label, away.action),
       claim,
     }
   }
@@ -101,7 +101,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   const offer = master.offers.find(({ framework }) => framework === name) ?? master.offers[0]
   if (offer !== undefined) return unanswered(offer.framework, offer.id, world)
   if (state !== 'waiting') {
-    const says = say`${node(name)} has received no status update for ${task} on agent ${node(agent ?? '')}`
+    const says = say`${nodeSegment(name)} has received no status update for ${task} on agent ${nodeSegment(agent ?? '')}`
     const host = parted(agent ?? '', world)
     if (host !== undefined) return help(say`${says}, which ${host.why}`, host.label, host.action)
     // Wait long enough for the agent to report or to be marked dead. Either outcome tells the master the task's status.
@@ -116,7 +116,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
   if (endless === undefined) return askAgain(name)
   const { framework } = endless
   const blocked = help(
-    say`${node(name)}’s ${task} is waiting, because ${node(framework)}’s ${endless.task} holds the resources and never ends`,
+    say`${nodeSegment(name)}’s ${task} is waiting, because ${nodeSegment(framework)}’s ${endless.task} holds the resources and never ends`,
     `Finish ${endless.task}`,
     { do: 'finish', framework, task: endless.task },
   )
@@ -126,7 +126,7 @@ function whyWaits(name: string, world: Cluster): Diagnosis {
 /**
  * Diagnoses a task that fits on an agent but is blocked by its role's quota limit or by the guarantees of other roles.
  */
-function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefined {
+function keptByQuota(name: string, task: string, world: Cluster): StuckWork | undefined {
   const master = bookOf(world)
   const { group, tasks } = world.state(name) as FrameworkState
   const needs = tasks[task] as Task
@@ -140,7 +140,7 @@ function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefi
   })
   const own = quotas.find(({ role }) => isIn(group, role))
   if (own !== undefined && !fits(needs, leftOfLimit(own.quota, own.held))) {
-    const says = say`${node(name)}’s ${task} would exceed the quota limit of role ${own.role}`
+    const says = say`${nodeSegment(name)}’s ${task} would exceed the quota limit of role ${own.role}`
     const { role, quota } = own
     return help(says, `Remove the limit for ${role}`, { do: 'setQuota', role, ...quota.guarantee })
   }
@@ -152,36 +152,36 @@ function keptByQuota(name: string, task: string, world: Cluster): Stuck | undefi
   const kept = short.map((kind) => kindWords(kind, sum(keepers.map(({ missing }) => missing))[kind] ?? 0))
   const roles = shortList(keepers.map(({ role }) => role))
   return help(
-    say`${node(name)}’s ${task} is waiting, because ${kept.join(', ')} is reserved by the quota for ${roles}`,
+    say`${nodeSegment(name)}’s ${task} is waiting, because ${kept.join(', ')} is reserved by the quota for ${roles}`,
     `Remove the guarantee for ${roles}`,
     ...keepers.map(({ role, quota }) => ({ do: 'setQuota', role, limit: quota.limit })),
   )
 }
 
 /** Diagnoses an unanswered offer, whose resources no other framework can use. */
-function unanswered(framework: string, id: number, world: Cluster): Stuck {
+function unanswered(framework: string, id: number, world: Cluster): StuckWork {
   const away = parted(framework, world)
   if (away !== undefined)
     return help(
-      say`${node(framework)} ${away.why}, so the resources offered to it stay locked`,
+      say`${nodeSegment(framework)} ${away.why}, so the resources offered to it stay locked`,
       away.label,
       away.action,
     )
   const f = world.state(framework) as FrameworkState
   const held = f.offers.find((one) => one.id === id)
   if (held === undefined) {
-    const says = say`An offer to ${node(framework)}, or the reply to it, was lost`
+    const says = say`An offer to ${nodeSegment(framework)}, or the reply to it, was lost`
     return help(says, 'Request offers again', { do: 'revive', framework })
   }
   const planned = plan({ ...f, policy: 'greedy' }, held.parts)
   const launches = planned.launches.map(({ task, agent }) => ({ task, agent }))
-  const says = say`${node(framework)} has not answered its offer`
+  const says = say`${nodeSegment(framework)} has not answered its offer`
   return launches.length > 0
     ? help(says, 'Launch tasks that fit', { do: 'accept', framework, launches })
     : help(says, 'Decline the offer', { do: 'decline', framework })
 }
 
-function tooLarge(name: string, task: string, world: Cluster): Stuck {
+function tooLarge(name: string, task: string, world: Cluster): StuckWork {
   const needs = (world.state(name) as FrameworkState).tasks[task] as Task
   const away = world.addresses.map(String).find((address) => {
     const state = world.state(address)
@@ -189,8 +189,8 @@ function tooLarge(name: string, task: string, world: Cluster): Stuck {
     return state?.role === 'agent' && !isThere && fits(needs, state.total)
   })
   if (away === undefined || world.status(away) === 'stopped')
-    return { says: say`${node(name)}’s ${task} is too large for every available agent` }
-  const waits = say`${node(name)}’s ${task} is waiting for agent ${node(away)}, which`
+    return { says: say`${nodeSegment(name)}’s ${task} is too large for every available agent` }
+  const waits = say`${nodeSegment(name)}’s ${task} is waiting for agent ${nodeSegment(away)}, which`
   const why = parted(away, world)
   if (world.status(away) === 'crashed' && why !== undefined)
     return help(say`${waits} ${why.why}`, why.label, why.action)
@@ -208,27 +208,27 @@ function tooLarge(name: string, task: string, world: Cluster): Stuck {
  * Diagnoses a framework that starves because higher-ranked frameworks keep declining the offers. The remedy suppresses
  * their offers.
  */
-function passedOver(name: string, world: Cluster): Stuck {
+function passedOver(name: string, world: Cluster): StuckWork {
   const { frameworks } = bookOf(world)
   const others = Object.keys(frameworks).filter(
     (other) => other !== name && frameworks[other]?.suppressed === false && world.status(other) === 'up',
   )
   if (others.length === 0) return askAgain(name)
   const suppress = others.map((framework) => ({ do: 'suppress', framework }))
-  const says = say`${node(name)} is starving, because the offers go to other frameworks, which decline them`
+  const says = say`${nodeSegment(name)} is starving, because the offers go to other frameworks, which decline them`
   return help(says, `Offer only to ${name}`, ...suppress, { do: 'revive', framework: name })
 }
 
-function askAgain(framework: string): Stuck {
-  const says = say`${node(framework)} has waiting tasks but receives no offers`
+function askAgain(framework: string): StuckWork {
+  const says = say`${nodeSegment(framework)} has waiting tasks but receives no offers`
   return help(says, 'Request offers again', { do: 'revive', framework })
 }
 
-function recover(address: string, says: Sentence): Stuck {
+function recover(address: string, says: Sentence): StuckWork {
   const label = address === MASTER ? 'Recover the master' : `Recover ${address}`
   return help(says, label, { do: 'recover', node: address })
 }
 
-function help(says: Sentence, label: string, ...actions: Action[]): Stuck {
+function help(says: Sentence, label: string, ...actions: ScenarioAction[]): StuckWork {
   return { says, remedy: { label, actions } }
 }

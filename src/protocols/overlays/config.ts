@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { action, commonActions, integer } from '../../engine/scenario/schema.ts'
-import { about, fields } from '../../engine/scenario/shapes.ts'
+import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 import {
   failPart,
   from,
@@ -25,69 +25,87 @@ export type OverlayName = (typeof OVERLAY_NAMES)[number]
  */
 export const MOST_JOINED = 64
 
-export const overlayConfigSchema = fields({
-  overlay: about('The DHT protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
-  bits: about('The number of bits in an ID. IDs range from 0 to 2^bits - 1.', integer(3, 32)),
-  nodes: about('The initial nodes, in the order in which they joined. There can be at most 4,096 nodes.', nodes),
+export const overlayConfigSchema = strictObjectSchema({
+  overlay: withDescription('The DHT protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
+  bits: withDescription('The number of bits in an ID. IDs range from 0 to 2^bits - 1.', integerSchema(3, 32)),
+  nodes: withDescription(
+    'The initial nodes, in the order in which they joined. There can be at most 4,096 nodes.',
+    nodes,
+  ),
   keys: v.optional(
-    about('The keys and values that are stored at the start. There can be at most 1,000 keys.', keys),
+    withDescription('The keys and values that are stored at the start. There can be at most 1,000 keys.', keys),
     {},
   ),
   names,
   tables: v.optional(
-    about(
+    withDescription(
       `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MOST_JOINED} nodes.`,
       v.picklist(['joined', 'computed']),
     ),
   ),
-  dimensions: v.optional(about('CAN: d, the number of dimensions of the coordinate space.', integer(1, 4)), 2),
+  dimensions: v.optional(
+    withDescription('CAN: d, the number of dimensions of the coordinate space.', integerSchema(1, 4)),
+    2,
+  ),
   digitBits: v.optional(
-    about(
+    withDescription(
       'Pastry and Tapestry: b, the number of bits per digit. The field `bits` must be a multiple of this number.',
-      integer(1, 4),
+      integerSchema(1, 4),
     ),
     2,
   ),
   leaves: v.optional(
-    about(
+    withDescription(
       'Pastry: the number of nodes in a leaf set, half on each side of the node.',
       v.pipe(
-        integer(2, 32),
+        integerSchema(2, 32),
         v.check((size) => size % 2 === 0, 'an even number'),
       ),
     ),
     8,
   ),
-  backups: v.optional(about('Tapestry: the number of backup nodes in each routing table entry.', integer(0, 4)), 2),
+  backups: v.optional(
+    withDescription('Tapestry: the number of backup nodes in each routing table entry.', integerSchema(0, 4)),
+    2,
+  ),
   k: v.optional(
-    about('Kademlia: the size of a k-bucket, which is also the number of replicas of a key.', integer(2, 20)),
+    withDescription(
+      'Kademlia: the size of a k-bucket, which is also the number of replicas of a key.',
+      integerSchema(2, 20),
+    ),
     20,
   ),
-  alpha: v.optional(about('Kademlia: the number of nodes that a lookup queries in parallel.', integer(1, 8)), 3),
+  alpha: v.optional(
+    withDescription('Kademlia: the number of nodes that a lookup queries in parallel.', integerSchema(1, 8)),
+    3,
+  ),
 })
 
 const ownActions = [
   join,
-  action(
+  defineActionSchema(
     'repair',
     'The node detects crashed nodes, repairs its routing table and sends keys to the nodes responsible for them.',
     {
       node: nodeOrAll,
       via: v.optional(
-        about('An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.', id),
+        withDescription(
+          'An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.',
+          id,
+        ),
       ),
     },
   ),
-  action('maintain', 'Every live node runs repair, in order of ID.', {
-    rounds: about('The number of repair rounds.', integer(1, 20)),
+  defineActionSchema('maintain', 'Every live node runs repair, in order of ID.', {
+    rounds: withDescription('The number of repair rounds.', integerSchema(1, 20)),
   }),
   failPart,
-  action('lookup', 'Finds the node that is responsible for a key.', { from, key }),
+  defineActionSchema('lookup', 'Finds the node that is responsible for a key.', { from, key }),
   get,
   put,
 ] as const
 
-export const overlayActionSchema = v.variant('do', withNames([...ownActions, ...commonActions(id, nodeOrAll)]))
+export const overlayActionSchema = v.variant('do', withNames([...ownActions, ...commonActionSchemas(id, nodeOrAll)]))
 
 export type OverlayConfig = v.InferOutput<typeof overlayConfigSchema>
 export type OverlayAction = v.InferOutput<(typeof ownActions)[number]> | ToAll

@@ -1,5 +1,5 @@
-import type { Behaviour } from '../../engine/kernel/role.ts'
-import type { Procedure } from '../../engine/run/protocol.ts'
+import type { Behavior } from '../../engine/kernel/role.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
 import type { Timeout } from '../dht/requests.ts'
@@ -7,9 +7,9 @@ import { procedure } from '../listing.ts'
 import type { OverlayCommand, OverlayMessage } from './messages.ts'
 import type { Peer } from './peer.ts'
 
-type OverlayBehaviour = Behaviour<Peer, OverlayMessage, Timeout, OverlayCommand>
+type OverlayBehaviour = Behavior<Peer, OverlayMessage, Timeout, OverlayCommand>
 
-export const RECEIVE: Procedure = procedure('receive', 'n.receive(msg)', {
+export const RECEIVE: ListingProcedure = procedure('receive', 'n.receive(msg)', {
   duplicate: 'discard msg if it is a duplicate',
 })
 

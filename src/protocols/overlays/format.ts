@@ -1,5 +1,5 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { type Fault, fault } from '../../engine/scenario/fault.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
@@ -37,31 +37,33 @@ export const overlayFormat: ScenarioFormat = {
       ...scriptFaults(actions, { size: 2 ** config.bits, first, whole: 'overlay' }, sound),
       ...actions.flatMap((one, i) =>
         sound(['actions', i]) && one.do === 'join' && one.via === one.node
-          ? [fault(`actions[${i}].via`, 'a node other than the joining node', one.via)]
+          ? [validationError(`actions[${i}].via`, 'a node other than the joining node', one.via)]
           : [],
       ),
     ]
   },
 }
 
-function populationFaults({ nodes, bits, tables }: OverlayConfig): Fault[] {
+function populationFaults({ nodes, bits, tables }: OverlayConfig): ValidationError[] {
   const count = Array.isArray(nodes) ? nodes.length : nodes.count
   const most = Math.min(MOST_NODES, 2 ** bits)
-  if (count < 1 || count > most) return [fault('config.nodes', `1 to ${most} nodes`, count)]
+  if (count < 1 || count > most) return [validationError('config.nodes', `1 to ${most} nodes`, count)]
   if (tables === 'joined' && count > MOST_JOINED)
-    return [fault('config.tables', `"computed" for more than ${MOST_JOINED} nodes`, tables)]
+    return [validationError('config.tables', `"computed" for more than ${MOST_JOINED} nodes`, tables)]
   return Array.isArray(nodes) ? nodeFaults(nodes, 2 ** bits) : []
 }
 
-function storeFaults(config: OverlayConfig): Fault[] {
+function storeFaults(config: OverlayConfig): ValidationError[] {
   const stored: Record<string, unknown> = config.keys ?? {}
   const count = typeof stored.count === 'number' ? stored.count : Object.keys(stored).length
   return count > MOST_KEYS
-    ? [fault('config.keys', `at most ${MOST_KEYS} keys`, count)]
+    ? [validationError('config.keys', `at most ${MOST_KEYS} keys`, count)]
     : keyFaults(stored, 2 ** config.bits, 'space')
 }
 
-function digitFaults({ overlay, bits, digitBits }: OverlayConfig): Fault[] {
+function digitFaults({ overlay, bits, digitBits }: OverlayConfig): ValidationError[] {
   const hasDigits = overlay === 'pastry' || overlay === 'tapestry'
-  return hasDigits && bits % digitBits > 0 ? [fault('config.bits', `a multiple of digitBits (${digitBits})`, bits)] : []
+  return hasDigits && bits % digitBits > 0
+    ? [validationError('config.bits', `a multiple of digitBits (${digitBits})`, bits)]
+    : []
 }

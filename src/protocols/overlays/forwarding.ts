@@ -1,5 +1,5 @@
-import { call, change, key, node, say, wrong } from '../../engine/kernel/role.ts'
-import type { Procedure } from '../../engine/run/protocol.ts'
+import { callSegment, changeSegment, errorSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import { type Answer, NO_ANSWER } from '../dht/answers.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { endWait, idOf } from '../dht/requests.ts'
@@ -34,12 +34,12 @@ const PATIENCE = 2000
  * Tapestry.
  */
 export const FORWARD_LINES = { forward: 'next.route(key, msg)', retry: 'if next times out: try another node' }
-export const DELIVER: Procedure = procedure('deliver', 'n.deliver(key, msg)', {
+export const DELIVER: ListingProcedure = procedure('deliver', 'n.deliver(key, msg)', {
   serve: 'store or read the key',
   answer: 'reply to the origin of msg',
 })
 
-export const ANSWERED: Procedure = procedure('answered', 'on reply (key, owner, value)', {
+export const ANSWERED: ListingProcedure = procedure('answered', 'on reply (key, owner, value)', {
   return: 'return owner and value',
   drop: 'delete a key that was handed over',
 })
@@ -60,7 +60,7 @@ export function askToJoin(n: Peer, via: Id, ctx: PeerContext): void {
     line: 'join.ask',
     value: `via ${via}`,
     says: say`${me(ctx)} runs join()`,
-    sends: say`sends ${call(errandLabel(query.errand))} to node ${node(via)}, the only member that it knows`,
+    sends: say`sends ${callSegment(errandLabel(query.errand))} to node ${nodeSegment(via)}, the only member that it knows`,
     milestone: milestones.sendJoin(idOf(ctx), via),
   })
 }
@@ -85,7 +85,7 @@ function route<S extends Peer>(by: Forwarder<S>, n: S, query: Query, ctx: PeerCo
   ctx.explain?.({
     line: 'route.forward',
     value: `to ${hop.next}`,
-    sends: say`forwards ${call(errandLabel(query.errand))} to node ${node(hop.next)}`,
+    sends: say`forwards ${callSegment(errandLabel(query.errand))} to node ${nodeSegment(hop.next)}`,
   })
 }
 
@@ -96,7 +96,7 @@ export function serve(n: Peer, query: Query, ctx: PeerContext): void {
     ctx.explain?.({
       line: 'deliver.serve',
       value: errand.item.value,
-      says: say`It ${change('stores the value')}`,
+      says: say`It ${changeSegment('stores the value')}`,
     })
   }
   const value = errand.do === 'get' ? (n.keys[errand.key]?.value ?? null) : null
@@ -119,7 +119,7 @@ function respond(
   ctx.send(origin, message)
   ctx.explain?.({
     line: owner === null ? undefined : 'deliver.answer',
-    sends: say`sends ${call(label(message))} to node ${node(origin)}`,
+    sends: say`sends ${callSegment(label(message))} to node ${nodeSegment(origin)}`,
   })
 }
 
@@ -138,16 +138,16 @@ function finish(n: Peer, errand: Errand, answer: Answer, ctx: PeerContext): void
   if (owner === null)
     return ctx.explain?.({
       line: 'route.retry',
-      says: say`${me(ctx)} reports that ${call(errandLabel(errand))} ${wrong('failed')}`,
+      says: say`${me(ctx)} reports that ${callSegment(errandLabel(errand))} ${errorSegment('failed')}`,
     })
   if (owner === ctx.self && errand.do !== 'get') return
   ctx.explain?.({
     line: 'answered.return',
     value: `${owner}`,
-    says: say`${me(ctx)} learns that node ${node(owner)} ${learned(errand, answer)} ${key(errand.key)}`,
+    says: say`${me(ctx)} learns that node ${nodeSegment(owner)} ${learned(errand, answer)} ${keySegment(errand.key)}`,
   })
   if (errand.do === 'move' && release(n, errand))
-    ctx.explain?.({ line: 'answered.drop', says: say`It ${change('deletes the key')} from its own store` })
+    ctx.explain?.({ line: 'answered.drop', says: say`It ${changeSegment('deletes the key')} from its own store` })
 }
 
 function learned({ do: verb, item }: Errand, { value }: Answer): string {
@@ -185,7 +185,7 @@ export function forward<S extends Peer>(
       endWait(n, message.request, ctx)
       return ctx.announce?.({
         line: 'route.forward',
-        says: say`${me(ctx)} receives an acknowledgment from node ${node(from)}, so it knows that the request has arrived`,
+        says: say`${me(ctx)} receives an acknowledgment from node ${nodeSegment(from)}, so it knows that the request has arrived`,
         routine: true,
       })
     case 'answer':
@@ -204,7 +204,7 @@ export function queryTimedOut<S extends Peer>(by: Forwarder<S>, n: S, waiting: W
   ctx.announce?.({
     line: 'route.retry',
     value: `${waiting.to} timed out`,
-    says: say`The request to node ${node(waiting.to)} ${wrong('times out')}`,
+    says: say`The request to node ${nodeSegment(waiting.to)} ${errorSegment('times out')}`,
     milestone: milestones.hopTimeout(waiting.to),
   })
   const isOwnJoin = query.errand.do === 'join' && query.origin === ctx.self

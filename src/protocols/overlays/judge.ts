@@ -1,5 +1,5 @@
-import { node, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
-import type { LiveWorld, Operation } from '../../engine/kernel/world.ts'
+import { errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { LiveWorld, UserOperation } from '../../engine/kernel/world.ts'
 import type { Answer, Judgement, Question } from '../dht/answers.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { censusOf } from './census.ts'
@@ -12,7 +12,7 @@ export interface OverlayJudgement extends Judgement {
   readonly responsible: Id | null
 }
 
-export function judge({ description, result }: Operation, world: LiveWorld<Peer>): OverlayJudgement {
+export function judge({ description, result }: UserOperation, world: LiveWorld<Peer>): OverlayJudgement {
   const { owner, value } = result as Answer
   const { groundTruth, overlay } = censusOf(world)
   const responsible = groundTruth.ownerOf((description as Question).key) ?? null
@@ -23,11 +23,11 @@ export function judge({ description, result }: Operation, world: LiveWorld<Peer>
 }
 
 /** Whether an answer names the wrong node. A failed lookup names no node, so it does not count as wrong. */
-export const isWrong = ({ result, judgement }: Operation): boolean =>
+export const isWrong = ({ result, judgement }: UserOperation): boolean =>
   (judgement as Judgement | undefined)?.ok === false && (result as Answer).owner !== null
 
-export function remark(operation: Operation): Sentence | undefined {
+export function remark(operation: UserOperation): Sentence | undefined {
   if (!isWrong(operation)) return undefined
   const { responsible } = operation.judgement as OverlayJudgement
-  return say`, which is ${wrong('wrong')}: ${responsible === null ? 'no live node' : say`node ${node(responsible)}`} is responsible`
+  return say`, which is ${errorSegment('wrong')}: ${responsible === null ? 'no live node' : say`node ${nodeSegment(responsible)}`} is responsible`
 }

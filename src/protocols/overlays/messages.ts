@@ -1,4 +1,4 @@
-import type { Context } from '../../engine/kernel/role.ts'
+import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { Answer } from '../dht/answers.ts'
 import type { Sequenced } from '../dht/duplicateSuppression.ts'
 import type { Id } from '../dht/identifiers.ts'
@@ -62,7 +62,7 @@ export type OverlayCommand =
   /** `version` is set only for the keys that are stored before the run starts. */
   | { readonly do: 'put'; readonly key: Id; readonly value: string; readonly version?: number }
 
-export type PeerContext = Context<OverlayMessage, Timeout>
+export type PeerContext = HandlerContext<OverlayMessage, Timeout>
 
 export const errandLabel = (errand: Errand): string => `${errand.do}(${errand.key})`
 

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import type { Procedure } from '../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { Id } from '../dht/identifiers.ts'
 import type { Router } from '../dht/walk.ts'
 import type { OverlayMessage, PeerContext } from './messages.ts'
@@ -29,7 +29,7 @@ export interface Truth<S> {
 /** The interface that CAN, Pastry, Tapestry and Kademlia implement. `S` is the state of a node. */
 export interface Overlay<S extends Peer> {
   readonly title: string
-  readonly listing: readonly Procedure[]
+  readonly listing: readonly ListingProcedure[]
   readonly properties: readonly TableProperty[]
   readonly router: Router<S>
   /** Returns the display text of each parameter that the user can set. */

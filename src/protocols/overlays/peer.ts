@@ -1,4 +1,4 @@
-import type { Context, OperationId } from '../../engine/kernel/role.ts'
+import type { HandlerContext, OperationId } from '../../engine/kernel/role.ts'
 import type { Question } from '../dht/answers.ts'
 import type { SequenceState } from '../dht/duplicateSuppression.ts'
 import type { Id } from '../dht/identifiers.ts'
@@ -71,7 +71,7 @@ export const newPeer = (rules: Rules): Pick<Peer, 'rules' | 'isMember' | 'keys'>
 })
 
 /** Starts waiting for a reply from `to`, for `timeouts` times the normal timeout. Returns the request number. */
-export function expect(n: Peer, to: Id, purpose: Purpose, ctx: Context<never, Timeout>, timeouts = 1): number {
+export function expect(n: Peer, to: Id, purpose: Purpose, ctx: HandlerContext<never, Timeout>, timeouts = 1): number {
   return beginWait(n, to, purpose, timeouts * n.rules.timeout_us, 'foreground', ctx)
 }
 

@@ -1,11 +1,11 @@
 import {
+  createPropertySuite,
   holdsUnless,
-  NOT_APPLICABLE,
   type Property,
   type PropertySuite,
-  propertySuite,
-  type Verdict,
-  vacuous,
+  type PropertyVerdict,
+  VERDICT_NOT_APPLICABLE,
+  vacuousVerdict,
 } from '../../engine/explore/property.ts'
 import type { Answer } from '../dht/answers.ts'
 import { ascending, type Id } from '../dht/identifiers.ts'
@@ -82,17 +82,17 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
  * A property with a check, `against`, that returns the violating nodes or a verdict that says why the property does not
  * apply.
  */
-type Judged = Property & { readonly against: (census: Census) => ReadonlySet<Id> | Verdict }
+type Judged = Property & { readonly against: (census: Census) => ReadonlySet<Id> | PropertyVerdict }
 
-const NOBODY = vacuous('no live nodes')
+const NOBODY = vacuousVerdict('no live nodes')
 
 const PROPERTIES: readonly Judged[] = [
   ...OF_TABLES.map(
     (property): Judged => ({
       ...property,
       against(census) {
-        if (!census.overlay.properties.includes(property.name)) return NOT_APPLICABLE
-        if (property.name === 'OneRoot' && !census.keyStatus.hasKeys) return vacuous('no objects')
+        if (!census.overlay.properties.includes(property.name)) return VERDICT_NOT_APPLICABLE
+        if (property.name === 'OneRoot' && !census.keyStatus.hasKeys) return vacuousVerdict('no objects')
         return census.members.size === 0 ? NOBODY : census.violatorsOf(property.name)
       },
     }),
@@ -111,7 +111,7 @@ const PROPERTIES: readonly Judged[] = [
     meaning: 'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
     against: (census) =>
-      census.keyStatus.hasKeys ? new Set(census.keyStatus.misplacedKeyHolders) : vacuous('no keys'),
+      census.keyStatus.hasKeys ? new Set(census.keyStatus.misplacedKeyHolders) : vacuousVerdict('no keys'),
   },
   {
     name: 'KeysReplicated',
@@ -121,8 +121,8 @@ const PROPERTIES: readonly Judged[] = [
       'Each of the k live nodes closest to a stored key has its latest value (Maymounkov and Mazières 2002, section 2.5).',
     kind: 'eventually',
     against({ groundTruth, keyStatus }) {
-      if (groundTruth.holdersOf === undefined) return NOT_APPLICABLE
-      return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : vacuous('no keys')
+      if (groundTruth.holdersOf === undefined) return VERDICT_NOT_APPLICABLE
+      return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : vacuousVerdict('no keys')
     },
   },
   {
@@ -133,7 +133,7 @@ const PROPERTIES: readonly Judged[] = [
       'Every stored key is still on at least one live node. If all nodes with a key crash, repair cannot restore it.',
     kind: 'eventually',
     against: ({ keyStatus: { hasKeys, lostKeyHolders } }) =>
-      hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : vacuous('no keys'),
+      hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : vacuousVerdict('no keys'),
   },
   {
     name: 'AnswersRight',
@@ -144,12 +144,14 @@ const PROPERTIES: readonly Judged[] = [
     isViolationPermanent: true,
     against({ world: { operations } }) {
       const hasAnswers = operations.some(({ result }) => result !== undefined && (result as Answer).owner !== null)
-      return hasAnswers ? new Set(operations.filter(isWrong).map((one) => one.node as Id)) : vacuous('no lookups yet')
+      return hasAnswers
+        ? new Set(operations.filter(isWrong).map((one) => one.node as Id))
+        : vacuousVerdict('no lookups yet')
     },
   },
 ]
 
-export const overlayProperties: PropertySuite<Peer> = propertySuite(
+export const overlayProperties: PropertySuite<Peer> = createPropertySuite(
   (world) => new Census(world),
   PROPERTIES.map(({ against, ...property }) => ({
     ...property,

@@ -1,4 +1,4 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { judgedLookup } from '../dht/answers.ts'
@@ -71,8 +71,8 @@ export const overlays: OverlayProtocol = {
   result,
 }
 
-function* instructions(action: OverlayAction, world: World<Peer>): Generator<Instruction<OverlayCommand>> {
-  const to = (node: Id, command: OverlayCommand): Instruction<OverlayCommand> => ({
+function* instructions(action: OverlayAction, world: World<Peer>): Generator<KernelInstruction<OverlayCommand>> {
+  const to = (node: Id, command: OverlayCommand): KernelInstruction<OverlayCommand> => ({
     do: 'command',
     node,
     command,

@@ -1,4 +1,4 @@
-import { type Behaviour, call, type Role, say } from '../../engine/kernel/role.ts'
+import { type Behavior, callSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { NO_ANSWER, type Question } from '../dht/answers.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { endWait, idOf, type Timeout } from '../dht/requests.ts'
@@ -20,7 +20,7 @@ const FOR_MEMBERS: ReadonlySet<OverlayMessage['kind']> = new Set([
 ])
 
 /** Returns the event handlers that the kernel runs for the nodes of an overlay. */
-export function behaviourOf(rules: Rules): Behaviour<Peer, OverlayMessage, Timeout, OverlayCommand> {
+export function behaviourOf(rules: Rules): Behavior<Peer, OverlayMessage, Timeout, OverlayCommand> {
   const overlay = OVERLAYS[rules.overlay]
   const role: Role<Peer, OverlayMessage, Timeout, OverlayCommand> = {
     onCommand(n, command, ctx) {
@@ -76,6 +76,6 @@ function ask(overlay: Overlay<Peer>, n: Peer, command: Extract<OverlayCommand, {
 function tellOutside(what: string, ctx: PeerContext): void {
   ctx.explain?.({
     line: 'join.ask',
-    says: say`${me(ctx)} cannot run ${call(what)}, because it has not joined yet`,
+    says: say`${me(ctx)} cannot run ${callSegment(what)}, because it has not joined yet`,
   })
 }

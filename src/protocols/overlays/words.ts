@@ -1,16 +1,18 @@
-import { key, node, type Segment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { keySegment, nodeSegment, type Sentence, type SentenceSegment, say } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 import type { PeerContext } from './messages.ts'
 import type { Errand } from './peer.ts'
 
 /** Returns "Node 4" for the node that runs the handler, as the subject of a sentence. */
-export const me = (ctx: PeerContext): Sentence => say`Node ${node(ctx.self)}`
+export const me = (ctx: PeerContext): Sentence => say`Node ${nodeSegment(ctx.self)}`
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
 export function nodesInWords(ids: readonly Id[]): Sentence {
   if (ids.length === 0) return ['no nodes']
   if (ids.length > 3) return [`${ids.length} nodes`]
-  const list = ids.flatMap((id, i) => (i === 0 ? [node(id)] : [i + 1 < ids.length ? ', ' : ' and ', node(id)]))
+  const list = ids.flatMap((id, i) =>
+    i === 0 ? [nodeSegment(id)] : [i + 1 < ids.length ? ', ' : ' and ', nodeSegment(id)],
+  )
   return [ids.length === 1 ? 'node ' : 'nodes ', ...list]
 }
 
@@ -19,21 +21,22 @@ export const nodesInShort = (ids: readonly Id[]): string =>
   ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 
 /** Returns the target of a task for a sentence: a key, or an ID for a join or a refresh. */
-export const sought = (errand: Errand): Segment =>
-  errand.do === 'join' || errand.do === 'refresh' ? `ID ${errand.key}` : key(errand.key)
+export const sought = (errand: Errand): SentenceSegment =>
+  errand.do === 'join' || errand.do === 'refresh' ? `ID ${errand.key}` : keySegment(errand.key)
 
-export const silence = (of: Id, ctx: PeerContext): Sentence => say`${me(ctx)} gets no reply from node ${node(of)}`
+export const silence = (of: Id, ctx: PeerContext): Sentence =>
+  say`${me(ctx)} gets no reply from node ${nodeSegment(of)}`
 
 export function tellLate(from: Id, line: string, ctx: PeerContext): void {
   ctx.announce?.({
     line,
-    says: say`${me(ctx)} ignores the reply from node ${node(from)}, because the reply is no longer needed`,
+    says: say`${me(ctx)} ignores the reply from node ${nodeSegment(from)}, because the reply is no longer needed`,
     routine: true,
   })
 }
 
-export const keysInWords = (ids: readonly Id[]): Segment =>
-  ids.length === 1 ? key(ids[0] as Id) : `${ids.length} keys`
+export const keysInWords = (ids: readonly Id[]): SentenceSegment =>
+  ids.length === 1 ? keySegment(ids[0] as Id) : `${ids.length} keys`
 
 /** Returns a context without `explain` and `announce`, for a part of a step that the caller summarizes itself. */
 export function inSilence(ctx: PeerContext): PeerContext {

@@ -1,5 +1,5 @@
-import { type Fault, fault, pathText } from '../../engine/scenario/fault.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { DownNodes } from '../downNodes.ts'
 import { groupFaults } from '../groupFaults.ts'
 import { QUORUM_LIMITS, type QuorumConfig } from './config.ts'
@@ -11,11 +11,11 @@ type Sound = (path: readonly (string | number)[]) => boolean
 
 /** Returns an error for each action that names an unknown node or a node that is down at that point. */
 export function actionFaults(
-  actions: readonly Action[],
+  actions: readonly ScenarioAction[],
   config: QuorumConfig,
   isConfigRight: boolean,
   sound: Sound,
-): Fault[] {
+): ValidationError[] {
   const read = actions.map((action, i) => (sound(['actions', i]) ? action : undefined))
   const whole = read.filter((action) => action !== undefined)
   // Include the clients of manual actions, because a later partition may name them.
@@ -37,38 +37,40 @@ export function actionFaults(
   return faults
 }
 
-function tooManyClients(actions: readonly Action[]): Fault[] {
+function tooManyClients(actions: readonly ScenarioAction[]): ValidationError[] {
   const count = new Set(actions.flatMap(clientOfAction)).size
   if (count <= QUORUM_LIMITS.clients) return []
-  return [fault('actions', `at most ${QUORUM_LIMITS.clients} clients`, count)]
+  return [validationError('actions', `at most ${QUORUM_LIMITS.clients} clients`, count)]
 }
 
 function nameFaults(
-  action: Action,
+  action: ScenarioAction,
   index: number,
   replicas: ReadonlySet<unknown>,
   clients: ReadonlySet<Name>,
-): Fault[] {
-  const at = (...path: (string | number)[]) => pathText(['actions', index, ...path])
+): ValidationError[] {
+  const at = (...path: (string | number)[]) => formatDocumentPath(['actions', index, ...path])
   const isKnown = (name: unknown) => replicas.has(name) || clients.has(name as Name)
   const client = clientOfAction(action)[0]
   if (client !== undefined) {
     const field = action.do === 'clockSkew' ? 'node' : 'client'
     const { beside } = action
     return [
-      ...(replicas.has(client) ? [fault(at(field), 'a client name that is not the name of a replica', client)] : []),
+      ...(replicas.has(client)
+        ? [validationError(at(field), 'a client name that is not the name of a replica', client)]
+        : []),
       ...(beside === undefined || replicas.has(beside)
         ? []
-        : [fault(at('beside'), 'the name of a replica', beside, replicas)]),
+        : [validationError(at('beside'), 'the name of a replica', beside, replicas)]),
     ]
   }
   if (action.do === 'refuse' || action.do === 'wipe' || action.do === 'antiEntropy') {
     const strangers = action.do === 'antiEntropy' ? (['node', 'with'] as const) : (['node'] as const)
     const faults = strangers.flatMap((field) =>
-      replicas.has(action[field]) ? [] : [fault(at(field), 'the name of a replica', action[field], replicas)],
+      replicas.has(action[field]) ? [] : [validationError(at(field), 'the name of a replica', action[field], replicas)],
     )
     if (faults.length > 0 || action.with !== action.node) return faults
-    return [fault(at('with'), 'a different replica from the one in the field "node"', action.with)]
+    return [validationError(at('with'), 'a different replica from the one in the field "node"', action.with)]
   }
   if (action.do === 'partition') {
     return groupFaults(
@@ -81,36 +83,45 @@ function nameFaults(
   // A manual action may create a client and crash it between the planned actions.
   if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
   return [
-    fault(at('node'), 'the name of a replica, or of a client that appears in another action', action.node, [
+    validationError(at('node'), 'the name of a replica, or of a client that appears in another action', action.node, [
       ...replicas,
       ...clients,
     ]),
   ]
 }
 
-function fromFaults(action: Action, index: number, replicasOf: (key: string) => readonly Name[]): Fault[] {
+function fromFaults(
+  action: ScenarioAction,
+  index: number,
+  replicasOf: (key: string) => readonly Name[],
+): ValidationError[] {
   if (action.do !== 'get' || action.from === undefined) return []
   const from = action.from as readonly Name[]
   const replicas = replicasOf(action.key as string)
   return from.flatMap((name, i) => {
-    const path = pathText(['actions', index, 'from', i])
+    const path = formatDocumentPath(['actions', index, 'from', i])
     if (!replicas.includes(name))
       return [
-        fault(path, `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`, name, replicas),
+        validationError(
+          path,
+          `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`,
+          name,
+          replicas,
+        ),
       ]
-    return from.indexOf(name) < i ? [fault(path, 'a replica that is not already in the list', name)] : []
+    return from.indexOf(name) < i ? [validationError(path, 'a replica that is not already in the list', name)] : []
   })
 }
 
 /** Rejects actions that the configured scheme does not support. */
-function schemeFaults(action: Action, index: number, { scheme }: QuorumConfig): Fault[] {
+function schemeFaults(action: ScenarioAction, index: number, { scheme }: QuorumConfig): ValidationError[] {
   const words = `only with the scheme "quorum", not with "${scheme}"`
   if (scheme !== 'quorum' && action.do === 'antiEntropy')
-    return [{ path: pathText(['actions', index, 'do']), text: `antiEntropy is allowed ${words}` }]
+    return [{ path: formatDocumentPath(['actions', index, 'do']), text: `antiEntropy is allowed ${words}` }]
   if (scheme === 'leader' && action.do === 'get' && action.from !== undefined)
     return [
       {
-        path: pathText(['actions', index, 'from']),
+        path: formatDocumentPath(['actions', index, 'from']),
         text: `is not allowed with the scheme "leader", because every read goes to the leader`,
       },
     ]
@@ -118,13 +129,14 @@ function schemeFaults(action: Action, index: number, { scheme }: QuorumConfig): 
 }
 
 /** Tracks which nodes are down from action to action, and rejects an action on a crashed node. */
-function powerFaults(action: Action, index: number, down: DownNodes): Fault[] {
+function powerFaults(action: ScenarioAction, index: number, down: DownNodes): ValidationError[] {
   const field = action.do === 'put' || action.do === 'get' ? 'client' : 'node'
   const name = action[field]
   if (name === undefined) return []
   const path = ['actions', index, field]
   if (action.do === 'recover') return down.recover(name, path)
-  if (down.isDown(name)) return [fault(pathText(path), 'a node that has not crashed before this action', name)]
+  if (down.isDown(name))
+    return [validationError(formatDocumentPath(path), 'a node that has not crashed before this action', name)]
   if (action.do === 'crash' || action.do === 'fail') down.crash(name)
   return []
 }

@@ -1,15 +1,15 @@
 import { safeParse } from 'valibot'
-import { type Fault, faultsOf } from '../../engine/scenario/fault.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { errorsFromSchemaIssues, type ValidationError } from '../../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { type QuorumConfig, quorumActionSchema } from './config.ts'
 import type { Name } from './messages.ts'
 import { placementOf } from './placement.ts'
 
 /** Validates a put or a get that the user entered. Error paths refer to fields of the form, not of a scenario. */
-export function askingFaults(action: Action, config: QuorumConfig): Fault[] {
+export function askingFaults(action: ScenarioAction, config: QuorumConfig): ValidationError[] {
   const parsed = safeParse(quorumActionSchema, action)
-  if (!parsed.success) return faultsOf(parsed.issues)
-  const faults: Fault[] = []
+  if (!parsed.success) return errorsFromSchemaIssues(parsed.issues)
+  const faults: ValidationError[] = []
   const client = action.client as Name
   if (config.nodes.includes(client))
     faults.push({ path: 'client', text: `cannot be named ${client}, because a replica has that name` })

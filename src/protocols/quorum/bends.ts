@@ -1,10 +1,10 @@
-import type { Bend } from '../../engine/scenario/bends.ts'
+import type { CodeMutation } from '../../engine/scenario/bends.ts'
 
 /**
  * The lines of quorum consensus that the user can disable or replace. The model checker can then find the resulting
  * violations.
  */
-export const bends: readonly Bend[] = [
+export const bends: readonly CodeMutation[] = [
   { line: 'put.wait', instead: { oneLess: 'wait for W − 1 acks' } },
   { line: 'get.wait', instead: { oneLess: 'wait for R − 1 responses' } },
   { line: 'get.return', instead: { first: 'return the first response' } },

@@ -1,4 +1,11 @@
-import { type Context, call, change, node, type Role, say } from '../../engine/kernel/role.ts'
+import {
+  callSegment,
+  changeSegment,
+  type HandlerContext,
+  nodeSegment,
+  type Role,
+  say,
+} from '../../engine/kernel/role.ts'
 import { answered, get, getAcked, getNeedsStandIns, getRefused, getTimedOut } from './getCoordinator.ts'
 import { hintKept, leaveHints } from './leftHints.ts'
 import {
@@ -16,7 +23,7 @@ import type { Quorum } from './quorum.ts'
 import { invoke, leaderClientOf } from './scheme/leaderClient.ts'
 import { clientName, counted, theClient } from './words.ts'
 
-type ClientContext = Context<QuorumMessage, QuorumTimer>
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /**
  * Returns the client role. The client library coordinates its own operations (Dynamo 2007, section 6.4), so it talks to
@@ -39,7 +46,7 @@ export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, Quoru
       const op = findOperation(client, message.operation)
       if (op === undefined) {
         ctx.explain?.({
-          says: say`${theClient(ctx.self)} ignores the message ${call(label(message))} from ${node(from)}, because it no longer tracks that operation`,
+          says: say`${theClient(ctx.self)} ignores the message ${callSegment(label(message))} from ${nodeSegment(from)}, because it no longer tracks that operation`,
         })
       } else if (op.do === 'put') {
         if (message.kind === 'ack' && message.hintFor !== undefined) hintKept(op, from as Name, message.hintFor, ctx)
@@ -71,7 +78,7 @@ export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, Quoru
       client.returned = []
       if (pending === 0) return
       ctx.explain?.({
-        says: say`${theClient(ctx.self)} recovers, but it ${change(`has lost track of ${counted(pending, 'pending operation')}`)}`,
+        says: say`${theClient(ctx.self)} recovers, but it ${changeSegment(`has lost track of ${counted(pending, 'pending operation')}`)}`,
       })
     },
   }
@@ -82,7 +89,7 @@ function setClock(client: ClientState, skew_us: number, ctx: ClientContext): voi
   const skew_ms = Math.abs(skew_us) / 1000
   const wrong = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
   ctx.announce?.({
-    says: say`The clock of ${clientName(ctx.self)} is now ${change(wrong)}. The timestamps of its writes come from this clock`,
+    says: say`The clock of ${clientName(ctx.self)} is now ${changeSegment(wrong)}. The timestamps of its writes come from this clock`,
     milestone: milestones.clockSkew(ctx.self, skew_us === 0 ? 'none' : skew_us > 0 ? 'ahead' : 'behind'),
   })
 }

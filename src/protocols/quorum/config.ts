@@ -1,6 +1,12 @@
 import * as v from 'valibot'
-import { action, atLeast, commonActions, integer, latencySchema } from '../../engine/scenario/schema.ts'
-import { about, fields } from '../../engine/scenario/shapes.ts'
+import {
+  commonActionSchemas,
+  defineActionSchema,
+  integerSchema,
+  latencySchema,
+  numberSchema,
+} from '../../engine/scenario/schema.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 
 /**
  * Upper limits on the size of a scenario.
@@ -45,11 +51,11 @@ const address = name('a name')
 const key = name('a key')
 const value = v.pipe(v.string(), v.minLength(1, 'at least 1 character'), v.maxLength(60, 'at most 60 characters'))
 
-const count = integer(1, QUORUM_LIMITS.replicas)
-const leg = (meaning: string) => v.optional(about(meaning, latencySchema))
+const count = integerSchema(1, QUORUM_LIMITS.replicas)
+const leg = (meaning: string) => v.optional(withDescription(meaning, latencySchema))
 
-export const quorumConfigSchema = fields({
-  nodes: about(
+export const quorumConfigSchema = strictObjectSchema({
+  nodes: withDescription(
     'The names of the storage nodes.',
     v.pipe(
       v.array(replica),
@@ -57,94 +63,100 @@ export const quorumConfigSchema = fields({
       v.maxLength(QUORUM_LIMITS.replicas, `at most ${QUORUM_LIMITS.replicas} replicas`),
     ),
   ),
-  n: about('N: the number of replicas of each key.', count),
-  w: about('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
-  r: about('R: the size of the read quorum. A read waits for this many responses.', count),
+  n: withDescription('N: the number of replicas of each key.', count),
+  w: withDescription('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
+  r: withDescription('R: the size of the read quorum. A read waits for this many responses.', count),
   placement: v.optional(
-    about(
+    withDescription(
       'The n nodes that store each key (its replica set). For a key that is not listed, consistent hashing chooses the nodes.',
       v.record(key, v.array(replica)),
     ),
     {},
   ),
   scheme: v.optional(
-    about(
+    withDescription(
       'How writes are ordered. "quorum": each write has a version, and clients use write and read quorums. "leader": one leader orders the writes and forwards them. "everyone": writes are not ordered, so each replica keeps the write that arrives last.',
       v.picklist(['quorum', 'leader', 'everyone']),
     ),
     'quorum',
   ),
   ackAfter: v.optional(
-    about(
+    withDescription(
       'With a leader: the number of followers that must store a write before the leader acknowledges it. A number above n − 1 means all followers.',
-      integer(0, QUORUM_LIMITS.replicas - 1),
+      integerSchema(0, QUORUM_LIMITS.replicas - 1),
     ),
     0,
   ),
   forward_ms: v.optional(
-    about(
+    withDescription(
       'How many milliseconds the leader waits after acknowledging a write before it forwards the write. Used only if ackAfter is 0.',
-      atLeast(0, 1e6),
+      numberSchema(0, 1e6),
     ),
     20,
   ),
   read: v.optional(
-    about(
+    withDescription(
       'How a read repairs outdated replicas. "none": no repair. "asyncRepair": the read returns first and repairs afterward. "blockingRepair": if the responses differ, the read returns only when W replicas have the newest value. "writeBack": the read always writes the value to W replicas before it returns (the ABD algorithm). Write-back makes every history linearizable if W + R > N and there is only one writer. With several writers, their clocks must also be correct, and no two writes may begin at the same time.',
       v.picklist(['none', 'asyncRepair', 'blockingRepair', 'writeBack']),
     ),
     'none',
   ),
   sloppy: v.optional(
-    about('Whether to use a sloppy quorum, in which fallback nodes replace replicas that do not respond.', v.boolean()),
+    withDescription(
+      'Whether to use a sloppy quorum, in which fallback nodes replace replicas that do not respond.',
+      v.boolean(),
+    ),
     false,
   ),
   standIn_ms: v.optional(
-    about(
+    withDescription(
       'How many milliseconds a client waits for a replica before it sends the request to another node. Used only if sloppy or hintedHandoff is true.',
-      atLeast(1, 1e8),
+      numberSchema(1, 1e8),
     ),
     200,
   ),
   hintedHandoff: v.optional(
-    about(
+    withDescription(
       'Whether to use hinted handoff: a node stores a write for an unreachable replica (a hint) and delivers it later. If sloppy is false, the hint is stored on a replica that has acknowledged the write, and it does not count toward W.',
       v.boolean(),
     ),
     false,
   ),
   handoff_ms: v.optional(
-    about(
+    withDescription(
       'How many milliseconds a node waits before it first tries to deliver a hint. The waiting time doubles after each attempt, and the node makes at most 12 attempts.',
-      atLeast(1, 1e6),
+      numberSchema(1, 1e6),
     ),
     500,
   ),
   versions: v.optional(
-    about(
+    withDescription(
       'How a replica decides which of two writes is newer. "timestamp": it compares the clients’ timestamps (last write wins). "vectorClock": it compares vector clocks and keeps both values (siblings) if the writes are concurrent.',
       v.picklist(['timestamp', 'vectorClock']),
     ),
     'timestamp',
   ),
   unreachable: v.optional(
-    about(
+    withDescription(
       'What a client does when it cannot reach a quorum in time (the CAP trade-off). "refuse": the operation fails, which favors consistency. "answerLocal": it uses the replicas that it reached, which favors availability.',
       v.picklist(['refuse', 'answerLocal']),
     ),
     'refuse',
   ),
   antiEntropy_s: v.optional(
-    about(
+    withDescription(
       'How often, in seconds, each replica compares its data with another replica (anti-entropy). It takes the other replicas in turn. A run has at most 2000 of these rounds.',
-      atLeast(0.01, 1e6),
+      numberSchema(0.01, 1e6),
     ),
   ),
-  merkleDepth: v.optional(about('The number of levels below the root of each Merkle tree.', integer(1, 8)), 3),
+  merkleDepth: v.optional(
+    withDescription('The number of levels below the root of each Merkle tree.', integerSchema(1, 8)),
+    3,
+  ),
   legs: v.optional(
-    about(
+    withDescription(
       'The one-way delay of each kind of message, in milliseconds or as a distribution. The default is the latency of the network.',
-      fields({
+      strictObjectSchema({
         W: leg('The delay of a write request, from client to replica.'),
         A: leg('The delay of an acknowledgment, from replica to client.'),
         R: leg('The delay of a read request, from client to replica.'),
@@ -154,32 +166,32 @@ export const quorumConfigSchema = fields({
     {},
   ),
   timeout_ms: v.optional(
-    about('How many milliseconds a client waits for a quorum before it times out.', atLeast(1, 1e8)),
+    withDescription('How many milliseconds a client waits for a quorum before it times out.', numberSchema(1, 1e8)),
     1000,
   ),
 })
 
 const beside = v.optional(
-  about(
+  withDescription(
     'The name of a replica. If the client is in no group of a network partition, it joins the group of this replica. Without this field, such a client cannot reach any node.',
     replica,
   ),
 )
-const client = about('The name of the client. It must differ from the names of the replicas.', name('a name'))
-const keyField = about('The key.', key)
+const client = withDescription('The name of the client. It must differ from the names of the replicas.', name('a name'))
+const keyField = withDescription('The key.', key)
 
 const ownActions = [
-  action('put', 'A client sends a write to all replicas of a key and waits for W acknowledgments.', {
+  defineActionSchema('put', 'A client sends a write to all replicas of a key and waits for W acknowledgments.', {
     client,
     key: keyField,
-    value: about('The value to write.', value),
+    value: withDescription('The value to write.', value),
     beside,
   }),
-  action('get', 'A client reads a key from its replicas and waits for R responses.', {
+  defineActionSchema('get', 'A client reads a key from its replicas and waits for R responses.', {
     client,
     key: keyField,
     from: v.optional(
-      about(
+      withDescription(
         'The replicas to ask first. The other replicas are asked only after a timeout.',
         v.pipe(
           v.array(replica),
@@ -190,31 +202,31 @@ const ownActions = [
     ),
     beside,
   }),
-  action('refuse', 'Makes the next writes fail on one replica, to simulate a storage failure.', {
-    node: about('The replica on which the writes fail.', replica),
-    count: v.optional(about('How many of the next writes fail.', integer(0, 1000)), 1),
+  defineActionSchema('refuse', 'Makes the next writes fail on one replica, to simulate a storage failure.', {
+    node: withDescription('The replica on which the writes fail.', replica),
+    count: v.optional(withDescription('How many of the next writes fail.', integerSchema(0, 1000)), 1),
   }),
-  action('clockSkew', 'Sets the clock skew of a client, which shifts the timestamps of its later writes.', {
-    node: about('The client whose clock is changed.', address),
-    ms: about(
+  defineActionSchema('clockSkew', 'Sets the clock skew of a client, which shifts the timestamps of its later writes.', {
+    node: withDescription('The client whose clock is changed.', address),
+    ms: withDescription(
       'The skew in milliseconds: positive if the clock is ahead, negative if it is behind.',
-      atLeast(-1e6, 1e6),
+      numberSchema(-1e6, 1e6),
     ),
   }),
-  action('wipe', 'A replica loses its disk and all the data on it.', {
-    node: about('The replica that loses its disk.', replica),
+  defineActionSchema('wipe', 'A replica loses its disk and all the data on it.', {
+    node: withDescription('The replica that loses its disk.', replica),
   }),
-  action(
+  defineActionSchema(
     'antiEntropy',
     'Two replicas compare their shared keys with Merkle trees and exchange the values that differ.',
     {
-      node: about('The replica that starts the comparison.', replica),
-      with: about('The other replica.', replica),
+      node: withDescription('The replica that starts the comparison.', replica),
+      with: withDescription('The other replica.', replica),
     },
   ),
 ] as const
 
-export const quorumActionSchema = v.variant('do', [...ownActions, ...commonActions(address)])
+export const quorumActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(address)])
 
 export type QuorumConfig = v.InferOutput<typeof quorumConfigSchema>
 export type QuorumAction = v.InferOutput<(typeof ownActions)[number]>

@@ -1,4 +1,4 @@
-import type { Exploring } from '../../engine/explore/exploring.ts'
+import type { ModelCheckSpec } from '../../engine/explore/exploring.ts'
 import type { OperationId } from '../../engine/kernel/role.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
@@ -14,7 +14,7 @@ import type {
 } from './messages.ts'
 import { includes } from './versions.ts'
 
-type QuorumExploring = Exploring<QuorumState, QuorumMessage, QuorumTimer>
+type QuorumExploring = ModelCheckSpec<QuorumState, QuorumMessage, QuorumTimer>
 
 /**
  * Defines what the model checker may ignore: finished operations, messages to finished operations, and the identity of

@@ -1,4 +1,12 @@
-import { type Context, call, change, node, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
+import {
+  callSegment,
+  changeSegment,
+  errorSegment,
+  type HandlerContext,
+  nodeSegment,
+  type Sentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import {
   type Asked,
   type ClientState,
@@ -19,9 +27,9 @@ import { silenceText, silentHomes, standInsFor, waitForHomes } from './standIns.
 import { type Copy, duplicate, isNewer, isSameCopy, joined, newest, valuesIn, versionsIn } from './versions.ts'
 import { counted, progress, replicaNames, theClient } from './words.ts'
 
-type ClientContext = Context<QuorumMessage, QuorumTimer>
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
-const words = ({ key }: Pick<GetState, 'key'>) => call(`get(${key})`)
+const words = ({ key }: Pick<GetState, 'key'>) => callSegment(`get(${key})`)
 
 /**
  * `client.get(k)` (CS162 slides 3 and 5): sends a read request to all replicas of the key, or at first only to those in
@@ -63,7 +71,7 @@ export function get(
   ctx.announce?.({
     line: 'get.send',
     value: asked.length <= 4 ? asked.join(', ') : `${asked.length} replicas`,
-    says: say`${theClient(ctx.self)} calls ${call(`get(${key})`)}`,
+    says: say`${theClient(ctx.self)} calls ${callSegment(`get(${key})`)}`,
     sends: say`sends a read request to ${replicaNames(asked)} and waits for ${counted(answers, 'response')}`,
     milestone: from.length === 0 ? milestones.getSent(ctx.self) : milestones.getSentTo(...asked),
   })
@@ -91,7 +99,7 @@ export function answered(
   if (op.answers.some((reply) => reply.from === from)) {
     ctx.explain?.({
       line: 'get.wait',
-      says: say`${theClient(ctx.self)} ignores a duplicate response from replica ${node(from)}`,
+      says: say`${theClient(ctx.self)} ignores a duplicate response from replica ${nodeSegment(from)}`,
     })
     return
   }
@@ -102,7 +110,7 @@ export function answered(
   ctx.explain?.({ line: 'get.wait', value: have, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${theClient(ctx.self)} receives the value ${valueText(copy)} from replica ${node(from)}. It has ${change(have)} for ${words(op)} and keeps waiting`,
+      says: say`${theClient(ctx.self)} receives the value ${valueText(copy)} from replica ${nodeSegment(from)}. It has ${changeSegment(have)} for ${words(op)} and keeps waiting`,
     })
     return
   }
@@ -135,11 +143,11 @@ function late(op: GetState, from: Name, copy: Copy | null, quorum: Quorum, ctx: 
 function lateResponseText(op: GetState, from: Name, copy: Copy | null, quorum: Quorum): Sentence {
   // With `answerLocal`, the read may have returned with fewer than R responses.
   if (op.status !== 'ok' || quorum.unreachable === 'answerLocal')
-    return say`receives the value ${valueText(copy)} from replica ${node(from)} too late to change the result of ${words(op)}`
+    return say`receives the value ${valueText(copy)} from replica ${nodeSegment(from)} too late to change the result of ${words(op)}`
   const result = found({ answers: op.answers.slice(0, op.need) }, quorum)
   return copy !== null && quorum.scheme === 'quorum' && isNewer(copy, result)
-    ? say`has already returned ${wrong(`the outdated value ${valueText(result)}`)}, because the newer value ${valueText(copy)} from ${node(from)} came too late for its read quorum`
-    : say`has already returned the value ${valueText(result)} for ${words(op)}, so the late response from replica ${node(from)} does not change the result`
+    ? say`has already returned ${errorSegment(`the outdated value ${valueText(result)}`)}, because the newer value ${valueText(copy)} from ${nodeSegment(from)} came too late for its read quorum`
+    : say`has already returned the value ${valueText(result)} for ${words(op)}, so the late response from replica ${nodeSegment(from)} does not change the result`
 }
 
 /**
@@ -156,7 +164,7 @@ function repairsFirst(op: GetState, best: Copy | null, quorum: Quorum, ctx: Clie
     if (!differs) return false
   }
   ctx.explain?.({
-    says: say`${theClient(ctx.self)} has ${have}, and ${change(`the newest value is ${valueText(best)}`)}`,
+    says: say`${theClient(ctx.self)} has ${have}, and ${changeSegment(`the newest value is ${valueText(best)}`)}`,
   })
   ctx.cancelTimer(op.timer)
   endStandIns(op, ctx)
@@ -187,7 +195,7 @@ function returns(
   ctx.announce?.({
     line: 'get.return',
     value: valueText(best),
-    says: say`${theClient(ctx.self)} has ${have}${heard(op.answers)}, so ${words(op)} ${change(`returns ${valueText(best)}`)}${which}`,
+    says: say`${theClient(ctx.self)} has ${have}${heard(op.answers)}, so ${words(op)} ${changeSegment(`returns ${valueText(best)}`)}${which}`,
     milestone: milestones.getOk(...valuesIn(best)),
   })
   if (read === 'asyncRepair' && code.has('get.repair')) repairStale(op, ctx)
@@ -212,7 +220,7 @@ function afterRepair(client: ClientState, op: GetState, outcome: RepairOutcome, 
     finish(client, op, 'failed', null, ctx)
     ctx.announce?.({
       line: 'get.acks',
-      says: say`${theClient(ctx.self)} can no longer store the value ${valueText(repair.copy)} on ${counted(repair.need, 'replica')}, because too many refused it, so ${words(op)} ${wrong('fails')}`,
+      says: say`${theClient(ctx.self)} can no longer store the value ${valueText(repair.copy)} on ${counted(repair.need, 'replica')}, because too many refused it, so ${words(op)} ${errorSegment('fails')}`,
       milestone: milestones.getFailed(op.key),
     })
     return
@@ -221,7 +229,7 @@ function afterRepair(client: ClientState, op: GetState, outcome: RepairOutcome, 
   ctx.announce?.({
     line: 'get.return',
     value: valueText(repair.copy),
-    says: say`${theClient(ctx.self)} now knows that ${replicaNames(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${heldText(repair)}. That is a write quorum, so ${words(op)} ${change(`returns ${valueText(repair.copy)}`)}`,
+    says: say`${theClient(ctx.self)} now knows that ${replicaNames(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${heldText(repair)}. That is a write quorum, so ${words(op)} ${changeSegment(`returns ${valueText(repair.copy)}`)}`,
     milestone: milestones.getOk(...valuesIn(repair.copy)),
   })
 }
@@ -293,7 +301,7 @@ export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, c
     ctx.announce?.({
       line: 'get.local',
       value: valueText(best),
-      says: say`${theClient(ctx.self)} reaches only ${replicaNames(op.answers.map(({ from }) => from))}. To stay available, ${words(op)} ${change(`returns ${valueText(best)}`)} without a quorum`,
+      says: say`${theClient(ctx.self)} reaches only ${replicaNames(op.answers.map(({ from }) => from))}. To stay available, ${words(op)} ${changeSegment(`returns ${valueText(best)}`)} without a quorum`,
       milestone: milestones.getOk(...valuesIn(best)),
     })
     return
@@ -302,7 +310,7 @@ export function getTimedOut(client: ClientState, op: GetState, quorum: Quorum, c
   ctx.announce?.({
     line: 'get.unavailable',
     value: have,
-    says: say`${theClient(ctx.self)} times out with only ${have}. Without a read quorum, ${words(op)} ${wrong('is unavailable')}`,
+    says: say`${theClient(ctx.self)} times out with only ${have}. Without a read quorum, ${words(op)} ${errorSegment('is unavailable')}`,
     milestone: milestones.getUnavailable(op.key),
   })
 }
@@ -317,7 +325,7 @@ function repairTimedOut(client: ClientState, op: GetState, ctx: ClientContext): 
   ctx.announce?.({
     line: 'get.unavailable',
     value: progress(acks.length, need, 'replica'),
-    says: say`${theClient(ctx.self)} times out before ${counted(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${valueText(copy)}, so ${words(op)} ${wrong('is unavailable')}`,
+    says: say`${theClient(ctx.self)} times out before ${counted(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${valueText(copy)}, so ${words(op)} ${errorSegment('is unavailable')}`,
     milestone: milestones.getUnavailable(op.key),
   })
 }

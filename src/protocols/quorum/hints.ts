@@ -1,6 +1,13 @@
-import { type Context, call, change, key, node, say } from '../../engine/kernel/role.ts'
+import {
+  callSegment,
+  changeSegment,
+  type HandlerContext,
+  keySegment,
+  nodeSegment,
+  say,
+} from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { separates } from '../../engine/network/partition.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
 import {
   type Hint,
   type Name,
@@ -15,7 +22,7 @@ import type { Quorum } from './quorum.ts'
 import { type Copy, duplicate, isNewer, isSameCopy, newest } from './versions.ts'
 import { counted, replicaNames } from './words.ts'
 
-type ReplicaContext = Context<QuorumMessage, QuorumTimer>
+type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /**
  * The maximum number of handoff attempts. The delay doubles after each attempt. A replica that is unreachable for
@@ -44,9 +51,9 @@ export function keepHint(
     value: `${valueText(copy)} for ${home}`,
     says: isNews
       ? quorum.sloppy
-        ? say`Fallback node ${node(ctx.self)} ${change(`stores ${k} = ${valueText(copy)} as a hint`)}, to deliver it to replica ${node(home)} later`
-        : say`Replica ${node(ctx.self)} ${change(`stores ${k} = ${valueText(copy)} as a hint`)}, to deliver it to replica ${node(home)} later`
-      : say`Node ${node(ctx.self)} already has a hint for replica ${node(home)} with this or a newer value of ${key(k)}`,
+        ? say`Fallback node ${nodeSegment(ctx.self)} ${changeSegment(`stores ${k} = ${valueText(copy)} as a hint`)}, to deliver it to replica ${nodeSegment(home)} later`
+        : say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`stores ${k} = ${valueText(copy)} as a hint`)}, to deliver it to replica ${nodeSegment(home)} later`
+      : say`Node ${nodeSegment(ctx.self)} already has a hint for replica ${nodeSegment(home)} with this or a newer value of ${keySegment(k)}`,
     ...(isNews
       ? { milestone: quorum.sloppy ? milestones.standIn(ctx.self, home) : milestones.storeHint(ctx.self) }
       : {}),
@@ -89,15 +96,15 @@ export function offerHints(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext)
   if (last.length > 0) {
     const homes = [...new Set(last.map(({ home }) => home))]
     ctx.explain?.({
-      says: say`Node ${node(ctx.self)} makes the ${change(`last of ${MAX_TRIES} attempts`)} to reach ${replicaNames(homes)}`,
+      says: say`Node ${nodeSegment(ctx.self)} makes the ${changeSegment(`last of ${MAX_TRIES} attempts`)} to reach ${replicaNames(homes)}`,
     })
-  } else ctx.explain?.({ says: say`Node ${node(ctx.self)} tries to deliver its hints (hinted handoff)` })
+  } else ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} tries to deliver its hints (hinted handoff)` })
   ctx.announce?.({
     line: 'handoff.send',
     value: counted(open.length, 'hint'),
     sends:
       open.length === 1
-        ? say`sends the stored value ${call(valueText(first.copy))} to replica ${node(first.home)}`
+        ? say`sends the stored value ${callSegment(valueText(first.copy))} to replica ${nodeSegment(first.home)}`
         : say`sends ${counted(open.length, 'hint')} to the intended replicas`,
     ...newsOf(ctx.self as Name, first, last.length),
   })
@@ -115,7 +122,7 @@ export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx
   if (place < 0) {
     ctx.explain?.({
       line: 'handoff.delete',
-      says: say`Node ${node(ctx.self)} ignores the acknowledgment from replica ${node(home)}, because it no longer has a hint with the value ${valueText(copy)}`,
+      says: say`Node ${nodeSegment(ctx.self)} ignores the acknowledgment from replica ${nodeSegment(home)}, because it no longer has a hint with the value ${valueText(copy)}`,
     })
     return
   }
@@ -127,7 +134,7 @@ export function dropHint(n: ReplicaState, home: Name, k: string, copy: Copy, ctx
   ctx.announce?.({
     line: 'handoff.delete',
     value: `${valueText(copy)} for ${home}`,
-    says: say`Node ${node(ctx.self)} ${change('deletes the hint')}, because replica ${node(home)} has acknowledged the value ${valueText(copy)}. The hinted handoff is complete`,
+    says: say`Node ${nodeSegment(ctx.self)} ${changeSegment('deletes the hint')}, because replica ${nodeSegment(home)} has acknowledged the value ${valueText(copy)}. The hinted handoff is complete`,
     milestone: milestones.handoffDone(home),
   })
 }
@@ -139,7 +146,9 @@ export function hasHintToDeliver(world: World<QuorumState>): boolean {
     if (state?.role !== 'replica' || state.handoffTimer === null || world.status(address) !== 'up') return false
     return state.hints.some(
       (hint) =>
-        isOpen(hint) && world.status(hint.home) === 'up' && !separates(world.networkPartition, address, hint.home),
+        isOpen(hint) &&
+        world.status(hint.home) === 'up' &&
+        !partitionSeparates(world.networkPartition, address, hint.home),
     )
   })
 }

@@ -1,6 +1,6 @@
-import { type HistoryEntry, linearizability } from '../../engine/check/linearizability.ts'
+import { checkLinearizability, type HistoryEntry } from '../../engine/check/linearizability.ts'
 import { linearizationPoints } from '../../engine/check/linearizationPoints.ts'
-import type { Operation, World } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { type Judgement, registerValue, returnedOk } from './judgement.ts'
 import type { Asked, GetResult } from './messages.ts'
 
@@ -16,7 +16,7 @@ export interface HistoryVerdict {
 }
 
 export interface Witness {
-  readonly operation: Operation
+  readonly operation: UserOperation
   /** The operation's linearization point, in microseconds. Absent if the history is not linearizable. */
   readonly at_us?: number
 }
@@ -26,7 +26,7 @@ export interface Witness {
  * a get without a result is omitted. Times are positions in the order of all invocations, so that equal timestamps do
  * not hide which event came first.
  */
-function historyEntry(operation: Operation, operations: readonly Operation[]): HistoryEntry | undefined {
+function historyEntry(operation: UserOperation, operations: readonly UserOperation[]): HistoryEntry | undefined {
   const { id, description, result, judgement } = operation
   const asked = description as Asked
   const isOk = returnedOk(operation)
@@ -38,12 +38,12 @@ function historyEntry(operation: Operation, operations: readonly Operation[]): H
 }
 
 /** Checks whether the operations are linearizable, treating each key as a register. */
-export function historyOf(operations: readonly Operation[], bound?: number): HistoryVerdict {
+export function historyOf(operations: readonly UserOperation[], bound?: number): HistoryVerdict {
   const judged = operations.flatMap((operation) => {
     const entry = historyEntry(operation, operations)
     return entry === undefined ? [] : [{ operation, entry }]
   })
-  const { verdict, witness } = linearizability(
+  const { verdict, witness } = checkLinearizability(
     judged.map(({ entry }) => entry),
     bound,
   )
@@ -65,8 +65,8 @@ export function historyOf(operations: readonly Operation[], bound?: number): His
   return { verdict, witness: found.map((operation) => ({ operation, at_us: points.get(operation.id) })) }
 }
 
-function byKey(operations: readonly Operation[]): Map<string, Operation[]> {
-  const groups = new Map<string, Operation[]>()
+function byKey(operations: readonly UserOperation[]): Map<string, UserOperation[]> {
+  const groups = new Map<string, UserOperation[]>()
   for (const operation of operations) {
     const { key } = operation.description as Asked
     const group = groups.get(key)
@@ -139,7 +139,7 @@ export function breaksOrder(world: World<unknown>, key: string): boolean {
   return returned?.length === judged.returned
 }
 
-function judge(operations: readonly Operation[], returned: number, bound: number | undefined): Judged {
+function judge(operations: readonly UserOperation[], returned: number, bound: number | undefined): Judged {
   const { verdict, witness } = historyOf(operations, bound)
   const clients = verdict === false ? witness.map(({ operation }) => String(operation.node)) : []
   return { returned, violators: [...new Set(clients)], isUndecided: verdict === null }

@@ -1,4 +1,4 @@
-import type { Operation, World } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { Asked, GetResult, PutResult } from './messages.ts'
 import { type Copy, compareVersions, covers, isSamePut, supersedes, type Version, versionsIn } from './versions.ts'
 
@@ -28,7 +28,7 @@ export interface GetJudgement {
   readonly known: boolean
 }
 
-export function judge(operation: Operation, world: World<unknown>): Judgement {
+export function judge(operation: UserOperation, world: World<unknown>): Judgement {
   const { do: verb } = operation.description as Asked
   const isGet = verb === 'get' && returnedOk(operation)
   const invoked = world.operations.length
@@ -36,7 +36,7 @@ export function judge(operation: Operation, world: World<unknown>): Judgement {
 }
 
 /** Checks the result of a get against the puts to its key. */
-function judgeGet(operation: Operation, operations: readonly Operation[]): GetJudgement {
+function judgeGet(operation: UserOperation, operations: readonly UserOperation[]): GetJudgement {
   const { key } = operation.description as Asked
   const { answers, copy } = operation.result as GetResult
   const puts = operations.filter(({ description }) => {
@@ -62,7 +62,7 @@ function judgeGet(operation: Operation, operations: readonly Operation[]): GetJu
  * clock skew can make versions wrong. Of two concurrent puts, either may count as the last (regular register, Lamport
  * 1986).
  */
-function overtaken(done: readonly Operation[], puts: readonly Operation[], copy: Copy | null): Operation[] {
+function overtaken(done: readonly UserOperation[], puts: readonly UserOperation[], copy: Copy | null): UserOperation[] {
   if (copy === null) return [...done]
   const source = puts.find((put) => isSamePut(versionOf(put), copy.version))
   if (source === undefined) return [...done]
@@ -74,7 +74,7 @@ function overtaken(done: readonly Operation[], puts: readonly Operation[], copy:
  * Returns a get's result as the single value of a register. Of several siblings, returns the one that was put last in
  * real time. Null means NIL.
  */
-export function registerValue(copy: Copy | null, operations: readonly Operation[]): string | null {
+export function registerValue(copy: Copy | null, operations: readonly UserOperation[]): string | null {
   const versions = versionsIn(copy)
   if (versions.length <= 1) return copy?.value ?? null
   const last = operations.findLast(
@@ -87,8 +87,8 @@ export function registerValue(copy: Copy | null, operations: readonly Operation[
 /**
  * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.
  */
-export function latestPuts(puts: readonly Operation[]): Operation[] {
-  const latest: Operation[] = []
+export function latestPuts(puts: readonly UserOperation[]): UserOperation[] {
+  const latest: UserOperation[] = []
   for (const put of puts) {
     const version = versionOf(put)
     if (latest.some((other) => supersedes(versionOf(other), version))) continue
@@ -98,22 +98,25 @@ export function latestPuts(puts: readonly Operation[]): Operation[] {
   return latest
 }
 
-export function returnedOk({ result }: Pick<Operation, 'result'>): boolean {
+export function returnedOk({ result }: Pick<UserOperation, 'result'>): boolean {
   return (result as PutResult | GetResult | undefined)?.status === 'ok'
 }
 
 /** Whether `a` had returned when `b` was invoked. */
-function isBefore(a: Operation, b: Operation): boolean {
+function isBefore(a: UserOperation, b: UserOperation): boolean {
   const judgement = a.judgement as Judgement | undefined
   return judgement !== undefined && judgement.invoked < b.id
 }
 
 /** Returns the version that the leader assigned to a put, or else the version that its client assigned. */
-export const versionOf = (put: Operation): Version =>
+export const versionOf = (put: UserOperation): Version =>
   (put.result as PutResult | undefined)?.version ?? (put.description as Asked & { do: 'put' }).version
 
 /** Returns the request of the put that created a version. */
-export function putOf(version: Version | null, operations: readonly Operation[]): (Asked & { do: 'put' }) | undefined {
+export function putOf(
+  version: Version | null,
+  operations: readonly UserOperation[],
+): (Asked & { do: 'put' }) | undefined {
   const put = operations.find(
     (one) => version !== null && (one.description as Asked).do === 'put' && isSamePut(versionOf(one), version),
   )
@@ -121,8 +124,8 @@ export function putOf(version: Version | null, operations: readonly Operation[])
 }
 
 /** Returns the put with the newest version. */
-export function newestPut(puts: readonly Operation[]): Operation | undefined {
-  return puts.reduce<Operation | undefined>(
+export function newestPut(puts: readonly UserOperation[]): UserOperation | undefined {
+  return puts.reduce<UserOperation | undefined>(
     (best, put) => (best === undefined || compareVersions(versionOf(put), versionOf(best)) > 0 ? put : best),
     undefined,
   )

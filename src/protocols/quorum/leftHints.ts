@@ -1,4 +1,4 @@
-import { type Context, call, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, type HandlerContext, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { Name, PutState, QuorumMessage, QuorumTimer } from './messages.ts'
 import { milestones } from './milestones.ts'
 import type { Quorum } from './quorum.ts'
@@ -6,7 +6,7 @@ import { silenceText } from './standIns.ts'
 import { duplicate } from './versions.ts'
 import { progress, theClient } from './words.ts'
 
-type ClientContext = Context<QuorumMessage, QuorumTimer>
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /**
  * Starts the timer for hinted handoff in a strict quorum, as in Cassandra. When it fires, a replica that has acked
@@ -44,7 +44,7 @@ export function leaveHints(op: PutState, ctx: ClientContext): void {
     line: 'put.hint',
     value: `${keeper} for ${silent.join(', ')}`,
     says: silenceText(ctx.self as Name, silent),
-    sends: say`asks replica ${node(keeper)} to store the value ${call(value)} as a hint`,
+    sends: say`asks replica ${nodeSegment(keeper)} to store the value ${callSegment(value)} as a hint`,
     milestone: milestones.putHint(),
   })
 }
@@ -53,6 +53,6 @@ export function hintKept(op: PutState, from: Name, home: Name, ctx: ClientContex
   ctx.explain?.({
     line: 'put.hint',
     value: progress(op.acks.length, op.need, 'ack'),
-    says: say`${theClient(ctx.self)} learns that replica ${node(from)} stores a hint for ${node(home)}. The quorum is not sloppy, so a hint does not count toward W`,
+    says: say`${theClient(ctx.self)} learns that replica ${nodeSegment(from)} stores a hint for ${nodeSegment(home)}. The quorum is not sloppy, so a hint does not count toward W`,
   })
 }

@@ -1,4 +1,4 @@
-import type { ListingLine, Procedure } from '../../engine/run/protocol.ts'
+import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
 import type { QuorumConfig } from './config.ts'
 import { EVERYONE_LISTING } from './scheme/everyone.ts'
 import { leaderListing } from './scheme/leaderListing.ts'
@@ -12,7 +12,7 @@ type Options = Pick<
  * Returns the pseudocode of quorum consensus as in CS162 slide 3, with the coordinator in the client library (Dynamo
  * 2007, section 6.4). `verbs` holds the `do` values of the scenario's actions.
  */
-export function listing(options: Options, verbs: ReadonlySet<string> = new Set()): readonly Procedure[] {
+export function listing(options: Options, verbs: ReadonlySet<string> = new Set()): readonly ListingProcedure[] {
   const { scheme, ackAfter, hintedHandoff, antiEntropy_s } = options
   if (scheme === 'leader') return leaderListing(ackAfter)
   if (scheme === 'everyone') return EVERYONE_LISTING
@@ -28,7 +28,7 @@ export function listing(options: Options, verbs: ReadonlySet<string> = new Set()
 
 const line = (id: string, text: string, indent = 1): ListingLine => ({ id, indent, text })
 
-function put({ versions, sloppy, hintedHandoff, unreachable }: Options): Procedure {
+function put({ versions, sloppy, hintedHandoff, unreachable }: Options): ListingProcedure {
   const version = versions === 'timestamp' ? 'now' : 'context + 1'
   return {
     name: 'put',
@@ -46,7 +46,7 @@ function put({ versions, sloppy, hintedHandoff, unreachable }: Options): Procedu
   }
 }
 
-function write({ versions, sloppy, hintedHandoff }: Options): Procedure {
+function write({ versions, sloppy, hintedHandoff }: Options): ListingProcedure {
   const isByClock = versions === 'vectorClock'
   return {
     name: 'write',
@@ -61,7 +61,7 @@ function write({ versions, sloppy, hintedHandoff }: Options): Procedure {
   }
 }
 
-function get({ read, versions, sloppy, unreachable }: Options): Procedure {
+function get({ read, versions, sloppy, unreachable }: Options): ListingProcedure {
   const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
   return {
     name: 'get',
@@ -92,14 +92,14 @@ function get({ read, versions, sloppy, unreachable }: Options): Procedure {
   }
 }
 
-const READ: Procedure = {
+const READ: ListingProcedure = {
   name: 'read',
   signature: 'replica.read(k)',
   lines: [line('read.return', 'return store[k]')],
 }
 
 /** Hinted handoff (Dynamo 2007, section 4.6). */
-const HANDOFF: Procedure = {
+const HANDOFF: ListingProcedure = {
   name: 'handoff',
   signature: 'node.handoff(), periodically',
   lines: [
@@ -110,7 +110,7 @@ const HANDOFF: Procedure = {
 }
 
 /** Anti-entropy with Merkle trees (Dynamo 2007, section 4.7). */
-const SYNC: readonly Procedure[] = [
+const SYNC: readonly ListingProcedure[] = [
   {
     name: 'antiEntropy',
     signature: 'n.antiEntropy(m)',

@@ -1,4 +1,4 @@
-import type { Operation, World } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import { latestPuts, returnedOk } from './judgement.ts'
 import type { Asked, QuorumState } from './messages.ts'
@@ -6,7 +6,7 @@ import { isOnWReplicas } from './properties.ts'
 
 export function monitors(world: World<QuorumState>): InvariantMonitors {
   /** For each key, the acknowledged puts that no other put supersedes. */
-  const latestByKey = new Map<string, Operation[]>()
+  const latestByKey = new Map<string, UserOperation[]>()
 
   function lacksReplicas(key: string): boolean {
     const latest = latestByKey.get(key) ?? []

@@ -1,16 +1,16 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Fault } from '../../engine/scenario/fault.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/fault.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumState } from './messages.ts'
 import { clientOfAction } from './population.ts'
 
 /** Returns the reasons why a manual action cannot be performed in the current state. */
-export function objections(action: Action, world: World<QuorumState>): Fault[] {
+export function objections(action: ScenarioAction, world: World<QuorumState>): ValidationError[] {
   const [client] = clientOfAction(action)
   const name = client ?? action.node
   if (name === undefined) return []
   const status = world.status(name)
-  const because = (text: string): Fault[] => [{ path: '', text }]
+  const because = (text: string): ValidationError[] => [{ path: '', text }]
   // A client with a new name is created by its first action.
   if (status === undefined) return client === undefined ? because(`There is no node ${name} at this step.`) : []
   if (action.do === 'antiEntropy' && world.state(action.with as string)?.role !== 'replica')

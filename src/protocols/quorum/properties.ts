@@ -1,14 +1,14 @@
 import {
+  createPropertySuite,
   holdsUnless,
   type Property,
   type PropertySuite,
-  propertySuite,
-  UNDECIDED,
-  type Verdict,
-  vacuous,
+  type PropertyVerdict,
+  VERDICT_UNDECIDED,
+  vacuousVerdict,
 } from '../../engine/explore/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { type Operation, operationIn, type World } from '../../engine/kernel/world.ts'
+import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
 import { type Violators, violatorsOf } from './history.ts'
 import { type GetJudgement, type Judgement, latestPuts, returnedOk, versionOf } from './judgement.ts'
 import type { Asked, Name, QuorumState } from './messages.ts'
@@ -18,7 +18,7 @@ import { type Copy, covers, isSameCopy, newest } from './versions.ts'
 interface KeyState {
   readonly key: string
   /** The puts that returned ok and that no other put supersedes. */
-  readonly latest: readonly Operation[]
+  readonly latest: readonly UserOperation[]
   readonly copies: readonly { readonly name: Name; readonly up: boolean; readonly copy: Copy | undefined }[]
 }
 
@@ -40,7 +40,7 @@ const survey = (world: World<QuorumState>): Survey => surveyWith(hear(world), wo
 
 function hear(world: World<QuorumState>): Heard {
   const gets: { client: Address; judgement: GetJudgement }[] = []
-  const puts = new Map<string, Operation[]>()
+  const puts = new Map<string, UserOperation[]>()
   const placed = new Map<string, readonly Name[]>()
   for (const operation of world.operations) {
     const asked = operation.description as Asked
@@ -104,13 +104,13 @@ function copiesOf(keys: Heard['keys'], world: World<QuorumState>): KeyState[] {
 function listening(world: World<QuorumState>): () => Heard {
   let heard = hear(world)
   let known = 0
-  let pending: Operation[] = []
+  let pending: UserOperation[] = []
   return () => {
     const { operations } = world
-    const isNews = known < operations.length || pending.some((one) => operationIn(operations, one.id) !== one)
+    const isNews = known < operations.length || pending.some((one) => findOperationById(operations, one.id) !== one)
     if (!isNews) return heard
     pending = [...pending, ...operations.slice(known)]
-      .map(({ id }) => operationIn(operations, id) as Operation)
+      .map(({ id }) => findOperationById(operations, id) as UserOperation)
       .filter(({ returned_us }) => returned_us === undefined)
     known = operations.length
     heard = hear(world)
@@ -138,26 +138,26 @@ function disagreeing({ copies }: KeyState): Name[] {
 }
 
 /** Checks a condition on every completed get. The verdict is vacuous if there are no gets yet. */
-function ofGets({ gets }: Survey, isRight: (judgement: GetJudgement) => boolean): Verdict {
-  if (gets.length === 0) return vacuous('no reads yet')
+function ofGets({ gets }: Survey, isRight: (judgement: GetJudgement) => boolean): PropertyVerdict {
+  if (gets.length === 0) return vacuousVerdict('no reads yet')
   return holdsUnless([...new Set(gets.filter(({ judgement }) => !isRight(judgement)).map(({ client }) => client))])
 }
 
-function putsAreStored({ keys }: Survey): Verdict {
+function putsAreStored({ keys }: Survey): PropertyVerdict {
   const put = keys.filter(({ latest }) => latest.length > 0)
-  if (put.length === 0) return vacuous('no completed writes yet')
+  if (put.length === 0) return vacuousVerdict('no completed writes yet')
   return holdsUnless(put.filter((one) => !isOnWReplicas(one)).map(({ key }) => key))
 }
 
-function replicasAgree({ keys }: Survey): Verdict {
+function replicasAgree({ keys }: Survey): PropertyVerdict {
   const stored = keys.filter(({ copies }) => copies.some(({ copy }) => copy !== undefined))
-  if (stored.length === 0) return vacuous('no data yet')
-  if (!stored.some(({ copies }) => copies.some(({ up }) => up))) return vacuous('all replicas are down')
+  if (stored.length === 0) return vacuousVerdict('no data yet')
+  if (!stored.some(({ copies }) => copies.some(({ up }) => up))) return vacuousVerdict('all replicas are down')
   return holdsUnless([...new Set(stored.flatMap(disagreeing))])
 }
 
 /** The invariants of the quorum lab. Some of them hold only in certain configurations. */
-const properties: readonly (Property & { readonly check: (survey: Survey) => Verdict })[] = [
+const properties: readonly (Property & { readonly check: (survey: Survey) => PropertyVerdict })[] = [
   {
     name: 'EveryPutOnWReplicas',
     label: 'Writes are kept on W replicas',
@@ -191,8 +191,8 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
     kind: 'always',
     isViolationPermanent: true,
     check: ({ isAnswered, violators: { clients, isUndecided } }) => {
-      if (!isAnswered) return vacuous('no completed operations yet')
-      return clients.length === 0 && isUndecided ? UNDECIDED : holdsUnless(clients)
+      if (!isAnswered) return vacuousVerdict('no completed operations yet')
+      return clients.length === 0 && isUndecided ? VERDICT_UNDECIDED : holdsUnless(clients)
     },
   },
   {
@@ -213,7 +213,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Ver
   },
 ]
 
-export const quorumProperties: PropertySuite<QuorumState> = propertySuite<QuorumState, Survey>(
+export const quorumProperties: PropertySuite<QuorumState> = createPropertySuite<QuorumState, Survey>(
   survey,
   properties,
   (world) => {

@@ -1,10 +1,10 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
-import type { Behaviour } from '../../engine/kernel/role.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import type { Behavior } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { latencySampler } from '../../engine/network/latency.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeOf } from '../../engine/scenario/bends.ts'
+import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { clientOf } from './client.ts'
 import type { QuorumAction, QuorumConfig } from './config.ts'
@@ -52,12 +52,12 @@ export const quorum: QuorumProtocol = {
   result,
 }
 
-type Code = Behaviour<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
+type Code = Behavior<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
 
 function behaviour(scenario: Scenario): Code {
   const config = scenario.config as QuorumConfig
   const replicas = new Set<unknown>(config.nodes)
-  const quorum = quorumOf(config, codeOf(scenario))
+  const quorum = quorumOf(config, codeVariantOf(scenario))
   const client = clientOf(quorum)
   const replica = quorum.scheme === 'leader' ? leaderReplicaOf(quorum) : replicaOf(quorum)
   return {
@@ -69,7 +69,7 @@ function behaviour(scenario: Scenario): Code {
 }
 
 /** If periodic anti-entropy is enabled, every replica schedules it at the start of the run. */
-function opening({ config }: Scenario): Instruction<QuorumCommand>[] {
+function opening({ config }: Scenario): KernelInstruction<QuorumCommand>[] {
   const { antiEntropy_s, nodes } = config as QuorumConfig
   return antiEntropy_s === undefined ? [] : nodes.map((node) => ({ do: 'command', node, command: { do: 'schedule' } }))
 }
@@ -112,7 +112,7 @@ function transitOf({ legs }: QuorumConfig): NonNullable<Code['transit']> {
   }
 }
 
-function instructions(action: QuorumAction, world: World<QuorumState>): Instruction<QuorumCommand>[] {
+function instructions(action: QuorumAction, world: World<QuorumState>): KernelInstruction<QuorumCommand>[] {
   switch (action.do) {
     case 'put': {
       const { client, key, value, beside } = action

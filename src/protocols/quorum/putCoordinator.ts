@@ -1,4 +1,11 @@
-import { type Context, call, change, node, say, wrong } from '../../engine/kernel/role.ts'
+import {
+  callSegment,
+  changeSegment,
+  errorSegment,
+  type HandlerContext,
+  nodeSegment,
+  say,
+} from '../../engine/kernel/role.ts'
 import { needsNoHint, waitToLeaveHints } from './leftHints.ts'
 import type {
   Asked,
@@ -18,9 +25,9 @@ import { silenceText, silentHomes, standInsFor, waitForHomes } from './standIns.
 import { type Copy, clockText, duplicate, type Version } from './versions.ts'
 import { counted, leftBehind, progress, replicaNames, theClient } from './words.ts'
 
-type ClientContext = Context<QuorumMessage, QuorumTimer>
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
-const words = ({ key, value }: Pick<PutState, 'key' | 'value'>) => call(`put(${key}, ${value})`)
+const words = ({ key, value }: Pick<PutState, 'key' | 'value'>) => callSegment(`put(${key}, ${value})`)
 
 /** `client.put(k, v)`, CS162 slides 3 and 4: sends the write to all N replicas of the key. */
 export function put(
@@ -96,7 +103,7 @@ export function acked(client: ClientState, op: PutState, from: Name, hasNewer: b
   if (op.acks.includes(from)) {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${theClient(ctx.self)} ignores a duplicate acknowledgment from replica ${node(from)}`,
+      says: say`${theClient(ctx.self)} ignores a duplicate acknowledgment from replica ${nodeSegment(from)}`,
     })
     return
   }
@@ -111,14 +118,14 @@ export function acked(client: ClientState, op: PutState, from: Name, hasNewer: b
   ctx.explain?.({ line: 'put.wait', value: have, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${theClient(ctx.self)} learns that replica ${node(from)} ${hasNewer ? 'has a newer version' : 'stored the value'}. It has ${change(have)} for ${words(op)} and keeps waiting`,
+      says: say`${theClient(ctx.self)} learns that replica ${nodeSegment(from)} ${hasNewer ? 'has a newer version' : 'stored the value'}. It has ${changeSegment(have)} for ${words(op)} and keeps waiting`,
     })
     return
   }
   finish(client, op, 'ok', ctx)
   ctx.announce?.({
     line: 'put.ok',
-    says: say`${theClient(ctx.self)} has ${have}, from ${replicaNames(op.acks)}. The write quorum is complete, so ${words(op)} ${change('returns ok')}`,
+    says: say`${theClient(ctx.self)} has ${have}, from ${replicaNames(op.acks)}. The write quorum is complete, so ${words(op)} ${changeSegment('returns ok')}`,
     milestone: milestones.putOk(op.value, op.need),
   })
 }
@@ -133,7 +140,7 @@ export function refused(client: ClientState, op: PutState, from: Name, quorum: Q
   if (heard || op.status !== 'pending') {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${theClient(ctx.self)} ignores the refusal from replica ${node(from)}, because ${words(op)} ${heard ? 'has already counted a reply from it' : 'has already returned'}`,
+      says: say`${theClient(ctx.self)} ignores the refusal from replica ${nodeSegment(from)}, because ${words(op)} ${heard ? 'has already counted a reply from it' : 'has already returned'}`,
     })
     return
   }
@@ -149,7 +156,7 @@ export function refused(client: ClientState, op: PutState, from: Name, quorum: Q
     const home = op.standIns.find((one) => one.node === from)?.home ?? from
     const found = standInsFor(op, [home], quorum)
     if (found.length > 0) {
-      ctx.explain?.({ says: say`${theClient(ctx.self)} learns that node ${node(from)} refused the write` })
+      ctx.explain?.({ says: say`${theClient(ctx.self)} learns that node ${nodeSegment(from)} refused the write` })
       return askStandIns(op, found, quorum, ctx)
     }
   }
@@ -157,13 +164,13 @@ export function refused(client: ClientState, op: PutState, from: Name, quorum: Q
     ctx.explain?.({
       line: 'put.wait',
       value: progress(op.acks.length, op.need, 'ack'),
-      says: say`${theClient(ctx.self)} learns that ${node(from)} refused the write. It keeps waiting, because ${counted(able - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
+      says: say`${theClient(ctx.self)} learns that ${nodeSegment(from)} refused the write. It keeps waiting, because ${counted(able - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
     })
     return
   }
   finish(client, op, 'failed', ctx)
   ctx.announce?.({
-    says: say`${theClient(ctx.self)} can no longer get ${counted(op.need, 'acknowledgment')}, so ${words(op)} ${wrong('fails')}${leftBehind(storedAt(op))}`,
+    says: say`${theClient(ctx.self)} can no longer get ${counted(op.need, 'acknowledgment')}, so ${words(op)} ${errorSegment('fails')}${leftBehind(storedAt(op))}`,
     milestone: milestones.putFailed(op.value),
   })
 }
@@ -208,7 +215,7 @@ export function putTimedOut(client: ClientState, op: PutState, { unreachable }: 
     ctx.announce?.({
       line: 'put.local',
       value: have,
-      says: say`${theClient(ctx.self)} reaches only ${replicaNames(op.acks)}. To stay available, ${words(op)} ${change('returns ok')} with only ${have}`,
+      says: say`${theClient(ctx.self)} reaches only ${replicaNames(op.acks)}. To stay available, ${words(op)} ${changeSegment('returns ok')} with only ${have}`,
       milestone: milestones.putOkBelowQuorum(op.value, op.acks.length, op.need),
     })
     return
@@ -217,7 +224,7 @@ export function putTimedOut(client: ClientState, op: PutState, { unreachable }: 
   ctx.announce?.({
     line: 'put.timeout',
     value: have,
-    says: say`${theClient(ctx.self)} times out with only ${have}, so ${words(op)} ${wrong('is unavailable')}${leftBehind(storedAt(op))}`,
+    says: say`${theClient(ctx.self)} times out with only ${have}, so ${words(op)} ${errorSegment('is unavailable')}${leftBehind(storedAt(op))}`,
     milestone: milestones.putUnavailable(op.value),
   })
 }
@@ -230,7 +237,7 @@ function lateAck(op: PutState, from: Name, hasNewer: boolean, ctx: ClientContext
   ctx.explain?.({
     line: 'put.wait',
     value: 'late ack',
-    says: say`${theClient(ctx.self)} ${outcome} ${words(op)}, so the late acknowledgment from ${hasNewer ? say`${node(from)}, which keeps a newer version,` : say`replica ${node(from)}`} changes nothing`,
+    says: say`${theClient(ctx.self)} ${outcome} ${words(op)}, so the late acknowledgment from ${hasNewer ? say`${nodeSegment(from)}, which keeps a newer version,` : say`replica ${nodeSegment(from)}`} changes nothing`,
   })
 }
 

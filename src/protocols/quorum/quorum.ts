@@ -1,5 +1,5 @@
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
-import type { Code } from '../../engine/scenario/bends.ts'
+import type { CodeVariant } from '../../engine/scenario/bends.ts'
 import type { QuorumConfig } from './config.ts'
 import type { Name } from './messages.ts'
 import { placementOf, standInsOf } from './placement.ts'
@@ -40,7 +40,7 @@ export interface Quorum {
   /** The interval between a replica's periodic anti-entropy rounds. Undefined if there are none. */
   readonly antiEntropy_us: Microseconds | undefined
   /** Says which lines of the listing the user has disabled or replaced. */
-  readonly code: Code
+  readonly code: CodeVariant
   /** The number of levels of a Merkle tree below its root. */
   readonly merkleDepth: number
   /** Returns a key's N replicas in order of preference. */
@@ -49,7 +49,7 @@ export interface Quorum {
   fallbacksOf(key: string): readonly Name[]
 }
 
-export function quorumOf(config: QuorumConfig, code: Code): Quorum {
+export function quorumOf(config: QuorumConfig, code: CodeVariant): Quorum {
   const { nodes, n, w, r, timeout_ms, read, versions, unreachable, sloppy, hintedHandoff } = config
   const { scheme, ackAfter, forward_ms, standIn_ms, handoff_ms, antiEntropy_s, merkleDepth } = config
   const oneLess = (line: string, count: number) => (code.formOf(line) === 'oneLess' ? Math.max(1, count - 1) : count)

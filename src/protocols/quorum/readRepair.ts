@@ -1,12 +1,12 @@
-import { type Context, call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, type HandlerContext, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { GetState, Name, QuorumMessage, QuorumTimer, Repair } from './messages.ts'
 import { valueText } from './messages.ts'
 import { type Copy, duplicate, isNewer, isSameCopy, newest } from './versions.ts'
 import { counted, progress, replicaNames, theClient } from './words.ts'
 
-type ClientContext = Context<QuorumMessage, QuorumTimer>
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
-const words = ({ key }: Pick<GetState, 'key'>) => call(`get(${key})`)
+const words = ({ key }: Pick<GetState, 'key'>) => callSegment(`get(${key})`)
 
 /**
  * Sends the newest value in the background to the replicas that responded with an older one (Dynamo 2007, section 5).
@@ -31,7 +31,7 @@ export function repairStale(op: GetState, ctx: ClientContext): void {
   ctx.explain?.({
     line: 'get.repair',
     value: stale.join(', '),
-    sends: say`sends ${call(valueText(best))} to ${replicaNames(stale)} as a read repair`,
+    sends: say`sends ${callSegment(valueText(best))} to ${replicaNames(stale)} as a read repair`,
   })
 }
 
@@ -52,8 +52,8 @@ export function repairFirst(op: GetState, copy: Copy, need: number, everywhere: 
     line: 'get.repair',
     value: valueText(copy),
     sends: everywhere
-      ? say`writes ${call(valueText(copy))} back to ${replicaNames(to)}${waits}`
-      : say`sends ${call(valueText(copy))} to ${replicaNames(to)}${waits}`,
+      ? say`writes ${callSegment(valueText(copy))} back to ${replicaNames(to)}${waits}`
+      : say`sends ${callSegment(valueText(copy))} to ${replicaNames(to)}${waits}`,
   })
   return op.repair
 }
@@ -88,8 +88,8 @@ export function repairAcked(op: GetState, from: Name, hasNewer: boolean, ctx: Cl
       line: repair.need === 0 ? 'get.repair' : 'get.acks',
       value: 'late ack',
       says: isKnown
-        ? say`${theClient(ctx.self)} ignores this acknowledgment, because it already knows that replica ${node(from)} has ${heldText(repair)}`
-        : say`${theClient(ctx.self)} learns that replica ${node(from)} has ${repairedText(repair, hasNewer)}. The read ${words(op)} has already returned`,
+        ? say`${theClient(ctx.self)} ignores this acknowledgment, because it already knows that replica ${nodeSegment(from)} has ${heldText(repair)}`
+        : say`${theClient(ctx.self)} learns that replica ${nodeSegment(from)} has ${repairedText(repair, hasNewer)}. The read ${words(op)} has already returned`,
     })
     return 'waits'
   }
@@ -98,7 +98,7 @@ export function repairAcked(op: GetState, from: Name, hasNewer: boolean, ctx: Cl
   ctx.explain?.({ line: 'get.acks', value: have, outcome: isDone })
   if (isDone) return 'done'
   ctx.explain?.({
-    says: say`${theClient(ctx.self)} learns that replica ${node(from)} has ${heldText(repair)}. Only ${change(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${words(op)} keeps waiting`,
+    says: say`${theClient(ctx.self)} learns that replica ${nodeSegment(from)} has ${heldText(repair)}. Only ${changeSegment(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${words(op)} keeps waiting`,
   })
   return 'waits'
 }
@@ -108,7 +108,7 @@ export function repairRefused(op: GetState, from: Name, ctx: ClientContext): Rep
   const { repair } = op
   if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {
     ctx.explain?.({
-      says: say`${theClient(ctx.self)} learns that replica ${node(from)} refused the repair. The result of ${words(op)} does not depend on that repair`,
+      says: say`${theClient(ctx.self)} learns that replica ${nodeSegment(from)} refused the repair. The result of ${words(op)} does not depend on that repair`,
     })
     return 'waits'
   }
@@ -118,7 +118,7 @@ export function repairRefused(op: GetState, from: Name, ctx: ClientContext): Rep
   ctx.explain?.({
     line: 'get.acks',
     value: progress(repair.acks.length, repair.need, 'replica'),
-    says: say`${theClient(ctx.self)} learns that replica ${node(from)} refused the value ${valueText(repair.copy)}. It keeps waiting for the other replicas`,
+    says: say`${theClient(ctx.self)} learns that replica ${nodeSegment(from)} refused the value ${valueText(repair.copy)}. It keeps waiting for the other replicas`,
   })
   return 'waits'
 }

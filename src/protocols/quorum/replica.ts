@@ -1,4 +1,12 @@
-import { type Context, call, change, key, node, type Role, say } from '../../engine/kernel/role.ts'
+import {
+  callSegment,
+  changeSegment,
+  type HandlerContext,
+  keySegment,
+  nodeSegment,
+  type Role,
+  say,
+} from '../../engine/kernel/role.ts'
 import { dropHint, keepHint, offerAgain, offerHints } from './hints.ts'
 import {
   type Name,
@@ -16,7 +24,7 @@ import { schedule, scheduled } from './sync/schedule.ts'
 import { type Copy, duplicate, includes, isNewer, isSameCopy, newest, versionsIn } from './versions.ts'
 import { clientName, counted } from './words.ts'
 
-type ReplicaContext = Context<QuorumMessage, QuorumTimer>
+type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 type ReplicaRole = Role<ReplicaState, QuorumMessage, QuorumTimer, QuorumCommand>
 
 /** A message that asks a replica to store a value. */
@@ -62,8 +70,8 @@ export function refuseNext(n: ReplicaState, count: number, ctx: ReplicaContext):
     line: 'write.refuse',
     says:
       count === 0
-        ? say`Replica ${node(ctx.self)} accepts writes again`
-        : say`Replica ${node(ctx.self)} is set to ${change(`refuse its next ${count === 1 ? 'write' : counted(count, 'write')}`)}, to simulate a storage failure`,
+        ? say`Replica ${nodeSegment(ctx.self)} accepts writes again`
+        : say`Replica ${nodeSegment(ctx.self)} is set to ${changeSegment(`refuse its next ${count === 1 ? 'write' : counted(count, 'write')}`)}, to simulate a storage failure`,
     milestone: count === 0 ? milestones.acceptWrites(ctx.self) : milestones.startRefusing(ctx.self),
   })
 }
@@ -78,7 +86,7 @@ export function wipe(n: ReplicaState, ctx: ReplicaContext): void {
   if (n.handoffTimer !== null) ctx.cancelTimer(n.handoffTimer)
   n.handoffTimer = null
   ctx.announce?.({
-    says: say`Replica ${node(ctx.self)} loses its disk, and with it ${change(counted(count, 'stored value'))}`,
+    says: say`Replica ${nodeSegment(ctx.self)} loses its disk, and with it ${changeSegment(counted(count, 'stored value'))}`,
     milestone: milestones.wipe(ctx.self),
   })
 }
@@ -91,7 +99,7 @@ function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ct
   const { operation, key: k, copy } = message
   if (refuses(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${call('refusal')} to ${clientName(from)}` })
+    ctx.explain?.({ sends: say`sends a ${callSegment('refusal')} to ${clientName(from)}` })
     return
   }
   const home = message.kind === 'write' ? message.home : undefined
@@ -106,7 +114,7 @@ function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ct
     ...(isKept ? {} : { hasNewer: true as const }),
     ...(isHint ? { hintFor: home } : {}),
   })
-  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${call('ack')} to ${clientName(from)}` })
+  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${callSegment('ack')} to ${clientName(from)}` })
 }
 
 /**
@@ -118,7 +126,7 @@ export function refuses(n: ReplicaState, k: string, copy: Copy, ctx: ReplicaCont
   if (!isRefused) return false
   n.refusing--
   ctx.announce?.({
-    says: say`Replica ${node(ctx.self)} fails to store the value ${valueText(copy)}, so ${key(k)} ${change(`stays ${valueText(n.copies[k])}`)}`,
+    says: say`Replica ${nodeSegment(ctx.self)} fails to store the value ${valueText(copy)}, so ${keySegment(k)} ${changeSegment(`stays ${valueText(n.copies[k])}`)}`,
     milestone: milestones.refuseWrite(ctx.self),
   })
   return true
@@ -144,16 +152,16 @@ function store(n: ReplicaState, k: string, copy: Copy, { code }: Quorum, ctx: Re
     ctx.explain?.({
       line: 'write.store',
       says: isBeside
-        ? say`Replica ${node(ctx.self)} keeps ${change(valueText(next))} as siblings for ${key(k)}, because the writes are concurrent`
-        : say`Replica ${node(ctx.self)} updates ${key(k)} ${change(`from ${valueText(old)} to ${valueText(next)}`)}`,
+        ? say`Replica ${nodeSegment(ctx.self)} keeps ${changeSegment(valueText(next))} as siblings for ${keySegment(k)}, because the writes are concurrent`
+        : say`Replica ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${valueText(old)} to ${valueText(next)}`)}`,
     })
     n.copies[k] = next
     return
   }
   ctx.explain?.({
     says: isSameCopy(old, copy)
-      ? say`Replica ${node(ctx.self)} already stores this version of ${key(k)}, so nothing changes`
-      : say`Replica ${node(ctx.self)} keeps the value ${valueText(old)} for ${key(k)}, because the incoming value ${valueText(copy)} has an older version`,
+      ? say`Replica ${nodeSegment(ctx.self)} already stores this version of ${keySegment(k)}, so nothing changes`
+      : say`Replica ${nodeSegment(ctx.self)} keeps the value ${valueText(old)} for ${keySegment(k)}, because the incoming value ${valueText(copy)} has an older version`,
   })
 }
 
@@ -172,9 +180,9 @@ function read(
     value: valueText(copy),
     says:
       copy === null
-        ? say`Replica ${node(ctx.self)} has no value for ${key(k)}`
-        : say`Replica ${node(ctx.self)} reads the value ${valueText(copy)} for ${key(k)}`,
-    sends: say`responds to ${clientName(from)} with ${call(valueText(copy))}`,
+        ? say`Replica ${nodeSegment(ctx.self)} has no value for ${keySegment(k)}`
+        : say`Replica ${nodeSegment(ctx.self)} reads the value ${valueText(copy)} for ${keySegment(k)}`,
+    sends: say`responds to ${clientName(from)} with ${callSegment(valueText(copy))}`,
   })
 }
 
@@ -191,6 +199,6 @@ function takeBack(
   ctx.send(from, { kind: 'handedOff', key: k, copy: duplicate(copy) })
   ctx.explain?.({
     line: 'handoff.ack',
-    sends: say`sends an ${call('ack')} to node ${node(from)}, which held the hint`,
+    sends: say`sends an ${callSegment('ack')} to node ${nodeSegment(from)}, which held the hint`,
   })
 }

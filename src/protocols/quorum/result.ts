@@ -1,4 +1,4 @@
-import type { Operation, World } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { historyOf } from './history.ts'
 import { type Judgement, returnedOk } from './judgement.ts'
 import type { Asked, GetResult, PutResult, QuorumState } from './messages.ts'
@@ -43,7 +43,7 @@ function hints(world: World<QuorumState>) {
   })
 }
 
-function operationResult(operation: Operation) {
+function operationResult(operation: UserOperation) {
   const { node, description, result: found, invoked_us, returned_us } = operation
   const asked = description as Asked
   const put = asked.do === 'put' ? (found as PutResult | undefined) : undefined
@@ -73,7 +73,9 @@ function siblingsOf(copy: Copy | null | undefined): { siblings?: string[] } {
  * Classifies an operation's result and whether it was up to date (CAP). Returns null while the client is waiting. A put
  * without enough acks is `unknown`: the replicas that it reached keep the value, and a later get may return it.
  */
-export function outcomeOf(operation: Operation): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
+export function outcomeOf(
+  operation: UserOperation,
+): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
   const { description, result: found, returned_us, judgement } = operation
   if (returned_us === undefined) return null
   const isPut = (description as Asked).do === 'put'
@@ -87,7 +89,7 @@ export function outcomeOf(operation: Operation): 'fresh' | 'stale' | 'NIL' | 'st
  * Checks the whole run for linearizability, treating each key as a register. The witness includes the linearization
  * points.
  */
-export function linearizable(operations: readonly Operation[]) {
+export function linearizable(operations: readonly UserOperation[]) {
   const { verdict, witness } = historyOf(operations)
   return {
     // If no operation returned ok, there is nothing to check.
@@ -108,7 +110,7 @@ export function linearizable(operations: readonly Operation[]) {
   }
 }
 
-function askedValue({ description, result: found }: Operation): string | null {
+function askedValue({ description, result: found }: UserOperation): string | null {
   const asked = description as Asked
   return asked.do === 'put' ? asked.value : ((found as GetResult | undefined)?.copy?.value ?? null)
 }

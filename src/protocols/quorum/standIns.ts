@@ -1,9 +1,9 @@
-import { type Context, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type HandlerContext, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { GetState, Name, PutState, QuorumMessage, QuorumTimer, StandIn } from './messages.ts'
 import type { Quorum } from './quorum.ts'
 import { replicaNames, theClient } from './words.ts'
 
-type ClientContext = Context<QuorumMessage, QuorumTimer>
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /**
  * Assigns the next unused fallback node to each of the given replicas (sloppy quorum, Dynamo 2007, section 4.6).

@@ -1,8 +1,8 @@
-import { type Address, call, key as keyOf, node, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { Operation, World } from '../../engine/kernel/world.ts'
-import { separates } from '../../engine/network/partition.ts'
-import type { Stuck } from '../../engine/run/protocol.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import { type Address, callSegment, keySegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
 import { returnedOk } from './judgement.ts'
 import type { Asked, GetResult, Hint, Name, PutResult, QuorumState, ReplicaState } from './messages.ts'
@@ -16,14 +16,14 @@ type QuorumWorld = World<QuorumState>
 interface Obstacle {
   readonly why: Sentence
   readonly label: string
-  readonly action: Action
+  readonly action: ScenarioAction
 }
 
 /**
  * Returns the work that is unfinished at the end of a run: unsuccessful operations, undelivered hints and diverged
  * replicas.
  */
-export function stuck(world: QuorumWorld, { config, actions }: Scenario): Stuck[] {
+export function stuck(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
   const quorum = config as QuorumConfig
   const compares = quorum.antiEntropy_s !== undefined || actions.some((one) => one.do === 'antiEntropy')
   const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
@@ -38,7 +38,7 @@ export function stuck(world: QuorumWorld, { config, actions }: Scenario): Stuck[
  * Returns the operations that did not return ok and were not repeated later. A repeat is the same kind of request for
  * the same key by the same client, or a successful put to that key by any client.
  */
-function unanswered({ operations }: QuorumWorld): Operation[] {
+function unanswered({ operations }: QuorumWorld): UserOperation[] {
   return operations.filter((one, i) => {
     const asked = one.description as Asked
     return (
@@ -52,7 +52,7 @@ function unanswered({ operations }: QuorumWorld): Operation[] {
   })
 }
 
-function askAgain(operation: Operation, world: QuorumWorld, { read }: QuorumConfig): Stuck {
+function askAgain(operation: UserOperation, world: QuorumWorld, { read }: QuorumConfig): StuckWork {
   const { node: client, result } = operation
   const asked = operation.description as Asked
   // A get also writes if it repairs replicas before it returns.
@@ -60,13 +60,13 @@ function askAgain(operation: Operation, world: QuorumWorld, { read }: QuorumConf
   const between = isWriting ? obstaclesToWrites : obstaclesBetween
   const away = world.status(client) === 'up' ? [] : [recovering(client)]
   const obstacles = [...away, ...asked.replicas.flatMap((home) => between(client, home, world))]
-  const words = call(asked.do === 'put' ? `put(${asked.key}, ${asked.value})` : `get(${asked.key})`)
+  const words = callSegment(asked.do === 'put' ? `put(${asked.key}, ${asked.value})` : `get(${asked.key})`)
   // A replica that replied and went down later is not the cause.
   const silent = asked.replicas.filter((home) => !hasReplied(operation, home, isWriting))
   const [first] = [...away, ...silent.flatMap((home) => between(client, home, world))]
   const why = first?.why ?? (silent.length > 0 ? say`${replicaNames(silent)} did not reply` : TOO_FEW)
   const says = say`The call ${words} by ${clientName(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
-  const again: Action =
+  const again: ScenarioAction =
     asked.do === 'put'
       ? { do: 'put', client, key: asked.key, value: asked.value }
       : { do: 'get', client, key: asked.key }
@@ -82,7 +82,7 @@ const TOO_FEW = say`too few replicas replied`
  * Whether the operation's result includes a successful reply from this replica. For an operation that writes, including
  * a get that repairs, only an ack counts.
  */
-function hasReplied({ result }: Operation, home: Name, isWriting: boolean): boolean {
+function hasReplied({ result }: UserOperation, home: Name, isWriting: boolean): boolean {
   const { acks = [], answers = [] } = (result ?? {}) as Partial<PutResult & GetResult>
   return acks.includes(home) || (!isWriting && answers.some(({ from }) => from === home))
 }
@@ -105,12 +105,12 @@ function undelivered(world: QuorumWorld): Kept[] {
   })
 }
 
-function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: QuorumConfig): Stuck {
+function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: QuorumConfig): StuckWork {
   const { home, key, copy } = hint
   const obstacles = obstaclesToWrites(holder, home, world)
   const [first] = obstacles
   const why = !hintedHandoff ? say`hinted handoff is off` : (first?.why ?? say`all delivery attempts failed`)
-  const says = say`Node ${node(holder)} still holds the value ${call(valueText(copy))} as a hint for replica ${node(home)}, because ${why}`
+  const says = say`Node ${nodeSegment(holder)} still holds the value ${callSegment(valueText(copy))} as a hint for replica ${nodeSegment(home)}, because ${why}`
   if (hintedHandoff && first !== undefined) return { says, remedy: remedyOf(obstacles, '', []) }
   // If no handoff will deliver the value, suggest that its original writers put it again.
   const lacking = versionsIn(copy).filter(({ version }) => !covers(copyOf(world, home, key), version))
@@ -118,7 +118,9 @@ function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: 
     ...(world.status(writer) === 'up' ? [] : [recovering(writer)]),
     ...obstaclesToWrites(writer, home, world),
   ])
-  const puts = lacking.map(({ value, version: { writer } }): Action => ({ do: 'put', client: writer, key, value }))
+  const puts = lacking.map(
+    ({ value, version: { writer } }): ScenarioAction => ({ do: 'put', client: writer, key, value }),
+  )
   return { says, remedy: remedyOf([...obstacles, ...writers], 'repeat the write', puts) }
 }
 
@@ -126,7 +128,7 @@ function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: 
  * Reports live replicas that lack a value that other replicas have. Only used if read repair or anti-entropy should
  * have fixed that.
  */
-function different(world: QuorumWorld): Stuck[] {
+function different(world: QuorumWorld): StuckWork[] {
   const placed = new Map(
     world.operations.map(({ description }) => {
       const { key, replicas } = description as Asked
@@ -142,9 +144,9 @@ function different(world: QuorumWorld): Stuck[] {
     if (old.length === 0 || source === undefined) return []
     const others = old.filter((name) => name !== source)
     const has = old.length === 1 ? 'has' : 'have'
-    const says = say`${replicaNames(old)} ${has} not yet received the latest value of ${keyOf(key)}, ${call(valueText(best))}`
+    const says = say`${replicaNames(old)} ${has} not yet received the latest value of ${keySegment(key)}, ${callSegment(valueText(best))}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
-    const comparisons = others.map((name): Action => ({ do: 'antiEntropy', node: source, with: name }))
+    const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
     return [{ says, remedy: remedyOf(obstacles, `run anti-entropy with ${source}`, comparisons) }]
   })
 }
@@ -153,7 +155,7 @@ const copyOf = (world: QuorumWorld, name: Name, key: string): Copy | undefined =
   (world.state(name) as ReplicaState | undefined)?.copies[key]
 
 const recovering = (name: Address): Obstacle => ({
-  why: say`${node(name)} is down`,
+  why: say`${nodeSegment(name)} is down`,
   label: `recover ${name}`,
   action: { do: 'recover', node: name },
 })
@@ -162,7 +164,7 @@ const recovering = (name: Address): Obstacle => ({
 function obstaclesBetween(from: Address, home: Name, world: QuorumWorld): Obstacle[] {
   return [
     ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => recovering(name)),
-    ...(separates(world.networkPartition, from, home)
+    ...(partitionSeparates(world.networkPartition, from, home)
       ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
       : []),
   ]
@@ -173,7 +175,7 @@ function obstaclesToWrites(from: Address, home: Name, world: QuorumWorld): Obsta
   const before = obstaclesBetween(from, home, world)
   if (((world.state(home) as ReplicaState | undefined)?.refusing ?? 0) === 0) return before
   const accept: Obstacle = {
-    why: say`${node(home)} refuses writes`,
+    why: say`${nodeSegment(home)} refuses writes`,
     label: `let ${home} accept writes`,
     action: { do: 'refuse', node: home, count: 0 },
   }
@@ -183,7 +185,7 @@ function obstaclesToWrites(from: Address, home: Name, world: QuorumWorld): Obsta
 /** The number of obstacles that a long button label names before it is abbreviated. */
 const MOST_WORDS = 2
 
-function remedyOf(obstacles: readonly Obstacle[], then: string, last: readonly Action[]): Stuck['remedy'] {
+function remedyOf(obstacles: readonly Obstacle[], then: string, last: readonly ScenarioAction[]): StuckWork['remedy'] {
   const each = [...new Map(obstacles.map((one) => [JSON.stringify(one.action), one])).values()]
   const labels = [...each.map(({ label }) => label), ...(then === '' ? [] : [then])]
   const shown = labels.length > MOST_WORDS + 1 ? [...labels.slice(0, MOST_WORDS), '…', then] : labels

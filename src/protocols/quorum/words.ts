@@ -1,4 +1,4 @@
-import { type Address, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 
 /** More names than these make a sentence too long. */
 const MAX_NAMES = 5
@@ -8,7 +8,7 @@ export function replicaNames(names: readonly Address[]): Sentence {
   if (names.length > MAX_NAMES) return [`${names.length} replicas`]
   return names.flatMap((name, i): Sentence => {
     const before = i === 0 ? '' : i === names.length - 1 ? ' and ' : ', '
-    return before === '' ? [node(name)] : [before, node(name)]
+    return before === '' ? [nodeSegment(name)] : [before, nodeSegment(name)]
   })
 }
 
@@ -24,14 +24,14 @@ const STORE_CLIENT = 'store'
 
 /** Names a client at the start of a sentence: "The writer", "The store client", "Client alice". */
 export function theClient(name: Address): Sentence {
-  if (name === STORE_CLIENT) return say`The ${node(name)} client`
-  return ROLE_NAMES.has(name) ? say`The ${node(name)}` : say`Client ${node(name)}`
+  if (name === STORE_CLIENT) return say`The ${nodeSegment(name)} client`
+  return ROLE_NAMES.has(name) ? say`The ${nodeSegment(name)}` : say`Client ${nodeSegment(name)}`
 }
 
 /** Names a client inside a sentence: "the writer", "client alice". */
 export function clientName(name: Address): Sentence {
-  if (name === STORE_CLIENT) return say`the ${node(name)} client`
-  return ROLE_NAMES.has(name) ? say`the ${node(name)}` : say`client ${node(name)}`
+  if (name === STORE_CLIENT) return say`the ${nodeSegment(name)} client`
+  return ROLE_NAMES.has(name) ? say`the ${nodeSegment(name)}` : say`client ${nodeSegment(name)}`
 }
 
 /** Formats progress toward a quorum: "1 of 2 acks". */

@@ -1,5 +1,5 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import { call, change, node, type Role, say, wrong } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, errorSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { milestones } from './milestones.ts'
 import type { Asked, Client, Outcome, RaftCommand, RaftContext, RaftMessage, RaftTimer, Settings } from './state.ts'
@@ -30,7 +30,7 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
     const { asked } = c.requests[0] as Client['requests'][number]
     if (c.tries++ === MOST_TRIES) {
       ctx.announce?.({
-        sends: say`${wrong('gives up')} and cannot know whether ${requestWords(asked)} took effect`,
+        sends: say`${errorSegment('gives up')} and cannot know whether ${requestWords(asked)} took effect`,
         milestone: milestones.abandonRequest(String(ctx.self)),
       })
       return finish(c, { status: 'unknown', value: null }, ctx)
@@ -39,7 +39,7 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
     ctx.send(server, { kind: 'request', seq: c.seq, asked })
     resetTimer(c, ctx)
     ctx.explain?.({
-      sends: say`${c.tries > 1 ? 'resends' : 'sends'} ${call(requestWords(asked))} to server ${node(server)} with sequence number ${c.seq}`,
+      sends: say`${c.tries > 1 ? 'resends' : 'sends'} ${callSegment(requestWords(asked))} to server ${nodeSegment(server)} with sequence number ${c.seq}`,
     })
   }
 
@@ -64,20 +64,20 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
         return ctx.announce?.({
           routine: true,
           says: c.isHeld
-            ? say`Client ${node(ctx.self)} stops its retry timer`
-            : say`Client ${node(ctx.self)} restarts its retry timer`,
+            ? say`Client ${nodeSegment(ctx.self)} stops its retry timer`
+            : say`Client ${nodeSegment(ctx.self)} restarts its retry timer`,
         })
       }
       const asked = Object.freeze({ ...command.asked })
       c.requests.push({ operation: ctx.begin(asked), asked, via: command.via })
       if (c.requests.length > 1)
         return ctx.explain?.({
-          says: say`Client ${node(ctx.self)} queues ${requestWords(asked)}, because it is still waiting for the reply to request ${c.seq}`,
+          says: say`Client ${nodeSegment(ctx.self)} queues ${requestWords(asked)}, because it is still waiting for the reply to request ${c.seq}`,
         })
       ctx.explain?.({
         line: 'client.send',
         value: String(c.seq + 1),
-        says: say`Client ${node(ctx.self)} starts a new request`,
+        says: say`Client ${nodeSegment(ctx.self)} starts a new request`,
       })
       begin(c, ctx)
     },
@@ -92,7 +92,7 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
         c.server = from as string
         ctx.announce?.({
           line: 'client.done',
-          says: say`Client ${node(ctx.self)} receives the reply from server ${node(from)}: ${change(words)}`,
+          says: say`Client ${nodeSegment(ctx.self)} receives the reply from server ${nodeSegment(from)}: ${changeSegment(words)}`,
           milestone: replyMilestone(asked, message.value),
         })
         finish(c, { status: 'ok', value: message.value }, ctx)
@@ -102,20 +102,20 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
           line: 'client.redirect',
           says:
             leaderId === null
-              ? say`Client ${node(ctx.self)} waits and will retry, because server ${node(from)} knows of no leader`
-              : say`Client ${node(ctx.self)} is redirected to server ${node(leaderId)}`,
+              ? say`Client ${nodeSegment(ctx.self)} waits and will retry, because server ${nodeSegment(from)} knows of no leader`
+              : say`Client ${nodeSegment(ctx.self)} is redirected to server ${nodeSegment(leaderId)}`,
         })
         if (leaderId !== null) send(c, leaderId, ctx)
       } else
         ctx.explain?.({
-          says: say`Client ${node(ctx.self)} ignores this reply, because it is no longer waiting for the result of that request`,
+          says: say`Client ${nodeSegment(ctx.self)} ignores this reply, because it is no longer waiting for the result of that request`,
         })
     },
     onTimer(c, _retry, ctx) {
       c.timer = null
       ctx.explain?.({
         line: 'client.retry',
-        says: say`Client ${node(ctx.self)} times out after ${retry_ms} ms without a result`,
+        says: say`Client ${nodeSegment(ctx.self)} times out after ${retry_ms} ms without a result`,
       })
       send(c, servers[(servers.indexOf(c.server) + 1) % servers.length] as string, ctx)
     },

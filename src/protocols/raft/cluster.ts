@@ -1,5 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { separates } from '../../engine/network/partition.ts'
+import { partitionSeparates } from '../../engine/network/partition.ts'
 import { configurationOf, isMajority, lastLogIndex, termAt, votersOf } from './log.ts'
 import type { RaftState, Server } from './state.ts'
 
@@ -13,7 +13,7 @@ export function serversOf(world: World<RaftState>): Named[] {
 }
 
 const reaches = (world: World<RaftState>, from: string) => (to: string) =>
-  world.status(to) === 'up' && !separates(world.networkPartition, from, to)
+  world.status(to) === 'up' && !partitionSeparates(world.networkPartition, from, to)
 
 /** Returns the live servers that can reach a majority of the members in their own configuration. */
 export function withMajority(world: World<RaftState>): Named[] {

@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { advance } from './leader.ts'
 import { append, configurationOf, isMajority, lastLogIndex, lastLogTerm, tally, votersOf } from './log.ts'
 import { milestones } from './milestones.ts'
@@ -23,14 +23,14 @@ export function onTimeout(turn: Turn, campaign: Campaign): void {
   if (!mayStand)
     return ctx.announce?.({
       routine: true,
-      says: say`Server ${node(self)} times out but starts no election, because it is not a cluster member`,
+      says: say`Server ${nodeSegment(self)} times out but starts no election, because it is not a cluster member`,
     })
   s.campaign = campaign
   if (!settings.preVote) return startElection(turn, 'reaches its election timeout')
   s.role = 'precandidate'
   ctx.explain?.({
     line: 'timeout.probe',
-    says: say`Server ${node(self)} times out, but stays in term ${s.currentTerm} until it knows that it could win an election`,
+    says: say`Server ${nodeSegment(self)} times out, but stays in term ${s.currentTerm} until it knows that it could win an election`,
   })
   canvass(turn, 'requestPreVote', s.currentTerm + 1)
 }
@@ -47,7 +47,7 @@ function startElection(turn: Turn, because: string): void {
   })
   ctx.explain?.({
     line: 'timeout.self',
-    says: say`Server ${node(self)} ${because} and ${change(`becomes a candidate in term ${s.currentTerm}`)}`,
+    says: say`Server ${nodeSegment(self)} ${because} and ${changeSegment(`becomes a candidate in term ${s.currentTerm}`)}`,
   })
   ctx.explain?.({ line: 'timeout.ask' })
   canvass(turn, 'requestVote', s.currentTerm)
@@ -64,7 +64,7 @@ function canvass(turn: Turn, kind: Candidacy['kind'], term: number): void {
   const others = votersOf(configuration).filter((name) => name !== self && (reaches?.includes(name) ?? true))
   for (const name of others) ctx.send(name, request)
   ctx.explain?.({
-    sends: say`${kind === 'requestVote' ? 'votes for itself and ' : ''}sends ${call(label(request))} to ${reaches ? others.join(', ') || 'no server' : 'the others'}`,
+    sends: say`${kind === 'requestVote' ? 'votes for itself and ' : ''}sends ${callSegment(label(request))} to ${reaches ? others.join(', ') || 'no server' : 'the others'}`,
   })
 }
 
@@ -85,7 +85,7 @@ export function onRequestVote(turn: Turn, request: Candidacy, candidate: string)
   const { its, own } = compareLogs(s, request)
   if (s.leaderId !== null && its <= own && !votersOf(configurationOf(s, settings.servers)).includes(candidate))
     return ctx.explain?.({
-      says: say`Server ${node(self)} ignores the RequestVote from ${node(candidate)}: it already has a leader and does not know ${node(candidate)} as a cluster member`,
+      says: say`Server ${nodeSegment(self)} ignores the RequestVote from ${nodeSegment(candidate)}: it already has a leader and does not know ${nodeSegment(candidate)} as a cluster member`,
     })
   const heeded = heedTerm(turn, request.term, 'vote')
   const refusal = whyNot(turn, request, candidate)
@@ -99,13 +99,13 @@ export function onRequestVote(turn: Turn, request: Candidacy, candidate: string)
     refusal === undefined
       ? {
           line: 'vote.grant',
-          says: say`Server ${node(self)} receives RequestVote${heeded && `, ${heeded}`} and ${change(`votes for candidate ${candidate}`)}`,
-          sends: say`replies with ${call(label(answer))}`,
+          says: say`Server ${nodeSegment(self)} receives RequestVote${heeded && `, ${heeded}`} and ${changeSegment(`votes for candidate ${candidate}`)}`,
+          sends: say`replies with ${callSegment(label(answer))}`,
         }
       : {
           line: 'vote.refuse',
-          says: say`Server ${node(self)} ${heeded && `${heeded} but `}refuses to vote for ${node(candidate)}: ${refusal}`,
-          sends: say`replies with ${call(label(answer))}`,
+          says: say`Server ${nodeSegment(self)} ${heeded && `${heeded} but `}refuses to vote for ${nodeSegment(candidate)}: ${refusal}`,
+          sends: say`replies with ${callSegment(label(answer))}`,
         },
   )
 }
@@ -145,11 +145,11 @@ export function onRequestPreVote({ s, self, ctx, settings }: Turn, request: Cand
   ctx.explain?.({
     ...(!isLoyal && { line: 'probe.grant' }),
     says: isLoyal
-      ? say`Server ${node(self)} refuses the pre-vote for ${node(candidate)}, because the current leader is still alive`
+      ? say`Server ${nodeSegment(self)} refuses the pre-vote for ${nodeSegment(candidate)}, because the current leader is still alive`
       : isBehind
-        ? say`Server ${node(self)} refuses the pre-vote for ${node(candidate)}, because its own term or log is newer`
-        : say`Server ${node(self)} grants the pre-vote: it would vote for ${node(candidate)} in a real election`,
-    sends: say`replies with ${call(label(answer))}`,
+        ? say`Server ${nodeSegment(self)} refuses the pre-vote for ${nodeSegment(candidate)}, because its own term or log is newer`
+        : say`Server ${nodeSegment(self)} grants the pre-vote: it would vote for ${nodeSegment(candidate)} in a real election`,
+    sends: say`replies with ${callSegment(label(answer))}`,
   })
 }
 
@@ -160,12 +160,12 @@ export function onVote(turn: Turn, { kind, term, voteGranted }: Message<'vote' |
   const heeded = isAhead ? '' : heedTerm(turn, term, 'count')
   if (heeded)
     return ctx.explain?.({
-      says: say`Server ${node(self)} receives a reply from ${node(voter)} and ${change(heeded)}`,
+      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(voter)} and ${changeSegment(heeded)}`,
     })
   if (s.role !== (kind === 'vote' ? 'candidate' : 'precandidate') || term !== s.currentTerm + Number(isAhead))
     return ctx.announce?.({
       routine: true,
-      says: say`Server ${node(self)} ignores the reply from ${node(voter)}, because that round of voting is over`,
+      says: say`Server ${nodeSegment(self)} ignores the reply from ${nodeSegment(voter)}, because that round of voting is over`,
     })
   if (voteGranted && !s.votes.includes(voter)) s.votes.push(voter)
   const configuration = configurationOf(s, settings.servers)
@@ -177,7 +177,7 @@ export function onVote(turn: Turn, { kind, term, voteGranted }: Message<'vote' |
   if (wins) win(turn, `has ${votes}`)
   else
     ctx.explain?.({
-      says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${node(self)} ${voteGranted ? 'receives' : 'does not get'} the ${ballot} of ${node(voter)}. It has ${voteGranted ? change(votes) : votes}, which is not enough to win`,
+      says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${nodeSegment(self)} ${voteGranted ? 'receives' : 'does not get'} the ${ballot} of ${nodeSegment(voter)}. It has ${voteGranted ? changeSegment(votes) : votes}, which is not enough to win`,
     })
 }
 
@@ -188,7 +188,7 @@ function win(turn: Turn, because: string): void {
   s.leaderId = self
   ctx.announce?.({
     line: 'count.lead',
-    says: say`Candidate ${node(self)} ${because} and ${change(`becomes leader of term ${s.currentTerm}`)}`,
+    says: say`Candidate ${nodeSegment(self)} ${because} and ${changeSegment(`becomes leader of term ${s.currentTerm}`)}`,
     milestone: milestones.becomeLeader(self, s.currentTerm),
   })
   Object.assign(s, progressAtStart(s, self, settings.servers))

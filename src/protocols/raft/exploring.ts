@@ -1,5 +1,5 @@
-import type { Bounds, Exploring } from '../../engine/explore/exploring.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/explore/exploring.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { serversOf } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftMessage, RaftState, RaftTimer } from './state.ts'
@@ -22,8 +22,8 @@ const TERMS_WITH_UNHEARD_CANDIDATES = 3
 export function exploring(
   { config, actions, without = [] }: Scenario,
   property: string | undefined,
-  { rounds }: Bounds,
-): Exploring<RaftState, RaftMessage, RaftTimer> {
+  { rounds }: ModelCheckBounds,
+): ModelCheckSpec<RaftState, RaftMessage, RaftTimer> {
   const { servers, members, leader } = config as RaftConfig
   const changesMembers = members !== undefined || actions.some((action) => action.do === 'change')
   const isOfClients = property === 'Linearizable'
@@ -40,7 +40,7 @@ export function exploring(
     first: { do: 'hold' },
     settles: true,
     move: 'move',
-    may: servers.flatMap((node): Action[] => {
+    may: servers.flatMap((node): ScenarioAction[] => {
       const others = servers.filter((name) => name !== node)
       const audiences = hasUnheard
         ? [undefined, ...neighbourhoods(others, Math.floor(servers.length / 2))]

@@ -1,4 +1,4 @@
-import { call, change, node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import { entriesBetween, lastLogIndex, termAt } from './log.ts'
 import { applyUpTo } from './machine.ts'
 import { milestones } from './milestones.ts'
@@ -58,8 +58,8 @@ export function onLeaderMessage(
   const told = all.flatMap((deed, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...deed])
   ctx.announce?.({
     ...(actions.length === 0 && message.isBeat && { routine: true }),
-    says: say`Server ${node(self)}${told}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
-    ...(actions.length < 3 && { sends: say`replies with ${call(label(answer))}` }),
+    says: say`Server ${nodeSegment(self)}${told}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
+    ...(actions.length < 3 && { sends: say`replies with ${callSegment(label(answer))}` }),
   })
 }
 
@@ -92,7 +92,7 @@ function appendEntries(
   if (known >= 0) {
     const from = prevLogIndex + 1 + known
     if (from <= last) {
-      deeds.push([change(`deletes conflicting ${entriesWords(from, last)}`)])
+      deeds.push([changeSegment(`deletes conflicting ${entriesWords(from, last)}`)])
       ctx.announce?.({
         line: 'append.conflict',
         value: `index ${from}`,
@@ -100,7 +100,7 @@ function appendEntries(
       })
     }
     s.log = Object.freeze([...entriesBetween(s, 0, from - 1), ...entries.slice(known)])
-    deeds.push([change(`appends ${from <= last ? 'new ' : ''}${entriesWords(from, index)}`)])
+    deeds.push([changeSegment(`appends ${from <= last ? 'new ' : ''}${entriesWords(from, index)}`)])
   }
   ctx.explain?.({
     line: 'append.commit',
@@ -110,7 +110,7 @@ function appendEntries(
   if (known >= 0) ctx.explain?.({ line: 'append.store', value: `up to index ${index}` })
   const committed = Math.min(leaderCommit, index)
   if (committed > s.commitIndex) {
-    deeds.push([change(`sets commitIndex to ${committed}`)])
+    deeds.push([changeSegment(`sets commitIndex to ${committed}`)])
     ctx.explain?.({ line: 'append.apply' })
     applyUpTo(turn, committed)
   }
@@ -126,5 +126,5 @@ function installSnapshot({ s, self, ctx }: Turn, { snapshot }: Message<'installS
   s.commitIndex = index
   ctx.explain?.({ line: 'install.keep', value: String(s.log.length) })
   ctx.announce?.({ line: 'install.reset', milestone: milestones.installSnapshot(self) })
-  return { success: true, index, effects: [[change(`loads the snapshot of ${entriesWords(1, index)}`)]] }
+  return { success: true, index, effects: [[changeSegment(`loads the snapshot of ${entriesWords(1, index)}`)]] }
 }

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
-import { type Fault, fault } from '../../engine/scenario/fault.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { groupFaults } from '../groupFaults.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
@@ -20,7 +20,7 @@ export const raftFormat: ScenarioFormat = {
     const { success, output: config } = v.safeParse(raftConfigSchema, document.config)
     if (!success) return []
     const ofActions = ['actions', 'may', 'solution'].flatMap((list) =>
-      (Array.isArray(document[list]) ? (document[list] as Action[]) : []).flatMap((one, i) =>
+      (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((one, i) =>
         sound([list, i]) ? actionFaults(one, list, i, config) : [],
       ),
     )
@@ -29,31 +29,31 @@ export const raftFormat: ScenarioFormat = {
 }
 
 /** Checks that a name, or each name in a list, is known and not repeated. */
-function nameFaults(path: string, named: unknown, known: readonly string[]): Fault[] {
+function nameFaults(path: string, named: unknown, known: readonly string[]): ValidationError[] {
   return [named ?? []].flat().flatMap((name, i, all) => {
-    if (!known.includes(name as string)) return fault(path, `one of ${known.join(', ')}`, name, known)
-    return all.indexOf(name) < i ? fault(path, 'a list without duplicate names', name) : []
+    if (!known.includes(name as string)) return validationError(path, `one of ${known.join(', ')}`, name, known)
+    return all.indexOf(name) < i ? validationError(path, 'a list without duplicate names', name) : []
   })
 }
 
-function configFaults(config: RaftConfig): Fault[] {
+function configFaults(config: RaftConfig): ValidationError[] {
   const { servers, clients, members, leader, logs, term } = config
   const nodes = [...servers, ...clients]
   return [
     ...nameFaults('config', nodes, nodes),
     ...nodes.flatMap((name) =>
-      name === 'all' || name in Object.prototype ? fault('config', 'a name that is not reserved', name) : [],
+      name === 'all' || name in Object.prototype ? validationError('config', 'a name that is not reserved', name) : [],
     ),
     ...nameFaults('config.members', members, servers),
     ...nameFaults('config.leader', leader, members ?? servers),
     ...nameFaults('config.logs', Object.keys(logs), servers),
     ...Object.entries(logs).flatMap(([name, terms]) =>
       terms.some((one, i) => one < (terms[i - 1] ?? 0))
-        ? fault(`config.logs.${name}`, 'a list of terms that never decrease', terms)
+        ? validationError(`config.logs.${name}`, 'a list of terms that never decrease', terms)
         : [],
     ),
     ...(term !== undefined && term < lastTermIn(config)
-      ? [fault('config.term', `at least ${lastTermIn(config)}, the highest term in the logs`, term)]
+      ? [validationError('config.term', `at least ${lastTermIn(config)}, the highest term in the logs`, term)]
       : []),
   ]
 }
@@ -62,7 +62,7 @@ function configFaults(config: RaftConfig): Fault[] {
  * Rejects initial logs that Raft cannot produce. They would violate Raft's properties even though the rules are
  * correct.
  */
-function pastFaults({ servers, members = servers, leader, logs, term, committed }: RaftConfig): Fault[] {
+function pastFaults({ servers, members = servers, leader, logs, term, committed }: RaftConfig): ValidationError[] {
   const logOf = (name: string) => (Object.hasOwn(logs, name) && logs[name]) || []
   const holders = members.filter((name) => logOf(name).length >= committed)
   const model = logOf(leader ?? holders[0] ?? '')
@@ -70,14 +70,14 @@ function pastFaults({ servers, members = servers, leader, logs, term, committed 
     servers.filter((name) => logOf(name).some((entry, i) => matters(entry, i) && entry !== model[i]))
   if (2 * holders.length <= members.length || differ((_, i) => i < committed).length > 0)
     return [
-      fault(
+      validationError(
         'config.committed',
         'a smaller number (a majority of the members must store every committed entry, and no log may have a different entry at that index)',
         committed,
       ),
     ]
   return differ((entry) => leader !== undefined && entry === term).map((name) =>
-    fault(
+    validationError(
       `config.logs.${name}`,
       `a log that agrees with leader ${leader} (every entry from term ${term} must also be in the leader’s log)`,
       logOf(name),
@@ -85,7 +85,12 @@ function pastFaults({ servers, members = servers, leader, logs, term, committed 
   )
 }
 
-function actionFaults(action: Action, list: string, i: number, { servers, clients }: RaftConfig): Fault[] {
+function actionFaults(
+  action: ScenarioAction,
+  list: string,
+  i: number,
+  { servers, clients }: RaftConfig,
+): ValidationError[] {
   const nodes = [...servers, ...clients]
   const known = {
     node: ['crash', 'fail', 'recover', 'fire'].includes(action.do) ? nodes : servers,

@@ -1,17 +1,21 @@
-import { type HistoryEntry, type Linearizability, linearizability } from '../../engine/check/linearizability.ts'
-import type { Operation } from '../../engine/kernel/world.ts'
+import {
+  checkLinearizability,
+  type HistoryEntry,
+  type LinearizabilityResult,
+} from '../../engine/check/linearizability.ts'
+import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { Asked, Outcome } from './state.ts'
 
 /** Caches the last result, because every step is checked and most steps do not change the history. */
-let latest: { readonly text: string; readonly found: Linearizability } | undefined
+let latest: { readonly text: string; readonly found: LinearizabilityResult } | undefined
 
 /**
  * Checks the clients' operations for linearizability, and returns the witness as operations. When an operation returns,
  * the protocol records how many operations have started. This orders events that have the same timestamp.
  */
-export function historyOf(operations: readonly Operation[]): {
+export function historyOf(operations: readonly UserOperation[]): {
   readonly verdict: boolean | null
-  readonly witness: readonly Operation[]
+  readonly witness: readonly UserOperation[]
 } {
   const entries = operations.flatMap(({ description, result, judgement }, call): HistoryEntry[] => {
     const asked = description as Asked
@@ -21,7 +25,7 @@ export function historyOf(operations: readonly Operation[]): {
     return asked.do === 'get' && end !== null ? [{ ...asked, value: outcome?.value ?? null, call, return: end }] : []
   })
   const text = JSON.stringify(entries)
-  if (latest?.text !== text) latest = { text, found: linearizability(entries) }
+  if (latest?.text !== text) latest = { text, found: checkLinearizability(entries) }
   const { verdict, witness } = latest.found
-  return { verdict, witness: witness.map((i) => operations[entries[i]?.call as number] as Operation) }
+  return { verdict, witness: witness.map((i) => operations[entries[i]?.call as number] as UserOperation) }
 }

@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { append, configurationOf, isMajority, lastLogIndex, lastLogTerm, tally, termAt } from './log.ts'
 import { applyUpTo, isApplied, reply, replyAsApplied, valueIn } from './machine.ts'
 import { advanceMembership } from './membership.ts'
@@ -17,15 +17,15 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
     const redirect = { kind: 'redirect', seq, leaderId: s.leaderId } as const
     ctx.send(client, redirect)
     return ctx.explain?.({
-      says: say`Server ${node(self)} is not the leader, so it cannot handle the request`,
-      sends: say`sends ${call(label(redirect))} to client ${node(client)}`,
+      says: say`Server ${nodeSegment(self)} is not the leader, so it cannot handle the request`,
+      sends: say`sends ${callSegment(label(redirect))} to client ${nodeSegment(client)}`,
     })
   }
   const isKnown = settings.code.has('serve.known') && isApplied(s.machine, serial)
   if (settings.code.has('serve.known')) ctx.explain?.({ line: 'serve.known', value: `seq ${seq}`, outcome: isKnown })
   if (isKnown) {
     ctx.explain?.({
-      says: say`Leader ${node(self)} detects a duplicate: it has already applied request ${seq} of client ${node(client)}`,
+      says: say`Leader ${nodeSegment(self)} detects a duplicate: it has already applied request ${seq} of client ${nodeSegment(client)}`,
     })
     return replyAsApplied(turn, serial)
   }
@@ -33,20 +33,20 @@ export function onRequest(turn: Turn, { seq, asked }: Message<'request'>, client
     s.goal = Object.freeze({ members: Object.freeze([...asked.members]), serial })
     ctx.explain?.({
       line: 'change.catchUp',
-      says: say`Leader ${node(self)} is asked to change the membership`,
+      says: say`Leader ${nodeSegment(self)} is asked to change the membership`,
     })
   } else if (asked.do === 'get' && settings.readIndex) {
     s.reads.push({ ...serial, key: asked.key, round: ++s.round })
     ctx.explain?.({
       line: 'serve.read',
-      says: say`Leader ${node(self)} does not add ${call(requestWords(asked))} to its log, but must check that it is still the leader`,
+      says: say`Leader ${nodeSegment(self)} does not add ${callSegment(requestWords(asked))} to its log, but must check that it is still the leader`,
     })
   } else {
     append(s, { command: asked, serial })
     ctx.explain?.({
       line: 'serve.append',
       value: `index ${lastLogIndex(s)}`,
-      says: say`Leader ${node(self)} ${change(`appends ${formatCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
+      says: say`Leader ${nodeSegment(self)} ${changeSegment(`appends ${formatCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
     })
   }
   // A leader learns what is committed only by committing an entry of its own term.
@@ -60,7 +60,7 @@ export function onAppended(turn: Turn, { term, success, index, round }: Message<
   const heeded = heedTerm(turn, term, 'commit')
   if (heeded)
     return ctx.explain?.({
-      says: say`Server ${node(self)} receives a reply from ${node(follower)} and ${change(heeded)}`,
+      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(follower)} and ${changeSegment(heeded)}`,
     })
   const isCurrent = s.role === 'leader' && term === s.currentTerm
   const [match = 0, next = 1] = [s.matchIndex[follower], s.nextIndex[follower]]
@@ -73,18 +73,18 @@ export function onAppended(turn: Turn, { term, success, index, round }: Message<
       line: 'commit.back',
       value: 'failure',
       outcome: true,
-      says: say`Leader ${node(self)} learns that the log of ${node(follower)} does not match its own, and ${change(`lowers nextIndex to ${index + 1}`)}`,
+      says: say`Leader ${nodeSegment(self)} learns that the log of ${nodeSegment(follower)} does not match its own, and ${changeSegment(`lowers nextIndex to ${index + 1}`)}`,
     })
     replicate(turn, follower)
   } else if (confirms && s.reads.length > 0)
     ctx.explain?.({
       line: 'serve.confirm',
-      says: say`Server ${node(follower)} confirms that ${node(self)} is still the leader, so ${node(self)} checks whether it can answer the waiting reads`,
+      says: say`Server ${nodeSegment(follower)} confirms that ${nodeSegment(self)} is still the leader, so ${nodeSegment(self)} checks whether it can answer the waiting reads`,
     })
   else
     return ctx.announce?.({
       routine: true,
-      says: say`Server ${node(self)} receives a reply from ${node(follower)} that contains no new information`,
+      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(follower)} that contains no new information`,
     })
   serveReads(turn)
 }
@@ -96,7 +96,7 @@ function onMatch(turn: Turn, follower: string, index: number): void {
   ctx.explain?.({ line: 'commit.match', value: String(index) })
   if (index <= s.commitIndex)
     ctx.explain?.({
-      says: say`Leader ${node(self)} records that ${node(follower)} now stores entry ${index}, which is already committed`,
+      says: say`Leader ${nodeSegment(self)} records that ${nodeSegment(follower)} now stores entry ${index}, which is already committed`,
     })
   else tryCommit(turn, index)
   if (index < lastLogIndex(s) && !s.isHeld) replicate(turn, follower)
@@ -127,7 +127,7 @@ function tryCommit(turn: Turn, upTo: number): void {
   const n = isOnMajority ? found : upTo
   const copies = ctx.explain ? tally(configurationOf(s, settings.servers), holds(turn, n)) : ''
   const holders = ctx.explain ? tallyWords(configurationOf(s, settings.servers), holds(turn, n)) : ''
-  const knows = say`Leader ${node(self)} knows that entry ${n} is on ${holders}`
+  const knows = say`Leader ${nodeSegment(self)} knows that entry ${n} is on ${holders}`
   ctx.explain?.({ line: 'commit.majority', value: copies, outcome: isOnMajority })
   if (!isOnMajority) return ctx.explain?.({ says: say`${knows}, which is not enough to commit it` })
   if (settings.code.has('commit.ownTerm')) {
@@ -144,7 +144,7 @@ function tryCommit(turn: Turn, upTo: number): void {
   }
   ctx.announce?.({
     line: 'commit.apply',
-    says: say`Leader ${node(self)} ${change(`commits ${entriesWords(s.commitIndex + 1, n)}`)}, ${n === s.commitIndex + 1 ? 'which' : `because entry ${n}`} is on a majority (${holders})`,
+    says: say`Leader ${nodeSegment(self)} ${changeSegment(`commits ${entriesWords(s.commitIndex + 1, n)}`)}, ${n === s.commitIndex + 1 ? 'which' : `because entry ${n}`} is on a majority (${holders})`,
     milestone: milestones.commit(self, n),
   })
   applyUpTo(turn, n)

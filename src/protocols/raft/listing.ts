@@ -1,5 +1,5 @@
-import type { Procedure } from '../../engine/run/protocol.ts'
-import type { Bend } from '../../engine/scenario/bends.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { CodeMutation } from '../../engine/scenario/bends.ts'
 import { procedure } from '../listing.ts'
 import type { RaftConfig } from './config.ts'
 
@@ -14,7 +14,7 @@ const NEXT_CONFIGURATION = {
 } as const
 
 /** Returns the pseudocode for figure 2 of the paper, plus the rules from sections 6 to 8 and figure 13. */
-export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig): Procedure[] {
+export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig): ListingProcedure[] {
   return [
     procedure('timeout', 'on election timeout', {
       ...(preVote && { probe: 'collect pre-votes from a majority' }),
@@ -106,7 +106,7 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
   ]
 }
 
-export const bends: readonly Bend[] = [
+export const bends: readonly CodeMutation[] = [
   'commit.ownTerm',
   'vote.complete',
   'vote.once',

@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { configurationOf, entriesBetween, termAt } from './log.ts'
 import type { Entry, Machine, Serial, Turn } from './state.ts'
 import { entriesWords, label } from './words.ts'
@@ -12,7 +12,7 @@ export const isApplied = ({ sessions }: Machine, { client, seq }: Serial): boole
 export function reply({ ctx }: Turn, { client, seq }: Serial, value: string | null): void {
   const message = { kind: 'reply', seq, value } as const
   ctx.send(client, message)
-  ctx.explain?.({ sends: say`sends ${call(label(message))} to ${node(client)}` })
+  ctx.explain?.({ sends: say`sends ${callSegment(label(message))} to ${nodeSegment(client)}` })
 }
 
 /** Sends the saved reply to a request, unless its client has already moved on to a later request. */
@@ -63,5 +63,5 @@ export function takeSnapshot({ s, ctx, settings }: Turn): void {
     configuration: index > 0 ? configuration : snapshot.configuration,
     covers,
   })
-  ctx.explain?.({ sends: say`${change(`takes a snapshot of ${entriesWords(1, commitIndex)}`)}` })
+  ctx.explain?.({ sends: say`${changeSegment(`takes a snapshot of ${entriesWords(1, commitIndex)}`)}` })
 }

@@ -1,4 +1,4 @@
-import { change, say } from '../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../engine/kernel/role.ts'
 import { append, configurationOf, termAt } from './log.ts'
 import { isApplied, reply } from './machine.ts'
 import { milestones } from './milestones.ts'
@@ -29,7 +29,7 @@ export function advanceMembership(turn: Turn): boolean {
     s.goal = null
   }
   if (!members.includes(self)) {
-    ctx.explain?.({ line: 'change.leave', sends: say`${change('steps down')}` })
+    ctx.explain?.({ line: 'change.leave', sends: say`${changeSegment('steps down')}` })
     becomeFollower(turn)
   }
   if (s.goal === null) return false
@@ -55,7 +55,7 @@ function configure(turn: Turn, configuration: Configuration, line: string): true
   append(s, { command, ...(isLast && { serial: goal.serial }) })
   ctx.announce?.({
     line,
-    sends: say`${change(`appends ${commandWords(command)}`)}`,
+    sends: say`${changeSegment(`appends ${commandWords(command)}`)}`,
     milestone: configuration.old ? milestones.appendJointConfig() : milestones.appendNewConfig(),
   })
   broadcast(turn, line)

@@ -1,4 +1,10 @@
-import { HOLDS, holdsUnless, propertySuite, UNDECIDED, type Verdict } from '../../engine/explore/property.ts'
+import {
+  createPropertySuite,
+  holdsUnless,
+  type PropertyVerdict,
+  VERDICT_HOLDS,
+  VERDICT_UNDECIDED,
+} from '../../engine/explore/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { leaderOf, serversOf } from './cluster.ts'
 import { historyOf } from './history.ts'
@@ -9,7 +15,7 @@ import type { RaftState, Server } from './state.ts'
 /** Builds a check that is violated at each server that conflicts with any server, including itself. */
 const noServer =
   (isAtOdds: (s: Server, other: Server, isSelf: boolean) => boolean) =>
-  (world: World<RaftState>): Verdict => {
+  (world: World<RaftState>): PropertyVerdict => {
     const servers = serversOf(world)
     return holdsUnless(
       servers
@@ -19,7 +25,7 @@ const noServer =
   }
 
 /** The safety properties in figure 3 of the paper, plus linearizability and the existence of a leader. */
-export const raftProperties = propertySuite(
+export const raftProperties = createPropertySuite(
   (world: World<RaftState>) => world,
   [
     {
@@ -86,9 +92,9 @@ export const raftProperties = propertySuite(
       check({ operations }) {
         const { verdict, witness } = historyOf(operations)
         return verdict === null
-          ? UNDECIDED
+          ? VERDICT_UNDECIDED
           : verdict
-            ? HOLDS
+            ? VERDICT_HOLDS
             : { holds: false, where: [...new Set(witness.map(({ node }) => node))] }
       },
     },
@@ -98,7 +104,7 @@ export const raftProperties = propertySuite(
       kind: 'eventually',
       meaning:
         'At least one leader is running and can communicate with a majority of the members, so new entries can be committed.',
-      check: (world) => (leaderOf(world) ? HOLDS : { holds: false }),
+      check: (world) => (leaderOf(world) ? VERDICT_HOLDS : { holds: false }),
     },
   ],
 )

@@ -1,9 +1,9 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
-import { type Address, type Behaviour, node, type Role, say } from '../../engine/kernel/role.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { type Address, type Behavior, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeOf } from '../../engine/scenario/bends.ts'
+import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { clientRole } from './client.ts'
 import { isHeld, leaderOf, serversOf } from './cluster.ts'
@@ -23,7 +23,7 @@ import { givesUp, stuck, unfinished } from './stuck.ts'
 import { commandWords, label } from './words.ts'
 
 const configOf = ({ config }: Scenario) => config as RaftConfig
-const to = (name: Address, command: RaftCommand): Instruction<RaftCommand> => ({
+const to = (name: Address, command: RaftCommand): KernelInstruction<RaftCommand> => ({
   do: 'command',
   node: name,
   command,
@@ -44,7 +44,7 @@ export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> =
   fieldLabels,
   listing: (scenario) => listingOf(configOf(scenario)),
   parameters: (scenario) => parameters(configOf(scenario)),
-  behavior: (scenario) => behaviour(configOf(scenario), codeOf(scenario)),
+  behavior: (scenario) => behaviour(configOf(scenario), codeVariantOf(scenario)),
   initialNodes: (scenario) => population(configOf(scenario)),
   startupInstructions: (scenario) =>
     configOf(scenario).held ? [] : configOf(scenario).servers.map((name) => to(name, { do: 'start' })),
@@ -64,15 +64,15 @@ export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> =
   isLossRoutine: isBeat,
   explainCrash: (name, world) =>
     world.state(name)?.role === 'leader'
-      ? say`Leader ${node(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
+      ? say`Leader ${nodeSegment(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
       : undefined,
   result,
 }
 
 export function behaviour(
   config: RaftConfig,
-  code = codeOf({}),
-): Behaviour<RaftState, RaftMessage, RaftTimer, RaftCommand> {
+  code = codeVariantOf({}),
+): Behavior<RaftState, RaftMessage, RaftTimer, RaftCommand> {
   const settings = { ...config, code }
   const [server, client] = [serverRole(settings), clientRole(settings)]
   return {
@@ -93,7 +93,7 @@ function instructions(
   action: RaftAction,
   world: World<RaftState>,
   { clients }: RaftConfig,
-): Instruction<RaftCommand>[] {
+): KernelInstruction<RaftCommand>[] {
   const request = ({ client, via }: { client?: string | undefined; via?: string | undefined }, asked: Asked) => [
     to(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null }),
   ]
@@ -123,7 +123,7 @@ function instructions(
           do: 'crash',
           node: action.node,
           note: {
-            says: say`Server ${node(action.node)} is paused. It receives no messages, but keeps its whole state`,
+            says: say`Server ${nodeSegment(action.node)} is paused. It receives no messages, but keeps its whole state`,
           },
         },
       ]

@@ -1,4 +1,4 @@
-import { call, node, say } from '../../engine/kernel/role.ts'
+import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { configurationOf, entriesBetween, termAt, votersOf } from './log.ts'
 import type { RaftMessage, Turn } from './state.ts'
 import { resetTimer } from './terms.ts'
@@ -38,12 +38,12 @@ function sendEntries(
   return message
 }
 
-const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${call(name)}`
+const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${callSegment(name)}`
 
 /** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
 export function replicate(turn: Turn, follower: string, most?: number): RaftMessage {
   const message = sendEntries(turn, follower, false, most)
-  turn.ctx.explain?.({ sends: say`sends ${withArticle(label(message))} to ${node(follower)}` })
+  turn.ctx.explain?.({ sends: say`sends ${withArticle(label(message))} to ${nodeSegment(follower)}` })
   return message
 }
 
@@ -67,6 +67,6 @@ export function onHeartbeat(turn: Turn): void {
   turn.ctx.announce?.({
     routine: true,
     line: 'send.entries',
-    says: say`Leader ${node(turn.self)} sends its periodic heartbeats, so that the followers do not start an election`,
+    says: say`Leader ${nodeSegment(turn.self)} sends its periodic heartbeats, so that the followers do not start an election`,
   })
 }

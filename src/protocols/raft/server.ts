@@ -1,4 +1,4 @@
-import { node, type Role, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { onRequestPreVote, onRequestVote, onTimeout, onVote } from './election.ts'
 import { onLeaderMessage } from './follower.ts'
 import { onAppended, onRequest } from './leader.ts'
@@ -53,7 +53,7 @@ function onTimer(turn: Turn, { kind }: RaftTimer): void {
     turn.s.loyalty = null
     return turn.ctx.announce?.({
       routine: true,
-      says: say`Server ${node(turn.self)} has not heard from the leader for a while, so it no longer assumes that the leader is alive`,
+      says: say`Server ${nodeSegment(turn.self)} has not heard from the leader for a while, so it no longer assumes that the leader is alive`,
     })
   }
   turn.s.timer = null
@@ -67,33 +67,33 @@ function onCommand(turn: Turn, command: RaftCommand): void {
     case 'timeout': {
       const { do: _, ...campaign } = command
       return s.role === 'leader'
-        ? ctx.explain?.({ says: say`Server ${node(self)} is the leader, so it has no election timeout` })
+        ? ctx.explain?.({ says: say`Server ${nodeSegment(self)} is the leader, so it has no election timeout` })
         : onTimeout(turn, campaign)
     }
     case 'replicate': {
       if (s.role !== 'leader')
         return ctx.explain?.({
-          says: say`Server ${node(self)} is not the leader, so it cannot send AppendEntries`,
+          says: say`Server ${nodeSegment(self)} is not the leader, so it cannot send AppendEntries`,
         })
       const { kind } = replicate(turn, command.to, 1)
       return ctx.explain?.({
         line: kind === 'installSnapshot' ? 'send.snapshot' : 'send.entries',
-        says: say`Leader ${node(self)} replicates its log`,
+        says: say`Leader ${nodeSegment(self)} replicates its log`,
       })
     }
     case 'snapshot':
-      ctx.explain?.({ line: 'compact.save', says: say`Server ${node(self)} compacts its log` })
+      ctx.explain?.({ line: 'compact.save', says: say`Server ${nodeSegment(self)} compacts its log` })
       return takeSnapshot(turn)
     case 'pause':
       s.isPaused = true
-      return ctx.announce?.({ routine: true, says: say`Server ${node(self)} is about to be paused` })
+      return ctx.announce?.({ routine: true, says: say`Server ${nodeSegment(self)} is about to be paused` })
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
       endLoyalty(turn)
       resetTimer(turn)
       ctx.announce?.({
         routine: true,
-        says: say`Server ${node(self)} ${s.isHeld ? 'freezes' : 'starts'} its ${s.role === 'leader' ? 'heartbeat' : 'election'} timer`,
+        says: say`Server ${nodeSegment(self)} ${s.isHeld ? 'freezes' : 'starts'} its ${s.role === 'leader' ? 'heartbeat' : 'election'} timer`,
       })
   }
 }
@@ -102,7 +102,7 @@ function onRecover(turn: Turn): void {
   const { s, self, ctx, settings } = turn
   if (s.isPaused)
     ctx.explain?.({
-      says: say`Server ${node(self)} resumes with its state unchanged: it is still a ${s.role} in term ${s.currentTerm}`,
+      says: say`Server ${nodeSegment(self)} resumes with its state unchanged: it is still a ${s.role} in term ${s.currentTerm}`,
     })
   else {
     Object.assign(s, asFollower(), { commitIndex: s.snapshot.lastIncludedIndex, machine: s.snapshot.machine })
@@ -111,7 +111,7 @@ function onRecover(turn: Turn): void {
     else s.votedFor = null
     ctx.explain?.({
       line: 'restart.follow',
-      says: say`Server ${node(self)} recovers as a follower. It reads its term and log from disk, but must learn commitIndex again from a leader`,
+      says: say`Server ${nodeSegment(self)} recovers as a follower. It reads its term and log from disk, but must learn commitIndex again from a leader`,
     })
   }
   Object.assign(s, { timer: null, loyalty: null, isPaused: false })

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { ScenarioWarning } from '../../engine/scenario/warning.ts'
+import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import type { RaftConfig } from './config.ts'
 import { lastTermIn } from './population.ts'
 
@@ -7,13 +7,13 @@ import { lastTermIn } from './population.ts'
 type Log = readonly number[]
 
 /** Finds initial states that Raft cannot reach. An invariant that fails after such a start says nothing about Raft. */
-export function startWarnings(scenario: Scenario): ScenarioWarning[] {
+export function startWarnings(scenario: Scenario): ScenarioLintWarning[] {
   const config = scenario.config as RaftConfig
   return [...electionWarnings(config), ...logWarnings(config)]
 }
 
 /** The election restriction (section 5.4.1): a server refuses a candidate whose log is less up-to-date than its own. */
-function electionWarnings(config: RaftConfig): ScenarioWarning[] {
+function electionWarnings(config: RaftConfig): ScenarioLintWarning[] {
   const { servers, members = servers, leader, logs, term = lastTermIn(config) + 1 } = config
   if (leader === undefined) return []
   const logAtElection = entriesBefore(term, logs[leader] ?? [])
@@ -34,9 +34,9 @@ function electionWarnings(config: RaftConfig): ScenarioWarning[] {
 }
 
 /** All entries of a term come from one leader, so they follow the same entries in every log (section 5.3). */
-function logWarnings({ logs }: RaftConfig): ScenarioWarning[] {
+function logWarnings({ logs }: RaftConfig): ScenarioLintWarning[] {
   const all = Object.entries(logs)
-  return all.flatMap(([name, log], i): ScenarioWarning[] => {
+  return all.flatMap(([name, log], i): ScenarioLintWarning[] => {
     for (const [otherName, other] of all.slice(0, i)) {
       const term = log.find(
         (one) => other.includes(one) && entriesBefore(one, log).join() !== entriesBefore(one, other).join(),

@@ -1,5 +1,5 @@
-import type { Context, OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { Code } from '../../engine/scenario/bends.ts'
+import type { HandlerContext, OperationId, TimerId } from '../../engine/kernel/role.ts'
+import type { CodeVariant } from '../../engine/scenario/bends.ts'
 import type { RaftConfig } from './config.ts'
 
 /**
@@ -165,9 +165,9 @@ export type RaftCommand =
   | { readonly do: 'replicate'; readonly to: string }
   | { readonly do: 'request'; readonly asked: Asked; readonly via: string | null }
 
-export type RaftContext = Context<RaftMessage, RaftTimer>
+export type RaftContext = HandlerContext<RaftMessage, RaftTimer>
 
-export type Settings = RaftConfig & { readonly code: Code }
+export type Settings = RaftConfig & { readonly code: CodeVariant }
 
 /** The server and its environment during one step. Every rule receives this object. */
 export interface Turn {

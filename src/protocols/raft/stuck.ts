@@ -1,7 +1,7 @@
 import { say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { Stuck } from '../../engine/run/protocol.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
 import { behind, isHeld, leaderOf, serversOf, withMajority } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftState } from './state.ts'
@@ -28,7 +28,7 @@ export function unfinished(world: World<RaftState>): boolean {
 }
 
 /** Explains why a run ended without a leader, and suggests a remedy. */
-export function stuck(world: World<RaftState>): Stuck[] {
+export function stuck(world: World<RaftState>): StuckWork[] {
   if (leaderOf(world)) return []
   const down = serversOf(world).filter(([name]) => world.status(name) !== 'up')
   if (withMajority(world).length > 0) {

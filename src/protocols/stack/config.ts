@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { action, atLeast, commonActions, integer } from '../../engine/scenario/schema.ts'
-import { about, fields } from '../../engine/scenario/shapes.ts'
+import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 import { mapReduceConfigSchema } from '../mapreduce/config.ts'
 import { mesosConfigSchema } from '../mesos/config.ts'
 import { quorumConfigSchema } from '../quorum/config.ts'
@@ -13,23 +13,30 @@ function picked<E extends v.ObjectEntries, K extends keyof E>(
 }
 
 /** Every heartbeat of every layer is a step, so the stack restricts its intervals more than the individual labs do. */
-const seconds = (meaning: string, usual: number, most: number) => v.optional(about(meaning, atLeast(1, most)), usual)
+const seconds = (meaning: string, usual: number, most: number) =>
+  v.optional(withDescription(meaning, numberSchema(1, most)), usual)
 
-export const stackConfigSchema = fields({
-  machines: about(
+export const stackConfigSchema = strictObjectSchema({
+  machines: withDescription(
     'The machines, named w1, w2 and so on. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
-    fields({
-      count: about('Number of machines.', integer(4, 8)),
-      cpus: v.optional(about('Number of CPUs per machine. Each map or reduce task uses 2 CPUs.', integer(2, 16)), 4),
-      mem_gb: v.optional(about('Memory per machine, in GB. Each map or reduce task uses 4 GB.', integer(4, 64)), 8),
+    strictObjectSchema({
+      count: withDescription('Number of machines.', integerSchema(4, 8)),
+      cpus: v.optional(
+        withDescription('Number of CPUs per machine. Each map or reduce task uses 2 CPUs.', integerSchema(2, 16)),
+        4,
+      ),
+      mem_gb: v.optional(
+        withDescription('Memory per machine, in GB. Each map or reduce task uses 4 GB.', integerSchema(4, 64)),
+        8,
+      ),
     }),
   ),
-  parts: about(
+  parts: withDescription(
     'The settings of each system, with the same fields as in its own lab. You do not list nodes here, because each machine runs one node of every system.',
-    fields({
-      mapreduce: about(
+    strictObjectSchema({
+      mapreduce: withDescription(
         'Settings of the MapReduce job and HDFS.',
-        fields({
+        strictObjectSchema({
           ...picked(mapReduceConfigSchema, [
             'input',
             'reducers',
@@ -52,9 +59,9 @@ export const stackConfigSchema = fields({
           ),
         }),
       ),
-      mesos: about(
+      mesos: withDescription(
         'Settings of Mesos. The framework Hadoop, which runs the job, is added automatically.',
-        fields({
+        strictObjectSchema({
           ...picked(mesosConfigSchema, ['frameworks', 'allocator']),
           report_interval_s: seconds(
             'Interval between an agent’s reports, in seconds. The master marks an agent dead after five missed reports.',
@@ -63,9 +70,9 @@ export const stackConfigSchema = fields({
           ),
         }),
       ),
-      chord: about(
+      chord: withDescription(
         'Settings of the Chord ring, which decides where each result is stored.',
-        fields({
+        strictObjectSchema({
           stabilize_s: seconds(
             'How often each Chord node runs stabilization, in seconds. Replicas send their keys to their successors at the same interval.',
             3,
@@ -73,9 +80,9 @@ export const stackConfigSchema = fields({
           ),
         }),
       ),
-      quorum: about(
+      quorum: withDescription(
         'Settings of the key-value store that holds the results.',
-        fields(picked(quorumConfigSchema, ['n', 'w', 'r'])),
+        strictObjectSchema(picked(quorumConfigSchema, ['n', 'w', 'r'])),
       ),
     }),
   ),
@@ -86,13 +93,13 @@ export type StackConfig = v.InferOutput<typeof stackConfigSchema>
 const word = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(40, 'at most 40 characters'))
 
 export const stackActionSchema = v.variant('do', [
-  action(
+  defineActionSchema(
     'submit',
     'The client submits its job. The action is complete when the results are in the key-value store.',
     {},
   ),
-  action('get', 'Reads the count of a word from the key-value store.', {
-    key: about('The word to look up.', word),
+  defineActionSchema('get', 'Reads the count of a word from the key-value store.', {
+    key: withDescription('The word to look up.', word),
   }),
-  ...commonActions(v.union([word, v.number()], 'the name of a machine or a node')),
+  ...commonActionSchemas(v.union([word, v.number()], 'the name of a machine or a node')),
 ])

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
-import type { Latency } from '../../engine/network/latency.ts'
-import { type Fault, fault } from '../../engine/scenario/fault.ts'
+import type { LatencyDistribution } from '../../engine/network/latency.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { timeoutOf } from '../dht/requests.ts'
@@ -26,20 +26,22 @@ export const stackFormat: ScenarioFormat = {
     return [
       ...(own.length > 0 ? own : partFaults(config)),
       ...(isObject(network) && network.loss
-        ? [fault('network.loss', '0, because requests between layers are not retried', network.loss)]
+        ? [validationError('network.loss', '0, because requests between layers are not retried', network.loss)]
         : []),
-      ...(isObject(network) && sound(['network']) ? delayFaults(network.latency_ms as Latency | undefined) : []),
-      ...(Array.isArray(actions) ? (actions as Action[]) : []).flatMap((one, i) =>
+      ...(isObject(network) && sound(['network'])
+        ? delayFaults(network.latency_ms as LatencyDistribution | undefined)
+        : []),
+      ...(Array.isArray(actions) ? (actions as ScenarioAction[]) : []).flatMap((one, i) =>
         sound(['actions', i]) ? actionFaults(one, `actions[${i}]`, config) : [],
       ),
     ]
   },
 }
 
-const delayFaults = (latency: Latency = 0): Fault[] =>
+const delayFaults = (latency: LatencyDistribution = 0): ValidationError[] =>
   timeoutOf(latency) > timeoutOf(MOST.delay_ms)
     ? [
-        fault(
+        validationError(
           'network.latency_ms',
           `a latency of at most ${MOST.delay_ms} ms, because a lookup times out after one second`,
           latency,
@@ -47,7 +49,7 @@ const delayFaults = (latency: Latency = 0): Fault[] =>
       ]
     : []
 
-function partFaults(config: StackConfig): Fault[] {
+function partFaults(config: StackConfig): ValidationError[] {
   return PART_NAMES.flatMap((part) => {
     const read = readPart(config, part)
     const moved = (text: string) => text.replace(/^config/, `config.parts.${part}`)
@@ -55,21 +57,21 @@ function partFaults(config: StackConfig): Fault[] {
   })
 }
 
-const keyFaults = (path: string, word: string): Fault[] =>
+const keyFaults = (path: string, word: string): ValidationError[] =>
   word in Object.prototype
-    ? [fault(path, 'a different word, because JavaScript reserves this one as a property name', word)]
+    ? [validationError(path, 'a different word, because JavaScript reserves this one as a property name', word)]
     : []
-const atMost = (path: string, what: keyof typeof MOST, count: number): Fault[] =>
-  count > MOST[what] ? [fault(path, `at most ${MOST[what]} ${what}`, count)] : []
+const atMost = (path: string, what: keyof typeof MOST, count: number): ValidationError[] =>
+  count > MOST[what] ? [validationError(path, `at most ${MOST[what]} ${what}`, count)] : []
 
 function jobFaults({
   parts: {
     mapreduce: { input, block_bytes, reducers },
   },
-}: StackConfig): Fault[] {
+}: StackConfig): ValidationError[] {
   const path = `${JOB}.input`
   const texts = input && ('text' in input ? [input.text] : 'files' in input && input.files.map(({ text }) => text))
-  if (!texts) return [fault(path, '{"text"} or {"files"}', input)]
+  if (!texts) return [validationError(path, '{"text"} or {"files"}', input)]
   const long = atMost(path, 'characters', texts.join('').length)
   if (long.length > 0) return long
   const words = [...new Set(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g))]
@@ -89,7 +91,7 @@ function frameworkFaults({
   parts: {
     mesos: { frameworks },
   },
-}: StackConfig): Fault[] {
+}: StackConfig): ValidationError[] {
   const path = 'config.parts.mesos.frameworks'
   return [
     ...atMost(
@@ -100,21 +102,25 @@ function frameworkFaults({
     ...frameworks.flatMap(({ name, policy }, i) => [
       ...(isFramework(name) && name !== HADOOP
         ? []
-        : [fault(`${path}[${i}].name`, 'a name that no other node in the stack uses', name)]),
-      ...(policy === 'manual' ? [fault(`${path}[${i}].policy`, 'greedy or delay', policy)] : []),
+        : [validationError(`${path}[${i}].name`, 'a name that no other node in the stack uses', name)]),
+      ...(policy === 'manual' ? [validationError(`${path}[${i}].policy`, 'greedy or delay', policy)] : []),
     ]),
   ]
 }
 
-function actionFaults(action: Action, path: string, config: StackConfig): Fault[] {
+function actionFaults(action: ScenarioAction, path: string, config: StackConfig): ValidationError[] {
   const machines = machinesOf(config)
   if (action.do === 'get') return keyFaults(`${path}.key`, action.key as string)
   if (action.do === 'partition')
     return [
-      fault(`${path}.do`, 'an action other than partition, because requests between layers are not retried', action.do),
+      validationError(
+        `${path}.do`,
+        'an action other than partition, because requests between layers are not retried',
+        action.do,
+      ),
     ]
   const isOfMachine = action.node !== undefined && action.do !== 'fire'
   return isOfMachine && !machines.includes(action.node as string)
-    ? [fault(`${path}.node`, `one of ${machines.join(', ')}`, action.node, machines)]
+    ? [validationError(`${path}.node`, `one of ${machines.join(', ')}`, action.node, machines)]
     : []
 }

@@ -1,5 +1,5 @@
-import type { Address, Note, Role } from '../../engine/kernel/role.ts'
-import type { Part, PartContext } from '../../engine/parts/part.ts'
+import type { Address, Role, StepNote } from '../../engine/kernel/role.ts'
+import type { PartContext, ProtocolPart } from '../../engine/parts/part.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { shortList } from '../mesos/messages.ts'
 import type { TaskSpec } from '../mesos/specs.ts'
@@ -70,7 +70,7 @@ export function handoverLabel(handover: Handover): string {
 export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
 
 export interface StackContext extends PartContext<unknown, unknown> {
-  handOver(part: Part, to: Address, handover: Handover): void
+  handOver(part: ProtocolPart, to: Address, handover: Handover): void
 }
 
 /** An input to a node, together with a function that runs the original lab's handler for that input. */
@@ -117,7 +117,7 @@ export function withoutMilestones(ctx: StackContext, kept: readonly string[] = [
   if (announce === undefined) return ctx
   return {
     ...ctx,
-    announce: ({ milestone, ...note }: Note) =>
+    announce: ({ milestone, ...note }: StepNote) =>
       announce(milestone !== undefined && kept.includes(milestone.kind) ? { ...note, milestone } : note),
   }
 }

@@ -1,4 +1,4 @@
-import { type Address, node, say, type TimerId } from '../../engine/kernel/role.ts'
+import { type Address, nodeSegment, say, type TimerId } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import { client } from '../mapreduce/client.ts'
 import type { MapReduceConfig } from '../mapreduce/config.ts'
@@ -50,7 +50,7 @@ function waitingClient(settings: Settings, patience_s: number): AnyRole {
     const isInVain = Object(input).kind === 'patience'
     if (isInVain)
       ctx.explain?.({
-        says: say`The ${node(ctx.self)} stops waiting, because the job has not finished after ${patience_s} s`,
+        says: say`The ${nodeSegment(ctx.self)} stops waiting, because the job has not finished after ${patience_s} s`,
       })
     else runOriginal(ctx)
     if (wasIdle && c.phase !== 'idle')

@@ -1,4 +1,4 @@
-import { change, type Note, node, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type StepNote, say } from '../../engine/kernel/role.ts'
 import { assignMap, assignReduce } from '../mapreduce/assign.ts'
 import { master } from '../mapreduce/master.ts'
 import { workerLost } from '../mapreduce/outcomes.ts'
@@ -38,7 +38,7 @@ export function jobtracker(settings: Settings): AnyRole {
     else if (kind === 'timer' && (m.job?.phase === 'done' || m.job?.phase === 'failed'))
       ctx.announce?.({
         routine: true,
-        says: say`The ${node(ctx.self)} stops pinging the workers, because the job has ended`,
+        says: say`The ${nodeSegment(ctx.self)} stops pinging the workers, because the job has ended`,
       })
     else runOriginal(ctx)
     if (m.job === null) return
@@ -54,7 +54,7 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
   const isUseful = job.phase === 'running' && state === 'waiting' && m.workers[worker]?.alive === true
   if (!isUseful)
     return ctx.explain?.({
-      says: say`The ${node(ctx.self)} cannot use the resources that Mesos allocated for task ${id} on ${worker}`,
+      says: say`The ${nodeSegment(ctx.self)} cannot use the resources that Mesos allocated for task ${id} on ${worker}`,
     })
   const { kind, task } = taskOf(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
@@ -68,8 +68,8 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
   ctx.explain?.({
     line: 'slots.launched',
     value: `${id} on ${worker}`,
-    says: say`The ${node(ctx.self)} gets ${change(`resources on ${worker}`)}${kind === 'map' ? `, which ${isLocal ? 'stores' : 'must fetch'} the input block` : ''}`,
-    sends: say`assigns task ${id} to ${node(worker)}`,
+    says: say`The ${nodeSegment(ctx.self)} gets ${changeSegment(`resources on ${worker}`)}${kind === 'map' ? `, which ${isLocal ? 'stores' : 'must fetch'} the input block` : ''}`,
+    sends: say`assigns task ${id} to ${nodeSegment(worker)}`,
   })
 }
 
@@ -79,18 +79,18 @@ function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, 
   if (slot in m.slots) m.slots[slot] = null
   ctx.explain?.({
     line: 'slots.lost',
-    says: say`The ${node(ctx.self)} learns from Mesos that task ${slot} was lost`,
+    says: say`The ${nodeSegment(ctx.self)} learns from Mesos that task ${slot} was lost`,
   })
   // The MapReduce lab's narration says that the worker timed out. Replace it, because here Mesos reported the loss.
   const { announce } = ctx
-  const told: Note = {
+  const told: StepNote = {
     line: 'slots.lost',
     value: machine,
-    says: say`It ${change(`marks ${machine} dead`)}`,
+    says: say`It ${changeSegment(`marks ${machine} dead`)}`,
     milestone: milestones.jobLosesMachine(machine),
   }
   const retold = announce
-    ? { ...ctx, announce: (note: Note) => announce(note.line === 'tick.lost' ? told : note) }
+    ? { ...ctx, announce: (note: StepNote) => announce(note.line === 'tick.lost' ? told : note) }
     : ctx
   if (hasRun) workerLost(m, m.job as Job, machine, settings, retold)
   // The other slots on that machine are also lost, and the scheduler requeues them too.

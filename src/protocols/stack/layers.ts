@@ -1,5 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { worldOf } from '../../engine/parts/part.ts'
+import { worldOfPart } from '../../engine/parts/part.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorsOf } from '../chord/state.ts'
 import { ownerIndex } from '../dht/identifiers.ts'
@@ -20,7 +20,7 @@ export const machinesIn = ({ addresses }: World<unknown>): string[] =>
   addresses.map((address) => QUORUM.toLocal(address)).filter(isMachine) as string[]
 export const isUp = (world: World<unknown>, machine: string): boolean =>
   world.status(MAPREDUCE.toGlobal(machine)) === 'up'
-export const jobIn = (world: World<unknown>): Cluster => clusterOf(worldOf<MapReduceState>(MAPREDUCE, world))
+export const jobIn = (world: World<unknown>): Cluster => clusterOf(worldOfPart<MapReduceState>(MAPREDUCE, world))
 export const replicaOn = (world: World<unknown>, machine: string): StoreReplica =>
   world.state(QUORUM.toGlobal(machine)) as StoreReplica
 export const storeIn = (world: World<unknown>): StoreClient => world.state(STORE) as StoreClient

@@ -1,10 +1,10 @@
-import type { Procedure } from '../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { procedure } from '../listing.ts'
 import type { PartName } from './names.ts'
 import { PROTOCOLS, partScenario } from './parts.ts'
 
-const ADDED: Readonly<Record<PartName, readonly Procedure[]>> = {
+const ADDED: Readonly<Record<PartName, readonly ListingProcedure[]>> = {
   mapreduce: [
     procedure('slots', 'jobtracker on Mesos', {
       ask: 'if a task waits: request resources',
@@ -32,7 +32,7 @@ const ADDED: Readonly<Record<PartName, readonly Procedure[]>> = {
  * Returns a lab's listing plus the procedures that the stack adds. Dummy actions are passed because some labs list only
  * the procedures that their actions use.
  */
-export function partListing(scenario: Scenario, part: PartName): Procedure[] {
+export function partListing(scenario: Scenario, part: PartName): ListingProcedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))
   return [...PROTOCOLS[part].listing({ ...partScenario(scenario, part), actions }), ...ADDED[part]]
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Part } from '../../engine/parts/part.ts'
+import type { ProtocolPart } from '../../engine/parts/part.ts'
 
 /** The Mesos framework through which MapReduce requests resources. */
 export const HADOOP = 'Hadoop'
@@ -11,7 +11,7 @@ export const isMachine = (name: unknown): boolean => /^w\d$/.test(String(name))
  * Defines a part's addresses in the kernel. Nodes on machines get a prefix, as in `agent w1`, and `others` maps the
  * remaining nodes to their addresses.
  */
-function partOf(name: string, onMachine: string, others: Readonly<Record<string, string>>): Part {
+function partOf(name: string, onMachine: string, others: Readonly<Record<string, string>>): ProtocolPart {
   const inners = new Map<Address, string>(Object.entries(others).map(([local, outer]) => [outer, local]))
   const prefix = `${onMachine} `
   return {
@@ -31,7 +31,7 @@ export const MAPREDUCE = partOf('mapreduce', 'worker', {
 export const QUORUM = partOf('quorum', 'replica', { [STORE]: STORE })
 
 /** Chord IDs need no prefix, because no other part uses numeric addresses. */
-export const CHORD: Part = {
+export const CHORD: ProtocolPart = {
   name: 'chord',
   toGlobal: (id) => id,
   toLocal: (address) => (typeof address === 'number' ? address : undefined),
@@ -48,7 +48,7 @@ export const isFramework = (name: Address): boolean =>
   !isMachine(name) &&
   [MAPREDUCE, QUORUM, CHORD, AGENTS].every((part) => part.toLocal(name) === undefined)
 
-export const MESOS: Part = {
+export const MESOS: ProtocolPart = {
   name: 'mesos',
   toGlobal: (local) => (local === 'master' || isMachine(local) ? AGENTS.toGlobal(local) : local),
   labelOf: (local) => (local === 'master' ? 'Mesos master' : String(local)),

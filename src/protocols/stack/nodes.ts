@@ -1,11 +1,11 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import type { Address, Behaviour } from '../../engine/kernel/role.ts'
+import type { Address, Behavior } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { type Envelope, worldOf } from '../../engine/parts/part.ts'
-import { together } from '../../engine/parts/together.ts'
-import { codeOf } from '../../engine/scenario/bends.ts'
+import { type PartEnvelope, worldOfPart } from '../../engine/parts/part.ts'
+import { composeBehaviors } from '../../engine/parts/together.ts'
+import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordState } from '../chord/messages.ts'
 import type { Id } from '../dht/identifiers.ts'
@@ -27,12 +27,12 @@ import { storeReplica } from './storeReplica.ts'
 export const isUpkeep = (handover: unknown): boolean => ['share', 'neighbours'].includes((handover as Handover).do)
 
 /** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
-export function behaviour(scenario: Scenario): Behaviour<unknown, Envelope, unknown, unknown> {
+export function behaviour(scenario: Scenario): Behavior<unknown, PartEnvelope, unknown, unknown> {
   const config = scenario.config as StackConfig
   const { parts } = config
   const alone = (part: PartName) => PROTOCOLS[part].behavior(partScenario(scenario, part))
   const machineOf = (id: Id) => machinesOf(config).find((name) => ringId(name) === id) as string
-  const quorum = quorumOf(partScenario(scenario, 'quorum').config as QuorumConfig, codeOf({}))
+  const quorum = quorumOf(partScenario(scenario, 'quorum').config as QuorumConfig, codeVariantOf({}))
   const [client, replica] = [
     storeClient(quorum, machineOf),
     storeReplica(quorum, fromSeconds(parts.chord.stabilize_s), machineOf),
@@ -48,7 +48,10 @@ export function behaviour(scenario: Scenario): Behaviour<unknown, Envelope, unkn
     chord: () => ring,
     quorum: (address) => (address === STORE ? client : replica),
   }
-  return together(new Map(PART_NAMES.map((part) => [PARTS[part], { ...alone(part), role: roles[part] }])), isUpkeep)
+  return composeBehaviors(
+    new Map(PART_NAMES.map((part) => [PARTS[part], { ...alone(part), role: roles[part] }])),
+    isUpkeep,
+  )
 }
 
 /** Returns the initial nodes of the four labs, with the state fields that the stack adds. */
@@ -73,11 +76,11 @@ export function population(scenario: Scenario, workload: RandomStream): Map<Addr
   } satisfies StoreClient)
 }
 
-export function* opening(scenario: Scenario, world: World<unknown>): Generator<Instruction<unknown>> {
+export function* opening(scenario: Scenario, world: World<unknown>): Generator<KernelInstruction<unknown>> {
   for (const part of PART_NAMES)
     for (const one of PROTOCOLS[part].startupInstructions?.(
       partScenario(scenario, part),
-      worldOf(PARTS[part], world),
+      worldOfPart(PARTS[part], world),
     ) ?? [])
       if (one.do === 'command') yield { ...one, node: PARTS[part].toGlobal(one.node) }
   for (const name of machinesOf(scenario.config as StackConfig)) {

@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { checkScenario, type ParseResult } from '../../engine/scenario/parse.ts'
-import { SCHEMA, type Scenario } from '../../engine/scenario/scenario.ts'
+import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { chord } from '../chord/protocol.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { idOfName } from '../dht/naming.ts'
@@ -65,9 +65,9 @@ function configsOf(config: StackConfig): Record<PartName, object> {
 }
 
 /** Builds a standalone scenario for one part and validates it with that lab's format. */
-export function readPart(config: StackConfig, lab: PartName): ParseResult {
-  return checkScenario(
-    { schema: SCHEMA, lab, title: lab, config: configsOf(config)[lab], actions: [] },
+export function readPart(config: StackConfig, lab: PartName): ScenarioParseResult {
+  return validateScenario(
+    { schema: SCENARIO_SCHEMA_VERSION, lab, title: lab, config: configsOf(config)[lab], actions: [] },
     { [lab]: PROTOCOLS[lab].format },
   )
 }

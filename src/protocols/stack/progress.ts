@@ -1,8 +1,8 @@
 import { say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { worldOf } from '../../engine/parts/part.ts'
-import type { Stuck } from '../../engine/run/protocol.ts'
+import { worldOfPart } from '../../engine/parts/part.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatFailureCode } from '../mapreduce/failureCodes.ts'
 import { countsOn, isUp, jobIn, LAYERS, machinesIn, storeIn, wordsLacking } from './layers.ts'
 import { PARTS, STORE } from './names.ts'
@@ -27,7 +27,7 @@ export function unfinished(world: World<unknown>): boolean {
   if (live.length === 0) return false
   return (
     (['mapreduce', 'mesos'] as const).some((part) =>
-      PROTOCOLS[part].hasUnfinishedWork?.(worldOf(PARTS[part], world)),
+      PROTOCOLS[part].hasUnfinishedWork?.(worldOfPart(PARTS[part], world)),
     ) ||
     live.some((name) => !countsOn(world, 'hdfs', name)) ||
     !stackProperties.checkProperty(world, WHOLE.chord).holds ||
@@ -35,7 +35,7 @@ export function unfinished(world: World<unknown>): boolean {
   )
 }
 
-export function stuck(world: World<unknown>): Stuck[] {
+export function stuck(world: World<unknown>): StuckWork[] {
   const { phase, why } = jobIn(world).client
   if (phase === 'idle') return []
   if (phase === 'failed') return [{ says: say`The job has failed: ${formatFailureCode(why)}` }]

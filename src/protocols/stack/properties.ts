@@ -1,6 +1,12 @@
-import { holdsUnless, type Property, propertySuite, undecided, type Verdict } from '../../engine/explore/property.ts'
+import {
+  createPropertySuite,
+  holdsUnless,
+  type Property,
+  type PropertyVerdict,
+  undecidedVerdict,
+} from '../../engine/explore/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { worldOf } from '../../engine/parts/part.ts'
+import { worldOfPart } from '../../engine/parts/part.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorsOf } from '../chord/state.ts'
 import { directCount } from '../mapreduce/properties.ts'
@@ -9,7 +15,7 @@ import { PARTS, type PartName } from './names.ts'
 import { PROTOCOLS, ringId } from './parts.ts'
 
 /** Returns a lab's property, evaluated by that lab on its own part of the world. */
-function ofPart(part: PartName, name: string): Property & { check(world: World<unknown>): Verdict } {
+function ofPart(part: PartName, name: string): Property & { check(world: World<unknown>): PropertyVerdict } {
   const { suite } = PROTOCOLS[part]
   const { label, meaning, kind, isViolationPermanent } = suite.properties.find((one) => one.name === name) as Property
   return {
@@ -18,7 +24,7 @@ function ofPart(part: PartName, name: string): Property & { check(world: World<u
     meaning,
     kind,
     ...(isViolationPermanent && { isViolationPermanent }),
-    check: (world) => suite.checkProperty(worldOf(PARTS[part], world), name),
+    check: (world) => suite.checkProperty(worldOfPart(PARTS[part], world), name),
   }
 }
 
@@ -33,7 +39,7 @@ export const WHOLE: Readonly<Record<Layer, string>> = {
   quorum: 'ResultsStored',
 }
 
-export const stackProperties = propertySuite(
+export const stackProperties = createPropertySuite(
   (world: World<unknown>) => world,
   [
     ofPart('mapreduce', 'OutputIsDirectCount'),
@@ -70,7 +76,7 @@ export const stackProperties = propertySuite(
         'The correct count of every word is stored on N machines: the machine responsible for the word, and the next N − 1 live machines on the ring.',
       check(world) {
         const put = wordsPut(world)
-        if (put.size === 0 && jobIn(world).client.phase !== 'done') return undecided('no results yet')
+        if (put.size === 0 && jobIn(world).client.phase !== 'done') return undecidedVerdict('no results yet')
         const wrong = [...directCount(jobIn(world).client).counts].filter(
           ([word, count]) => put.get(word) !== String(count),
         )

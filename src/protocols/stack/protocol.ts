@@ -1,10 +1,10 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
-import { node, say, wrong } from '../../engine/kernel/role.ts'
-import type { LiveWorld, Operation, World } from '../../engine/kernel/world.ts'
-import { type Envelope, localOperation, worldOf } from '../../engine/parts/part.ts'
-import { outerListing } from '../../engine/parts/together.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import type { LiveWorld, UserOperation, World } from '../../engine/kernel/world.ts'
+import { type PartEnvelope, toPartOperation, worldOfPart } from '../../engine/parts/part.ts'
+import { prefixListing } from '../../engine/parts/together.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Answer, Question } from '../dht/answers.ts'
 import { ownerOf } from '../dht/identifiers.ts'
 import { CLIENT } from '../mapreduce/state.ts'
@@ -24,7 +24,7 @@ import { givesUp, stuck, unfinished } from './progress.ts'
 import { stackProperties } from './properties.ts'
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
-export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
+export const stack: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
   lab: 'stack',
   lessonStartsAt: 'inputWritten',
   format: stackFormat,
@@ -37,7 +37,7 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
     'lookupTimer',
   ],
   fieldLabels,
-  listing: (scenario) => PART_NAMES.flatMap((part) => outerListing(PARTS[part], partListing(scenario, part))),
+  listing: (scenario) => PART_NAMES.flatMap((part) => prefixListing(PARTS[part], partListing(scenario, part))),
   parameters({ config }) {
     const {
       machines,
@@ -59,7 +59,8 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   startupInstructions: opening,
   instructions,
   checkPreconditions(action, world) {
-    if (action.do === 'submit') return PROTOCOLS.mapreduce.checkPreconditions?.(action, worldOf(MAPREDUCE, world)) ?? []
+    if (action.do === 'submit')
+      return PROTOCOLS.mapreduce.checkPreconditions?.(action, worldOfPart(MAPREDUCE, world)) ?? []
     const isSo =
       ['crash', 'fail', 'recover'].includes(action.do) &&
       isUp(world, action.node as string) === (action.do === 'recover')
@@ -73,7 +74,7 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
       : []
   },
   skipsAction: (action, world) =>
-    action.do === 'submit' ? PROTOCOLS.mapreduce.skipsAction?.(action, worldOf(MAPREDUCE, world)) : undefined,
+    action.do === 'submit' ? PROTOCOLS.mapreduce.skipsAction?.(action, worldOfPart(MAPREDUCE, world)) : undefined,
   evaluateResult: judge,
   hasUnfinishedWork: unfinished,
   shouldStopWaiting: givesUp,
@@ -96,14 +97,14 @@ export const stack: LabProtocol<unknown, Envelope, unknown, unknown> = {
   result,
 }
 
-function instructions(action: Action): Instruction<unknown>[] {
+function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
   if (action.do === 'submit') return [{ do: 'command', node: CLIENT, command: { do: 'submit' } }]
   if (action.do === 'get') return [{ do: 'command', node: STORE, command: { do: 'get', key: action.key } }]
   const machine = action.node as string
   const nodes = nodesOn(machine)
   if (action.do === 'recover') return nodes.map((one) => ({ do: 'recover', node: one }))
   const told = {
-    says: say`${wrong(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
+    says: say`${errorSegment(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
     milestone: milestones.crashMachine(machine),
   }
   return nodes.map((one) => ({
@@ -114,16 +115,16 @@ function instructions(action: Action): Instruction<unknown>[] {
         ? told
         : {
             routine: true,
-            says: say`The crash of machine ${machine} stops ${typeof one === 'number' ? 'Chord node ' : ''}${node(one)}`,
+            says: say`The crash of machine ${machine} stops ${typeof one === 'number' ? 'Chord node ' : ''}${nodeSegment(one)}`,
           },
   }))
 }
 
-function judge(operation: Operation, world: LiveWorld<unknown>): unknown {
+function judge(operation: UserOperation, world: LiveWorld<unknown>): unknown {
   // The quorum checker orders operations by their IDs, so `invoked` must count all operations of the kernel.
   if (operation.node === STORE)
     return {
-      ...judgeOfQuorum(localOperation(QUORUM, operation), worldOf(QUORUM, world)),
+      ...judgeOfQuorum(toPartOperation(QUORUM, operation), worldOfPart(QUORUM, world)),
       invoked: world.operations.length,
     }
   if (typeof operation.node !== 'number') return undefined
@@ -149,6 +150,8 @@ function result(world: World<unknown>): Record<string, unknown> {
         ? { key: asked.key, count: copy ? Number(copy.value) : null, replicas: asked.replicas }
         : []
     }),
-    parts: Object.fromEntries(PART_NAMES.map((part) => [part, PROTOCOLS[part].result(worldOf(PARTS[part], world))])),
+    parts: Object.fromEntries(
+      PART_NAMES.map((part) => [part, PROTOCOLS[part].result(worldOfPart(PARTS[part], world))]),
+    ),
   }
 }

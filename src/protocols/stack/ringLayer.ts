@@ -1,4 +1,4 @@
-import { key, node, say } from '../../engine/kernel/role.ts'
+import { keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorsOf } from '../chord/state.ts'
@@ -39,7 +39,7 @@ function introduce(n: ChordState, id: Id, copies: number, ctx: StackContext): vo
   ctx.explain?.({
     line: 'introduce.name',
     value: nodes.join(', '),
-    says: say`Node ${node(ctx.self)} is responsible for ${key(id)}`,
+    says: say`Node ${nodeSegment(ctx.self)} is responsible for ${keySegment(id)}`,
     sends: say`tells the store client that the replicas are on ${nodes.join(', ')}`,
   })
 }

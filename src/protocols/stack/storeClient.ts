@@ -1,4 +1,4 @@
-import { call, key, say, type TimerId, wrong } from '../../engine/kernel/role.ts'
+import { callSegment, errorSegment, keySegment, say, type TimerId } from '../../engine/kernel/role.ts'
 import type { Id } from '../dht/identifiers.ts'
 import { clientOf } from '../quorum/client.ts'
 import type { ClientState, GetResult, PutResult } from '../quorum/messages.ts'
@@ -58,7 +58,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
       c.postponed.push(...c.errands.filter(({ value }) => value !== null).map((put) => ({ ...put })))
       c.errands = c.errands.slice(1).filter(({ value }) => value === null)
       ctx.announce?.({
-        sends: say`${wrong('abandons the request')}, because too few replicas respond`,
+        sends: say`${errorSegment('abandons the request')}, because too few replicas respond`,
         milestone: milestones.storeUnavailable(),
       })
       return lookUp(c, ctx)
@@ -69,7 +69,7 @@ export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyR
     ctx.explain?.({
       line: 'place.lookup',
       value: String(id),
-      sends: say`starts ${call(`lookup(${id})`)} for ${key(errand.word)}`,
+      sends: say`starts ${callSegment(`lookup(${id})`)} for ${keySegment(errand.word)}`,
     })
   }
 

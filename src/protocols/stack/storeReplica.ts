@@ -1,4 +1,4 @@
-import { change, node, say } from '../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type Id, inHalfOpen } from '../dht/identifiers.ts'
 import { shortList } from '../mesos/messages.ts'
@@ -35,7 +35,7 @@ export function storeReplica(quorum: Quorum, period_us: Microseconds, machineOf:
       n.neighbours = Object.freeze({ predecessor: request.predecessor, successors: request.successors })
       return ctx.announce?.({
         routine: true,
-        says: say`Replica ${node(self)} learns its new neighbors on the Chord ring`,
+        says: say`Replica ${nodeSegment(self)} learns its new neighbors on the Chord ring`,
       })
     }
     if (kind !== 'recover' && Object(input).do !== 'round') return runOriginal(ctx)
@@ -54,7 +54,7 @@ export function storeReplica(quorum: Quorum, period_us: Microseconds, machineOf:
     ctx.announce?.({
       routine: true,
       line: 'share.send',
-      says: say`Replica ${node(self)} sends its keys to its successors, so that they can restore any missing ones`,
+      says: say`Replica ${nodeSegment(self)} sends its keys to its successors, so that they can restore any missing ones`,
     })
   })
 }
@@ -70,10 +70,10 @@ function compare(n: StoreReplica, { from, after, copies }: Handover & { do: 'sha
   if (missing.length === 0)
     return ctx.announce?.({
       routine: true,
-      says: say`Replica ${node(ctx.self)} already has every key that ${node(from)} sent`,
+      says: say`Replica ${nodeSegment(ctx.self)} already has every key that ${nodeSegment(from)} sent`,
     })
   ctx.explain?.({
     line: 'share.keep',
-    says: say`Replica ${node(ctx.self)} ${change(`copies the missing keys ${shortList(missing.map(([word]) => word))}`)} from ${node(from)}`,
+    says: say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`copies the missing keys ${shortList(missing.map(([word]) => word))}`)} from ${nodeSegment(from)}`,
   })
 }

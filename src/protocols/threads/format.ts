@@ -1,6 +1,6 @@
-import { type Fault, fault } from '../../engine/scenario/fault.ts'
+import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { Code, PROGRAMS, setupOf } from './code.ts'
@@ -29,12 +29,12 @@ export const threadsFormat: ScenarioFormat = {
     return [
       ...['loss', 'duplication'].flatMap((field) =>
         isObject(network) && sound(['network', field]) && network[field]
-          ? fault(`network.${field}`, '0, because all threads run on one machine', network[field])
+          ? validationError(`network.${field}`, '0, because all threads run on one machine', network[field])
           : [],
       ),
-      ...(Array.isArray(actions) ? (actions as Action[]) : []).flatMap((one, i) =>
+      ...(Array.isArray(actions) ? (actions as ScenarioAction[]) : []).flatMap((one, i) =>
         sound(['actions', i]) && one.node !== undefined && !threads.includes(one.node as string)
-          ? fault(`actions[${i}].node`, `one of ${threads.join(', ')}`, one.node, threads)
+          ? validationError(`actions[${i}].node`, `one of ${threads.join(', ')}`, one.node, threads)
           : [],
       ),
     ]
@@ -46,15 +46,22 @@ export function formatThreadRange({ noun, min, max }: Program['threads']): strin
   return `${min === max ? min : `${min} to ${max}`} ${noun}`
 }
 
-function configFaults(config: ThreadsConfig): Fault[] {
+function configFaults(config: ThreadsConfig): ValidationError[] {
   const { variant, threads } = setupOf({ config })
   const { variants, threads: range } = PROGRAMS[config.program]
   return [
     ...(Object.hasOwn(variants, variant)
       ? []
-      : [fault('config.variant', `one of ${Object.keys(variants).join(', ')}`, variant, Object.keys(variants))]),
+      : [
+          validationError(
+            'config.variant',
+            `one of ${Object.keys(variants).join(', ')}`,
+            variant,
+            Object.keys(variants),
+          ),
+        ]),
     ...(threads >= range.min && threads <= range.max
       ? []
-      : [fault('config.threads', formatThreadRange(range), threads)]),
+      : [validationError('config.threads', formatThreadRange(range), threads)]),
   ]
 }

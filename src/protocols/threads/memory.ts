@@ -1,4 +1,4 @@
-import { call, node, type Role, say } from '../../engine/kernel/role.ts'
+import { callSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { Code } from './code.ts'
 import type { Access, Answer, Cell, Memory, ThreadsCommand, ThreadsMessage, ThreadsTimer } from './state.ts'
 import { label } from './words.ts'
@@ -14,7 +14,7 @@ export function memoryRole(code: Code): Role<Memory, ThreadsMessage, ThreadsTime
       ctx.send(from, answer)
       ctx.announce?.({
         routine: true,
-        says: say`Shared memory performs ${call(label(access))} for thread ${node(from)}`,
+        says: say`Shared memory performs ${callSegment(label(access))} for thread ${nodeSegment(from)}`,
       })
     },
     onTimer() {},

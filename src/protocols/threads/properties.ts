@@ -1,4 +1,4 @@
-import { holdsUnless, NOT_APPLICABLE, propertySuite } from '../../engine/explore/property.ts'
+import { createPropertySuite, holdsUnless, VERDICT_NOT_APPLICABLE } from '../../engine/explore/property.ts'
 import { PROGRAMS } from './code.ts'
 import type { ProgramName } from './config.ts'
 import type { ThreadsState } from './state.ts'
@@ -6,14 +6,14 @@ import { Survey } from './survey.ts'
 
 const PROMISES = Object.values(PROGRAMS).flatMap(({ invariant }) => invariant ?? [])
 
-export const threadsProperties = propertySuite<ThreadsState, Survey>(
+export const threadsProperties = createPropertySuite<ThreadsState, Survey>(
   (world) => new Survey(world),
   [
     ...PROMISES.map((promise) => ({
       ...promise,
       kind: 'always' as const,
       check: (survey: Survey) =>
-        survey.code.program.invariant === promise ? holdsUnless(survey.violators) : NOT_APPLICABLE,
+        survey.code.program.invariant === promise ? holdsUnless(survey.violators) : VERDICT_NOT_APPLICABLE,
     })),
     {
       name: 'NoDeadlock',

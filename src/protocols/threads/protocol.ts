@@ -1,8 +1,8 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
-import { node, type Role, say } from '../../engine/kernel/role.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { procedure } from '../listing.ts'
 import { Code, linesOf, PROGRAMS, setupOf } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
@@ -99,7 +99,7 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
       'The model checker ignores the order of threads in the scenario: any thread that is not blocked may run next.',
     ],
   }),
-  explainCrash: (name) => say`Thread ${node(name)} is killed. Any locks that it holds are never released`,
+  explainCrash: (name) => say`Thread ${nodeSegment(name)} is killed. Any locks that it holds are never released`,
   label,
   describeEvent: ({ kind, node: name, from }) =>
     kind === 'timer' || (kind === 'message' && from === MEMORY) ? `${name} runs a line` : undefined,
@@ -130,7 +130,10 @@ function* population(scenario: Scenario): Generator<[string, ThreadsState]> {
   ]
 }
 
-function* instructions(action: Action, world: World<ThreadsState>): Generator<Instruction<ThreadsCommand>> {
+function* instructions(
+  action: ScenarioAction,
+  world: World<ThreadsState>,
+): Generator<KernelInstruction<ThreadsCommand>> {
   const { scheduler, isTakenOver } = world.state(MEMORY) as Memory
   const isByHand = action.at_step !== undefined
   if (isTakenOver && !isByHand) return

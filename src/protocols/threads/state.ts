@@ -1,4 +1,4 @@
-import type { Context } from '../../engine/kernel/role.ts'
+import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { ThreadsConfig } from './config.ts'
 
 export const MEMORY = 'memory'
@@ -58,7 +58,7 @@ export type ThreadsCommand =
   | { readonly do: 'start' }
   | { readonly do: 'schedule'; readonly by: ThreadsConfig['scheduler'] }
 
-export type ThreadsContext = Context<ThreadsMessage, ThreadsTimer>
+export type ThreadsContext = HandlerContext<ThreadsMessage, ThreadsTimer>
 
 export interface Letter {
   readonly from: string

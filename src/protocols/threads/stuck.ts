@@ -1,6 +1,6 @@
-import { node, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { Stuck } from '../../engine/run/protocol.ts'
+import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ThreadsState } from './state.ts'
 import { type Seen, Survey } from './survey.ts'
 import { threadsInWords } from './words.ts'
@@ -13,7 +13,7 @@ export function waitWords({ memory }: Survey, { waitsAt }: Seen): string {
 }
 
 /** Returns why a run ended with work left. A run that is only waiting for the user to pick a thread is not stuck. */
-export function stuck(world: World<ThreadsState>): Stuck[] {
+export function stuck(world: World<ThreadsState>): StuckWork[] {
   const survey = new Survey(world)
   const { deadlocked, deadlockCycle, ready } = survey
   if (deadlockCycle.length > 1)
@@ -23,7 +23,7 @@ export function stuck(world: World<ThreadsState>): Stuck[] {
       .filter(({ name }) => deadlocked.includes(name))
       .flatMap(
         (seen, i): Sentence =>
-          say`${i === 0 ? '' : ', '}${node(seen.name)} ${i === 0 ? 'waits ' : ''}for ${waitWords(survey, seen)}`,
+          say`${i === 0 ? '' : ', '}${nodeSegment(seen.name)} ${i === 0 ? 'waits ' : ''}for ${waitWords(survey, seen)}`,
       )
     return [{ says: say`Deadlock: ${waits}` }]
   }

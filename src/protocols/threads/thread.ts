@@ -1,4 +1,4 @@
-import { call, node, type Role, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
+import { callSegment, errorSegment, nodeSegment, type Role, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { Code } from './code.ts'
 import { milestones } from './milestones.ts'
 import { OUTCOME_TEXTS } from './outcomeText.ts'
@@ -35,7 +35,7 @@ export function threadRole(code: Code): Role<Thread, ThreadsMessage, ThreadsTime
   return {
     onCommand(thread, _start, ctx) {
       getReady(thread, ctx)
-      ctx.announce?.({ routine: true, says: say`Thread ${node(ctx.self)} is ready to run` })
+      ctx.announce?.({ routine: true, says: say`Thread ${nodeSegment(ctx.self)} is ready to run` })
     },
     onRecover(thread, ctx) {
       if (thread.phase === 'ready') getReady(thread, ctx)
@@ -51,7 +51,7 @@ export function threadRole(code: Code): Role<Thread, ThreadsMessage, ThreadsTime
         if (thread.phase === 'waiting') receive(code, thread, ctx)
         else
           ctx.explain?.({
-            says: say`Thread ${node(ctx.self)} is not receiving yet, so the message ${call(label(message))} waits in its inbox`,
+            says: say`Thread ${nodeSegment(ctx.self)} is not receiving yet, so the message ${callSegment(label(message))} waits in its inbox`,
           })
       }
     },
@@ -73,15 +73,15 @@ function takeTurn(code: Code, thread: Thread, ctx: ThreadsContext): void {
     ctx.send(MEMORY, access)
     ctx.announce?.({
       routine: true,
-      says: say`Thread ${node(ctx.self)} is scheduled and starts ${call(label(access))} on shared memory`,
+      says: say`Thread ${nodeSegment(ctx.self)} is scheduled and starts ${callSegment(label(access))} on shared memory`,
     })
   } else if (line.send) {
     const { to, ...content } = line.send(own)
     const mail = { kind: 'mail', ...content } as const
     ctx.send(to, mail)
     ctx.explain?.({
-      says: say`Thread ${node(ctx.self)} calls send()`,
-      sends: say`sends the message ${call(label(mail))} to ${node(to)}`,
+      says: say`Thread ${nodeSegment(ctx.self)} calls send()`,
+      sends: say`sends the message ${callSegment(label(mail))} to ${nodeSegment(to)}`,
     })
     finishLine(code, thread, NOTHING, [], ctx)
   } else if (line.receives) receive(code, thread, ctx)
@@ -96,7 +96,7 @@ function receive(code: Code, thread: Thread, ctx: ThreadsContext): void {
       code,
       thread,
       { ...NOTHING, ...letter },
-      say`receives the value ${letter.value} from ${node(letter.from)}`,
+      say`receives the value ${letter.value} from ${nodeSegment(letter.from)}`,
       ctx,
     )
 }
@@ -113,7 +113,7 @@ function block(thread: Thread, words: Sentence, ctx: ThreadsContext): void {
   ctx.announce?.({
     line: thread.line as string,
     value: 'blocked',
-    says: say`Thread ${node(ctx.self)} ${words}`,
+    says: say`Thread ${nodeSegment(ctx.self)} ${words}`,
     milestone: milestones.block(ctx.self),
   })
 }
@@ -131,7 +131,7 @@ function finishLine(code: Code, thread: Thread, got: Got, words: Sentence, ctx: 
     ...(set && { value: Object.values(set).join(', ') }),
     ...(outcome !== undefined && { value: outcome ? 'yes' : 'no' }),
     ...(!line.send && {
-      says: say`Thread ${node(name)} ${line.says?.(own, got) ?? words}${violation ? say`. Error: ${wrong(OUTCOME_TEXTS[violation])}` : ''}`,
+      says: say`Thread ${nodeSegment(name)} ${line.says?.(own, got) ?? words}${violation ? say`. Error: ${errorSegment(OUTCOME_TEXTS[violation])}` : ''}`,
     }),
   })
   if (violation) {

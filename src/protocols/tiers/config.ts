@@ -1,52 +1,61 @@
 import * as v from 'valibot'
-import { action, atLeast, commonActions, integer } from '../../engine/scenario/schema.ts'
-import { about, fields } from '../../engine/scenario/shapes.ts'
+import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
+import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 
 export const MOST = { shards: 2000, replicas: 3, keys: 200 } as const
 export const USERS = ['u1', 'u2', 'u3'] as const
 
-export const tiersConfigSchema = fields({
-  shards: v.optional(about('The number of cache shards.', integer(1, MOST.shards)), 8),
+export const tiersConfigSchema = strictObjectSchema({
+  shards: v.optional(withDescription('The number of cache shards.', integerSchema(1, MOST.shards)), 8),
   replicas: v.optional(
-    about(
+    withDescription(
       'The number of replicas of each shard. The replicas of shard 1 are named 1a, 1b and 1c.',
-      integer(1, MOST.replicas),
+      integerSchema(1, MOST.replicas),
     ),
     2,
   ),
   fanOut: v.optional(
-    about(
+    withDescription(
       'The fan-out k: each page has k parts, stored on k different shards. k cannot exceed the number of shards.',
-      integer(1, MOST.shards),
+      integerSchema(1, MOST.shards),
     ),
     1,
   ),
   keys: v.optional(
-    about('The number of pages. Pages are numbered from 1, and page 1 is the most popular.', integer(1, MOST.keys)),
+    withDescription(
+      'The number of pages. Pages are numbered from 1, and page 1 is the most popular.',
+      integerSchema(1, MOST.keys),
+    ),
     100,
   ),
-  cacheSize: v.optional(about('The number of keys that each replica can cache.', integer(0, MOST.keys)), 100),
+  cacheSize: v.optional(
+    withDescription('The number of keys that each replica can cache.', integerSchema(0, MOST.keys)),
+    100,
+  ),
   warm: v.optional(
-    about('If true, each cache starts with its most popular keys. If false, the caches start empty.', v.boolean()),
+    withDescription(
+      'If true, each cache starts with its most popular keys. If false, the caches start empty.',
+      v.boolean(),
+    ),
     true,
   ),
   skew: v.optional(
-    about(
+    withDescription(
       'How strongly the load test favors popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
-      atLeast(0, 4),
+      numberSchema(0, 4),
     ),
     1,
   ),
-  slow: v.optional(about('The probability that a replica’s reply is slow.', atLeast(0, 1)), 0.01),
+  slow: v.optional(withDescription('The probability that a replica’s reply is slow.', numberSchema(0, 1)), 0.01),
   hedge_ms: v.optional(
-    about(
+    withDescription(
       'The delay before a hedged request goes to a second replica, in milliseconds. 0 disables hedging.',
-      atLeast(0, 100),
+      numberSchema(0, 100),
     ),
     0,
   ),
   updates: v.optional(
-    about(
+    withDescription(
       'When an update is confirmed to the user: after all replicas have it ("wait"), or before they have it ("background").',
       v.picklist(['wait', 'background']),
     ),
@@ -56,20 +65,20 @@ export const tiersConfigSchema = fields({
 
 const name = v.pipe(v.string('the name of a node'), v.maxLength(8, 'the name of a node'))
 const asking = {
-  user: v.optional(about('The user who sends the request.', v.picklist(USERS)), 'u2'),
-  key: about('The number of the page.', integer(1, MOST.keys)),
+  user: v.optional(withDescription('The user who sends the request.', v.picklist(USERS)), 'u2'),
+  key: withDescription('The number of the page.', integerSchema(1, MOST.keys)),
 }
-const node = about('A replica of a shard, such as "3a".', name)
+const node = withDescription('A replica of a shard, such as "3a".', name)
 
 const ownActions = [
-  action('request', 'A user requests a page.', asking),
-  action('update', 'A user writes the next version of a page.', asking),
-  action('stall', 'Makes the next reply of a replica slow.', { node }),
-  action('clear', 'Empties the cache of a replica.', { node }),
-  action('rebuild', 'A background job rebuilds the index from the database.', {}),
+  defineActionSchema('request', 'A user requests a page.', asking),
+  defineActionSchema('update', 'A user writes the next version of a page.', asking),
+  defineActionSchema('stall', 'Makes the next reply of a replica slow.', { node }),
+  defineActionSchema('clear', 'Empties the cache of a replica.', { node }),
+  defineActionSchema('rebuild', 'A background job rebuilds the index from the database.', {}),
 ] as const
 
-export const tiersActionSchema = v.variant('do', [...ownActions, ...commonActions(name)])
+export const tiersActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
 
 export type TiersConfig = v.InferOutput<typeof tiersConfigSchema>
 export type TiersAction = v.InferOutput<(typeof ownActions)[number]>

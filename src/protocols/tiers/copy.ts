@@ -1,17 +1,17 @@
-import { type Address, call, change, key as keyMark, node, say } from '../../engine/kernel/role.ts'
-import type { Code } from '../../engine/scenario/bends.ts'
+import { type Address, callSegment, changeSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import type { CodeVariant } from '../../engine/scenario/bends.ts'
 import type { TiersConfig } from './config.ts'
 import { type About, type CopyState, label, PASSIVE, type TiersContext, type TiersRole } from './messages.ts'
 import { milestones } from './milestones.ts'
 import { INDEX } from './names.ts'
 
 /** Returns the role of a shard's replica: an in-memory cache with least-recently-used eviction. */
-export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopyState> {
+export function copyOf({ cacheSize }: TiersConfig, code: CodeVariant): TiersRole<CopyState> {
   function keep(copy: CopyState, key: number, version: number, ctx: TiersContext): void {
     if (version < (copy.versions[key] ?? 0) && code.has('keep.if')) {
       ctx.explain?.({
         line: 'keep.if',
-        says: say`Replica ${node(ctx.self)} does not cache version ${version}, because it already has a newer version`,
+        says: say`Replica ${nodeSegment(ctx.self)} does not cache version ${version}, because it already has a newer version`,
       })
       return
     }
@@ -23,8 +23,8 @@ export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopySt
       line: evicted === undefined ? 'keep.store' : 'keep.evict',
       says:
         evicted === key
-          ? say`Replica ${node(ctx.self)} cannot cache ${keyMark(key)}, because its cache size is 0`
-          : say`Replica ${node(ctx.self)} ${change(`caches version ${version}`)} of ${keyMark(key)}${evicted === undefined ? '' : say` and evicts the least recently used entry, ${keyMark(evicted)}`}`,
+          ? say`Replica ${nodeSegment(ctx.self)} cannot cache ${keySegment(key)}, because its cache size is 0`
+          : say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`caches version ${version}`)} of ${keySegment(key)}${evicted === undefined ? '' : say` and evicts the least recently used entry, ${keySegment(evicted)}`}`,
     })
   }
   return {
@@ -41,15 +41,23 @@ export function copyOf({ cacheSize }: TiersConfig, code: Code): TiersRole<CopySt
     },
     onCommand(copy, command, ctx) {
       if (command.do === 'clear')
-        return forget(copy, ctx, say`Replica ${node(ctx.self)} is cleared, so ${change('its cache is now empty')}`)
+        return forget(
+          copy,
+          ctx,
+          say`Replica ${nodeSegment(ctx.self)} is cleared, so ${changeSegment('its cache is now empty')}`,
+        )
       copy.isStalled = true
       ctx.announce?.({
-        says: say`Replica ${node(ctx.self)} is busy with other work, so ${change('its next reply will be slow')}`,
+        says: say`Replica ${nodeSegment(ctx.self)} is busy with other work, so ${changeSegment('its next reply will be slow')}`,
         milestone: milestones.stall(ctx.self),
       })
     },
     onRecover: (copy, ctx) =>
-      forget(copy, ctx, say`Replica ${node(ctx.self)} recovers from its crash with ${change('an empty cache')}`),
+      forget(
+        copy,
+        ctx,
+        say`Replica ${nodeSegment(ctx.self)} recovers from its crash with ${changeSegment('an empty cache')}`,
+      ),
   }
 }
 
@@ -80,7 +88,7 @@ function asked(copy: CopyState, about: About, web: Address, ctx: TiersContext): 
       line: 'ask.if',
       value: 'hit',
       outcome: false,
-      says: say`Cache hit: replica ${node(ctx.self)} finds ${keyMark(key)} in memory`,
+      says: say`Cache hit: replica ${nodeSegment(ctx.self)} finds ${keySegment(key)} in memory`,
     })
     answer(copy, 'part', about, copy.versions[key] ?? 0, web, ctx)
     return
@@ -89,8 +97,8 @@ function asked(copy: CopyState, about: About, web: Address, ctx: TiersContext): 
   ctx.send(INDEX, { kind: 'find', op, key, shard: copy.shard, web, asker: ctx.self })
   ctx.announce?.({
     line: 'ask.find',
-    says: say`Cache miss: replica ${node(ctx.self)} does not have ${keyMark(key)}`,
-    sends: say`sends ${call(`find(${key})`)} to the index in the second tier`,
+    says: say`Cache miss: replica ${nodeSegment(ctx.self)} does not have ${keySegment(key)}`,
+    sends: say`sends ${callSegment(`find(${key})`)} to the index in the second tier`,
     milestone: milestones.cacheMiss(ctx.self),
   })
 }
@@ -108,6 +116,6 @@ function answer(
   ctx.send(web, message)
   ctx.explain?.({
     line: kind === 'part' ? 'ask.return' : 'put.return',
-    sends: say`sends ${call(label(message))} to web server ${node(web)}${message.isStalled ? ', but this reply will be slow' : ''}`,
+    sends: say`sends ${callSegment(label(message))} to web server ${nodeSegment(web)}${message.isStalled ? ', but this reply will be slow' : ''}`,
   })
 }

@@ -1,6 +1,6 @@
-import { fault } from '../../engine/scenario/fault.ts'
+import { validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
 import { groupFaults } from '../groupFaults.ts'
@@ -27,7 +27,7 @@ export const tiersFormat: ScenarioFormat = {
     const aCopy = `a replica from 1a to ${allCopies(config).at(-1)}`
     const aNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${aCopy}`
     const faultsIn = (list: string) =>
-      (Array.isArray(document[list]) ? (document[list] as Action[]) : []).flatMap((action, i) => {
+      (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((action, i) => {
         if (!sound([list, i])) return []
         const { do: verb, node, key, groups } = action
         if (verb === 'partition')
@@ -37,13 +37,14 @@ export const tiersFormat: ScenarioFormat = {
             (name) => (nodes.has(name) ? undefined : aNode),
             nodes,
           )
-        if (Number(key) > config.keys) return fault(`${list}[${i}].key`, `a key from 1 to ${config.keys}`, key)
+        if (Number(key) > config.keys)
+          return validationError(`${list}[${i}].key`, `a key from 1 to ${config.keys}`, key)
         const [known, words] = verb === 'stall' || verb === 'clear' ? [copies, aCopy] : [nodes, aNode]
-        return node === undefined || known.has(node) ? [] : fault(`${list}[${i}].node`, words, node, known)
+        return node === undefined || known.has(node) ? [] : validationError(`${list}[${i}].node`, words, node, known)
       })
     return [
       ...(config.fanOut > config.shards
-        ? [fault('config.fanOut', `at most ${config.shards}, the number of shards`, config.fanOut)]
+        ? [validationError('config.fanOut', `at most ${config.shards}, the number of shards`, config.fanOut)]
         : []),
       ...['actions', 'may', 'solution'].flatMap(faultsIn),
     ]

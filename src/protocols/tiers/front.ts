@@ -1,4 +1,4 @@
-import { call, node, say, wrong } from '../../engine/kernel/role.ts'
+import { callSegment, errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { type BalancerState, label, PASSIVE, type TiersRole, type UserState } from './messages.ts'
 import { milestones } from './milestones.ts'
 import { BALANCER, WEBS } from './names.ts'
@@ -11,7 +11,7 @@ export const user: TiersRole<UserState> = {
     ctx.send(BALANCER, message)
     ctx.explain?.({
       line: 'user.send',
-      says: say`User ${node(ctx.self)} sends ${call(label(message))} to the load balancer, to ${command.do === 'update' ? 'write a new version of' : 'read'} page ${command.key}`,
+      says: say`User ${nodeSegment(ctx.self)} sends ${callSegment(label(message))} to the load balancer, to ${command.do === 'update' ? 'write a new version of' : 'read'} page ${command.key}`,
     })
   },
   onMessage(_, message, __, ctx) {
@@ -19,10 +19,10 @@ export const user: TiersRole<UserState> = {
     const { op, kind, version, missing } = message
     ctx.reply(op, { version, missing })
     const noun = kind === 'page' ? 'part' : 'acknowledgment'
-    const gaps = missing > 0 ? say` (${wrong(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
+    const gaps = missing > 0 ? say` (${errorSegment(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
     ctx.announce?.({
       line: 'user.wait',
-      says: say`User ${node(ctx.self)} receives ${call(label(message))}${gaps}`,
+      says: say`User ${nodeSegment(ctx.self)} receives ${callSegment(label(message))}${gaps}`,
       milestone:
         kind === 'page'
           ? milestones.receivePage(ctx.self, message.key)
@@ -43,13 +43,13 @@ export const balancer: TiersRole<BalancerState> = {
       ctx.explain?.({
         line: 'balance.pass',
         value: web,
-        says: say`Load balancer ${node(ctx.self)} uses the web servers in turn, so it forwards ${call(label(message))} to web server ${node(web)}`,
+        says: say`Load balancer ${nodeSegment(ctx.self)} uses the web servers in turn, so it forwards ${callSegment(label(message))} to web server ${nodeSegment(web)}`,
       })
     } else if ('user' in message) {
       ctx.send(message.user, message)
       ctx.explain?.({
         line: 'balance.back',
-        says: say`Load balancer ${node(ctx.self)} forwards the reply ${call(label(message))} to user ${node(message.user)}`,
+        says: say`Load balancer ${nodeSegment(ctx.self)} forwards the reply ${callSegment(label(message))} to user ${nodeSegment(message.user)}`,
       })
     }
   },

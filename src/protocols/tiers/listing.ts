@@ -1,8 +1,8 @@
-import type { Procedure } from '../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import { procedure } from '../listing.ts'
 import type { TiersConfig } from './config.ts'
 
-export const listing = ({ hedge_ms, replicas, updates }: TiersConfig): Procedure[] => [
+export const listing = ({ hedge_ms, replicas, updates }: TiersConfig): ListingProcedure[] => [
   procedure('answer', 'web.request(key)', {
     ask: 'send get(key) to each of k shards',
     wait: 'wait for all k parts',

@@ -1,4 +1,4 @@
-import type { Address, Context, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
+import type { Address, HandlerContext, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
 
 export interface Asked {
   readonly do: 'request' | 'update'
@@ -74,7 +74,7 @@ export type DatabaseState = { readonly role: 'database'; versions: Versions; rea
 export type JobsState = { readonly role: 'jobs'; input: Versions | null }
 export type TiersState = UserState | BalancerState | WebState | CopyState | IndexState | DatabaseState | JobsState
 
-export type TiersContext = Context<TiersMessage, TiersTimer>
+export type TiersContext = HandlerContext<TiersMessage, TiersTimer>
 export type TiersRole<S> = Role<S, TiersMessage, TiersTimer, TiersCommand>
 
 /** Default handlers for roles that have no timers or take no commands. */

@@ -1,12 +1,17 @@
-import { holdsUnless, type PropertySuite, propertySuite, type Verdict } from '../../engine/explore/property.ts'
-import type { Operation, World } from '../../engine/kernel/world.ts'
+import {
+  createPropertySuite,
+  holdsUnless,
+  type PropertySuite,
+  type PropertyVerdict,
+} from '../../engine/explore/property.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { Answer, Asked, TiersState } from './messages.ts'
 
-export const askedOf = ({ description }: Operation): Asked => description as Asked
-export const answerOf = ({ result }: Operation): Answer | undefined => result as Answer | undefined
+export const askedOf = ({ description }: UserOperation): Asked => description as Asked
+export const answerOf = ({ result }: UserOperation): Answer | undefined => result as Answer | undefined
 
 /** Whether a page has a part that is older than an update that was confirmed before the page was requested. */
-export function judgeStale(page: Operation, { operations }: World<TiersState>): boolean {
+export function judgeStale(page: UserOperation, { operations }: World<TiersState>): boolean {
   const { do: verb, key } = askedOf(page)
   const version = answerOf(page)?.version ?? null
   if (verb !== 'request' || version === null) return false
@@ -21,14 +26,14 @@ export function judgeStale(page: Operation, { operations }: World<TiersState>): 
   )
 }
 
-export const isStale = ({ judgement }: Operation): boolean => judgement === true
+export const isStale = ({ judgement }: UserOperation): boolean => judgement === true
 
 const nobody =
-  (suffers: (one: Operation) => boolean) =>
-  (operations: readonly Operation[]): Verdict =>
+  (suffers: (one: UserOperation) => boolean) =>
+  (operations: readonly UserOperation[]): PropertyVerdict =>
     holdsUnless([...new Set(operations.filter(suffers).map(({ node }) => node))])
 
-export const tiersProperties: PropertySuite<TiersState> = propertySuite(
+export const tiersProperties: PropertySuite<TiersState> = createPropertySuite(
   (world: World<TiersState>) => world.operations,
   [
     {

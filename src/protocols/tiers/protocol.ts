@@ -1,8 +1,8 @@
-import type { Instruction } from '../../engine/kernel/instruction.ts'
-import { type Address, type Behaviour, say, wrong } from '../../engine/kernel/role.ts'
+import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { type Address, type Behavior, errorSegment, say } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { codeOf } from '../../engine/scenario/bends.ts'
-import { fault } from '../../engine/scenario/fault.ts'
+import { codeVariantOf } from '../../engine/scenario/bends.ts'
+import { validationError } from '../../engine/scenario/fault.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { type TiersAction, type TiersConfig, USERS } from './config.ts'
 import { copyOf } from './copy.ts'
@@ -45,11 +45,11 @@ export const tiers: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersComma
     const needed = action.do === 'recover' ? 'crashed' : 'up'
     return who === undefined || world.status(who) === needed
       ? []
-      : [fault('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', who)]
+      : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', who)]
   },
   evaluateResult: judgeStale,
   remark: (one) =>
-    say` after ${Math.round(latencyOf(one) ?? 0)} ms${isStale(one) ? say`. This is ${wrong('a stale read')}: a newer version was confirmed before the request` : ''}`,
+    say` after ${Math.round(latencyOf(one) ?? 0)} ms${isStale(one) ? say`. This is ${errorSegment('a stale read')}: a newer version was confirmed before the request` : ''}`,
   modelCheckSpec: () => exploring,
   stuck,
   label,
@@ -58,9 +58,9 @@ export const tiers: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersComma
 
 export function behaviour(
   scenario: Pick<Scenario, 'config' | 'without'>,
-): Behaviour<TiersState, TiersMessage, TiersTimer, TiersCommand> {
+): Behavior<TiersState, TiersMessage, TiersTimer, TiersCommand> {
   const config = scenario.config as TiersConfig
-  const code = codeOf(scenario)
+  const code = codeVariantOf(scenario)
   const [web, copy] = [webOf(config, code), copyOf(config, code)]
   const roles = new Map<Address, TiersRole<TiersState>>([
     ...USERS.map((name) => [name, user] as const),
@@ -73,7 +73,7 @@ export function behaviour(
   return { role: (address) => roles.get(address) ?? copy, spawn: () => undefined, transit: transitOf(config) }
 }
 
-function instructions(action: TiersAction): Instruction<TiersCommand>[] {
+function instructions(action: TiersAction): KernelInstruction<TiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
     return [{ do: 'command', node: action.user, command: { do: action.do, key: action.key } }]
   return [{ do: 'command', node: action.do === 'rebuild' ? JOBS : action.node, command: { do: action.do } }]

@@ -1,9 +1,9 @@
-import type { Operation, World } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { CopyState, DatabaseState, IndexState, TiersState } from './messages.ts'
 import { DATABASE, INDEX } from './names.ts'
 import { answerOf, askedOf, isStale } from './properties.ts'
 
-export function latencyOf({ invoked_us, returned_us }: Operation): number | null {
+export function latencyOf({ invoked_us, returned_us }: UserOperation): number | null {
   return returned_us === undefined ? null : (returned_us - invoked_us) / 1000
 }
 

@@ -1,4 +1,4 @@
-import { call, change, key, node, say, wrong } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, errorSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import {
   type DatabaseState,
@@ -29,26 +29,26 @@ export const index: TiersRole<IndexState> = {
       state.versions = { ...message.versions }
       ctx.announce?.({
         line: 'rebuild.publish',
-        says: say`The ${node(INDEX)} ${change('switches to its new version')}, which the background job has built`,
+        says: say`The ${nodeSegment(INDEX)} ${changeSegment('switches to its new version')}, which the background job has built`,
         milestone: milestones.publishIndex(),
       })
     } else if (message.kind === 'row') {
       ctx.send(message.asker, { ...message, seeks: 0 })
       ctx.explain?.({
         line: 'find.return',
-        says: say`The ${node(INDEX)} forwards ${call(label(message))} from the database to ${message.asker === message.web ? 'web server' : 'replica'} ${node(message.asker)}`,
+        says: say`The ${nodeSegment(INDEX)} forwards ${callSegment(label(message))} from the database to ${message.asker === message.web ? 'web server' : 'replica'} ${nodeSegment(message.asker)}`,
       })
     } else if (state.line.length >= LONGEST_LINE) {
       state.refused++
       ctx.explain?.({
         line: 'find.line',
-        says: say`The ${node(INDEX)} ${wrong('drops')} ${call(label(message))}, because its queue is full`,
+        says: say`The ${nodeSegment(INDEX)} ${errorSegment('drops')} ${callSegment(label(message))}, because its queue is full`,
       })
     } else if (message.kind === 'find') {
       if (state.line.push({ ...message }) === 1) work(LOOKUP_ms, ctx)
       ctx.explain?.({
         line: 'find.line',
-        says: say`The ${node(INDEX)} adds ${call(label(message))} to its queue, at position ${state.line.length}`,
+        says: say`The ${nodeSegment(INDEX)} adds ${callSegment(label(message))} to its queue, at position ${state.line.length}`,
       })
     }
   },
@@ -59,13 +59,13 @@ export const index: TiersRole<IndexState> = {
     if (state.line.length > 0) work(LOOKUP_ms, ctx)
     ctx.explain?.({
       line: 'find.place',
-      says: say`The ${node(INDEX)} looks up where ${key(miss.key)} is stored`,
-      sends: say`sends ${call(`read(${miss.key})`)} to the database`,
+      says: say`The ${nodeSegment(INDEX)} looks up where ${keySegment(miss.key)} is stored`,
+      sends: say`sends ${callSegment(`read(${miss.key})`)} to the database`,
     })
   },
   onRecover(state, ctx) {
     state.line = []
-    ctx.explain?.({ says: say`The ${node(INDEX)} recovers with an empty queue` })
+    ctx.explain?.({ says: say`The ${nodeSegment(INDEX)} recovers with an empty queue` })
   },
 }
 
@@ -80,8 +80,8 @@ export const database: TiersRole<DatabaseState> = {
       ctx.send(from, row)
       ctx.explain?.({
         line: 'db.read',
-        says: say`Database ${node(DATABASE)} reads ${key(miss.key)} from disk${row.seeks > 1 ? ' with two seeks, because the index is out of date' : ''}`,
-        sends: say`returns ${call(label(row))} to the index`,
+        says: say`Database ${nodeSegment(DATABASE)} reads ${keySegment(miss.key)} from disk${row.seeks > 1 ? ' with two seeks, because the index is out of date' : ''}`,
+        sends: say`returns ${callSegment(label(row))} to the index`,
       })
     } else if (message.kind === 'write') {
       const version = (state.versions[message.key] ?? 0) + 1
@@ -89,15 +89,15 @@ export const database: TiersRole<DatabaseState> = {
       ctx.send(from, { ...message, kind: 'written', version })
       ctx.announce?.({
         line: 'db.write',
-        says: say`Database ${node(DATABASE)} ${change(`writes version ${version}`)} of ${key(message.key)}`,
-        sends: say`confirms the write to web server ${node(from)}`,
+        says: say`Database ${nodeSegment(DATABASE)} ${changeSegment(`writes version ${version}`)} of ${keySegment(message.key)}`,
+        sends: say`confirms the write to web server ${nodeSegment(from)}`,
         milestone: milestones.writeDatabase(version),
       })
     } else {
       ctx.send(from, { kind: 'table', versions: { ...state.versions } })
       ctx.explain?.({
         line: 'db.scan',
-        says: say`Database ${node(DATABASE)} sends its whole ${call('table')} to the ${node(from)} node`,
+        says: say`Database ${nodeSegment(DATABASE)} sends its whole ${callSegment('table')} to the ${nodeSegment(from)} node`,
       })
     }
   },
@@ -108,8 +108,8 @@ export const jobs: TiersRole<JobsState> = {
     ctx.send(DATABASE, { kind: 'scan' })
     ctx.explain?.({
       line: 'rebuild.scan',
-      says: say`The ${node(ctx.self)} node starts a background job to rebuild the index`,
-      sends: say`sends a ${call('scan')} request to the database to read all rows`,
+      says: say`The ${nodeSegment(ctx.self)} node starts a background job to rebuild the index`,
+      sends: say`sends a ${callSegment('scan')} request to the database to read all rows`,
     })
   },
   onMessage(state, message, _, ctx) {
@@ -118,7 +118,7 @@ export const jobs: TiersRole<JobsState> = {
     state.input = { ...message.versions }
     ctx.announce?.({
       line: 'rebuild.work',
-      says: say`The ${node(ctx.self)} node processes all rows. This takes ${JOB_ms / 1000} s, but no user is waiting for it`,
+      says: say`The ${nodeSegment(ctx.self)} node processes all rows. This takes ${JOB_ms / 1000} s, but no user is waiting for it`,
       milestone: milestones.startRebuild(),
     })
   },
@@ -127,12 +127,12 @@ export const jobs: TiersRole<JobsState> = {
     state.input = null
     ctx.explain?.({
       line: 'rebuild.publish',
-      says: say`The ${node(ctx.self)} node finishes the background job`,
-      sends: say`sends the rebuilt index to the ${node(INDEX)} node in a ${call('publish')} message`,
+      says: say`The ${nodeSegment(ctx.self)} node finishes the background job`,
+      sends: say`sends the rebuilt index to the ${nodeSegment(INDEX)} node in a ${callSegment('publish')} message`,
     })
   },
   onRecover(state, ctx) {
     state.input = null
-    ctx.explain?.({ says: say`The ${node(ctx.self)} node recovers. Any job that was running is lost` })
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} node recovers. Any job that was running is lost` })
   },
 }

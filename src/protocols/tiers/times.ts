@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds, type Microseconds } from '../../engine/kernel/time.ts'
-import type { Transit } from '../../engine/network/transit.ts'
+import type { TransitDelays } from '../../engine/network/transit.ts'
 import type { TiersConfig } from './config.ts'
 import type { TiersMessage } from './messages.ts'
 
@@ -18,7 +18,7 @@ const stalled = (random: RandomStream) => fromMilliseconds(SLOW_ms + 30 * random
  * Processing time is modeled as part of a reply's network delay. All randomness is then in the delays, so the model
  * checker covers it by trying every delivery order.
  */
-export function transitOf({ slow }: TiersConfig): (message: TiersMessage, network: Transit) => Microseconds {
+export function transitOf({ slow }: TiersConfig): (message: TiersMessage, network: TransitDelays) => Microseconds {
   const either = (random: RandomStream) => (random.float() < slow ? stalled(random) : fast(random))
   return (message, network) => {
     if (message.kind === 'part' || message.kind === 'ack')

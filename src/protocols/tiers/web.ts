@@ -1,6 +1,6 @@
-import { type Address, call, node, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
+import { type Address, callSegment, errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
-import type { Code } from '../../engine/scenario/bends.ts'
+import type { CodeVariant } from '../../engine/scenario/bends.ts'
 import type { TiersConfig } from './config.ts'
 import { label, type Open, PASSIVE, type TiersContext, type TiersRole, type WebState } from './messages.ts'
 import { milestones } from './milestones.ts'
@@ -8,7 +8,7 @@ import { BALANCER, copiesOf, copyName, DATABASE, INDEX, shardsOf } from './names
 import { TIMEOUT_ms } from './times.ts'
 
 /** Returns the role of a web server. Its only state is its pending requests. */
-export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
+export function webOf(config: TiersConfig, code: CodeVariant): TiersRole<WebState> {
   const hedges = config.hedge_ms > 0 && config.replicas > 1 && code.has('answer.hedge')
   const awaitsAcks = config.updates === 'wait' && code.has('update.wait')
   return {
@@ -31,7 +31,7 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
       if (open === undefined || place < 0 || !('version' in message) || message.version === null) {
         ctx.explain?.({
           line: isPart ? 'answer.reply' : 'update.reply',
-          says: say`Web server ${node(ctx.self)} ignores ${call(label(message))} from ${node(from)}, because it is no longer waiting for this reply`,
+          says: say`Web server ${nodeSegment(ctx.self)} ignores ${callSegment(label(message))} from ${nodeSegment(from)}, because it is no longer waiting for this reply`,
         })
         return
       }
@@ -57,7 +57,7 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
         askCopies(open, 'answer.hedge', config, ctx)
         return
       }
-      ctx.explain?.({ says: say`${wrong('Timeout')}: web server ${lacking(open, ctx)}` })
+      ctx.explain?.({ says: say`${errorSegment('Timeout')}: web server ${lacking(open, ctx)}` })
       if (isRequest && open.tries < config.replicas && code.has('answer.retry')) {
         ctx.announce?.({ milestone: milestones.retry(ctx.self) })
         askCopies(open, 'answer.retry', config, ctx)
@@ -68,7 +68,7 @@ export function webOf(config: TiersConfig, code: Code): TiersRole<WebState> {
     onRecover(web, ctx) {
       web.open = []
       ctx.explain?.({
-        says: say`Web server ${node(ctx.self)} recovers. Any requests that it was handling are lost`,
+        says: say`Web server ${nodeSegment(ctx.self)} recovers. Any requests that it was handling are lost`,
       })
     },
   }
@@ -83,8 +83,8 @@ function fanOut(open: Open, config: TiersConfig, ctx: TiersContext): void {
   ctx.announce?.({
     says:
       open.missing.length > 1
-        ? say`Web server ${node(ctx.self)} reads the page from ${open.missing.length} shards in parallel`
-        : say`Web server ${node(ctx.self)} finds that page ${open.key} belongs to shard ${open.missing[0] as number}`,
+        ? say`Web server ${nodeSegment(ctx.self)} reads the page from ${open.missing.length} shards in parallel`
+        : say`Web server ${nodeSegment(ctx.self)} finds that page ${open.key} belongs to shard ${open.missing[0] as number}`,
     milestone:
       open.missing.length > 1
         ? milestones.fanOut(ctx.self, open.missing.length)
@@ -101,7 +101,7 @@ function askCopies(open: Open, line: string, { replicas }: TiersConfig, ctx: Tie
   ctx.explain?.({
     line,
     value: `${asked.length} sent`,
-    sends: say`sends ${call(label(message))} to ${asked.length > 1 ? `${open.tries > 1 ? 'another' : 'one'} replica of each shard` : say`replica ${node(asked[0] as string)}`}`,
+    sends: say`sends ${callSegment(label(message))} to ${asked.length > 1 ? `${open.tries > 1 ? 'another' : 'one'} replica of each shard` : say`replica ${nodeSegment(asked[0] as string)}`}`,
   })
 }
 
@@ -112,7 +112,7 @@ function askIndex(open: Open, { replicas }: TiersConfig, ctx: TiersContext): voi
     ctx.send(INDEX, { kind: 'find', op, key, shard: shard as number, web: ctx.self, asker: ctx.self })
   ctx.announce?.({
     line: 'answer.index',
-    sends: say`sends ${call(`find(${key})`)} directly to the index in the second tier`,
+    sends: say`sends ${callSegment(`find(${key})`)} directly to the index in the second tier`,
     milestone: milestones.askIndex(ctx.self),
   })
 }
@@ -122,7 +122,7 @@ function write(open: Open, ctx: TiersContext): void {
   ctx.send(DATABASE, { kind: 'write', op: open.op, key: open.key })
   ctx.explain?.({
     line: 'update.write',
-    says: say`Web server ${node(ctx.self)} starts the update by sending ${call(`write(${open.key})`)} to the database`,
+    says: say`Web server ${nodeSegment(ctx.self)} starts the update by sending ${callSegment(`write(${open.key})`)} to the database`,
   })
 }
 
@@ -134,8 +134,8 @@ function spread({ op, key }: Open, version: number, config: TiersConfig, ctx: Ti
   ctx.announce?.({
     line: 'update.put',
     value: `${copies.length} sent`,
-    says: say`Web server ${node(ctx.self)} updates the caches`,
-    sends: say`sends ${call(label(message))} to every replica of the page`,
+    says: say`Web server ${nodeSegment(ctx.self)} updates the caches`,
+    sends: say`sends ${callSegment(label(message))} to every replica of the page`,
     milestone: milestones.propagate(ctx.self, version),
   })
   return copies
@@ -148,8 +148,8 @@ function tellArrival(open: Open, from: Address, ctx: TiersContext): void {
     value: `${left} left`,
     says:
       left > 0
-        ? say`Web server ${node(ctx.self)} receives the reply from ${node(from)} and is still waiting for ${whom(open)}`
-        : say`Web server ${node(ctx.self)} receives the reply from ${node(from)} and now has all the replies that it needs`,
+        ? say`Web server ${nodeSegment(ctx.self)} receives the reply from ${nodeSegment(from)} and is still waiting for ${whom(open)}`
+        : say`Web server ${nodeSegment(ctx.self)} receives the reply from ${nodeSegment(from)} and now has all the replies that it needs`,
   })
   if (left === 1) ctx.announce?.({ milestone: milestones.awaitLastReply() })
 }
@@ -163,7 +163,7 @@ function reply(web: WebState, open: Open, ctx: TiersContext): void {
   ctx.send(BALANCER, message)
   ctx.explain?.({
     line: isPage ? 'answer.reply' : 'update.reply',
-    sends: say`sends ${call(label(message))} back to the user`,
+    sends: say`sends ${callSegment(label(message))} back to the user`,
   })
 }
 
@@ -173,4 +173,5 @@ function whom({ do: verb, missing }: Open): string {
   return `${verb === 'request' ? 'shard' : 'replica'} ${missing[0]}`
 }
 
-const lacking = (open: Open, ctx: TiersContext): Sentence => say`${node(ctx.self)} is still waiting for ${whom(open)}`
+const lacking = (open: Open, ctx: TiersContext): Sentence =>
+  say`${nodeSegment(ctx.self)} is still waiting for ${whom(open)}`

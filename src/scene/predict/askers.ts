@@ -1,5 +1,5 @@
-import { call, plain, say } from '../../engine/kernel/role.ts'
-import { findLine } from '../../engine/record/narrate.ts'
+import { callSegment, say, sentenceToText } from '../../engine/kernel/role.ts'
+import { findListingLine } from '../../engine/record/narrate.ts'
 import { runningLine, type Step } from '../../engine/record/step.ts'
 import { formatFieldName } from '../fieldNames.ts'
 import { shownChanges } from '../focus.ts'
@@ -34,13 +34,13 @@ export const askReceiver: Asker = (step, trace) => {
 
 export const askCondition: Asker = (step, trace) => {
   const id = step.notes.findLast(({ outcome }) => outcome !== undefined)?.line
-  const line = findLine(trace.listing, id ?? '')?.line
+  const line = findListingLine(trace.listing, id ?? '')?.line
   const condition = line && parseCondition(line.text)
   if (condition === undefined) return undefined
   const comesTo = (outcome: boolean) => step.notes.some((note) => note.line === id && note.outcome === outcome)
   return {
     kind: 'condition',
-    prompt: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${call(condition.text)}?`,
+    prompt: say`${occasionOf(step, trace)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${callSegment(condition.text)}?`,
     choices: [
       { label: 'Yes', isRight: comesTo(true) },
       { label: 'No', isRight: comesTo(false) },
@@ -67,17 +67,17 @@ export const askLine: Asker = (step, trace) => {
 }
 
 export const askValue: Asker = (step, trace) => {
-  const line = findLine(trace.listing, runningLine(step) ?? '')?.line
+  const line = findListingLine(trace.listing, runningLine(step) ?? '')?.line
   if (line === undefined) return undefined
   const valuesOf = ({ notes }: Step<unknown>) =>
     notes.flatMap((note) => (note.line === line.id && note.outcome === undefined ? (note.value ?? []) : []))
   const found = valuesOf(step)
   // Skip the question if its own text already contains the answer.
-  if (found.some((value) => plain(occasionOf(step, trace)).includes(value))) return undefined
+  if (found.some((value) => sentenceToText(occasionOf(step, trace)).includes(value))) return undefined
   const seen = [...new Set(stepsNear(step, trace).flatMap(valuesOf))].sort(byName.compare)
   return {
     kind: 'value',
-    prompt: say`${occasionOf(step, trace)} What is the result of ${call(line.text)}?`,
+    prompt: say`${occasionOf(step, trace)} What is the result of ${callSegment(line.text)}?`,
     choices: seen.map((label) => ({ label, isRight: found.includes(label) })),
   }
 }

@@ -1,8 +1,8 @@
-import { type Address, call, node, type Sentence, say } from '../../engine/kernel/role.ts'
-import { findLine, type Names } from '../../engine/record/narrate.ts'
+import { type Address, callSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { findListingLine, type NarrationLabels } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
-import type { Procedure } from '../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { FieldLabels } from '../fieldNames.ts'
 
 /** One possible answer to a Predict question. */
@@ -42,8 +42,8 @@ export interface Question extends Draft {
 /** The run data from which Predict questions are generated. */
 export interface Trace {
   readonly recording: Recording<unknown>
-  readonly names: Names & { readonly fieldLabels?: FieldLabels }
-  readonly listing: readonly Procedure[]
+  readonly names: NarrationLabels & { readonly fieldLabels?: FieldLabels }
+  readonly listing: readonly ListingProcedure[]
   readonly config: unknown
 }
 
@@ -59,18 +59,18 @@ export function nodeChoice(address: Address, isRight: boolean): Choice {
 }
 
 /** Returns the procedure in which a step begins. Showing the procedure in which it ends could reveal the answer. */
-export function procedureOf(step: Step<unknown>, { listing }: Trace): Procedure | undefined {
-  return findLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
+export function procedureOf(step: Step<unknown>, { listing }: Trace): ListingProcedure | undefined {
+  return findListingLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
 }
 
 /** Describes the event that triggers a step, without revealing the step's result. */
 export function occasionOf(step: NodeStep, trace: Trace): Sentence {
   if (step.kind === 'message' && step.from !== null && step.from !== step.node)
-    return say`${node(step.node)} receives ${call(trace.names.label(step.input))} from ${node(step.from)}.`
+    return say`${nodeSegment(step.node)} receives ${callSegment(trace.names.label(step.input))} from ${nodeSegment(step.from)}.`
   const procedure = procedureOf(step, trace)
   return procedure
-    ? say`${node(step.node)} runs ${call(procedure.signature)}.`
-    : say`${node(step.node)} takes the next step.`
+    ? say`${nodeSegment(step.node)} runs ${callSegment(procedure.signature)}.`
+    : say`${nodeSegment(step.node)} takes the next step.`
 }
 
 export function sentBy(step: Step<unknown>, { recording }: Trace) {

@@ -1,5 +1,5 @@
-import { plain } from '../../engine/kernel/role.ts'
-import { findLine } from '../../engine/record/narrate.ts'
+import { sentenceToText } from '../../engine/kernel/role.ts'
+import { findListingLine } from '../../engine/record/narrate.ts'
 import type { Choice, Question, Trace } from './question.ts'
 
 export interface Answer {
@@ -18,7 +18,7 @@ export function reasonOf({ step: index, kind, reason }: Question, { recording, l
   if (kind === 'receiver' && step.sent.some((id) => recording.message(id)?.to === step.from)) return ''
   const condition = step.notes.findLast(({ outcome, value }) => outcome !== undefined && value !== undefined)
   if (condition === undefined) return ''
-  const line = findLine(listing, condition.line ?? '')?.line.text
+  const line = findListingLine(listing, condition.line ?? '')?.line.text
   return `${line === undefined ? '' : `“${line}”: `}${condition.value}? ${condition.outcome ? 'Yes' : 'No'}.`
 }
 
@@ -27,7 +27,7 @@ export function csvOfAnswers(title: string, answers: readonly Answer[], trace: T
   const rows = answers.map(({ question, choice }) => [
     quoted(title),
     question.step,
-    ...[plain(question.prompt), choice.label, question.right.label].map(quoted),
+    ...[sentenceToText(question.prompt), choice.label, question.right.label].map(quoted),
     Number(choice.isRight),
     quoted(reasonOf(question, trace)),
   ])

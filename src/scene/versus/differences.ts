@@ -1,4 +1,4 @@
-import { isBroken, NOT_APPLICABLE } from '../../engine/explore/property.ts'
+import { isPropertyViolated, VERDICT_NOT_APPLICABLE } from '../../engine/explore/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { FieldLabels } from '../fieldNames.ts'
@@ -78,8 +78,8 @@ function differingChecks(runs: Both<ComparedRun>, frames: Both<Frame<unknown>>):
 function standingOf(name: string, { protocol, scenario }: ComparedRun, frame: Frame<unknown>): Standing | undefined {
   const index = protocol.suite.properties.findIndex((one) => one.name === name)
   const [property, verdict] = [protocol.suite.properties[index], frame.verdicts[index]]
-  if (property === undefined || verdict === undefined || verdict === NOT_APPLICABLE) return undefined
+  if (property === undefined || verdict === undefined || verdict === VERDICT_NOT_APPLICABLE) return undefined
   if (verdict.holds) return { state: 'holds', words: 'holds' }
-  if (isBroken(property, verdict, scenario.config)) return { state: 'violated', words: 'violated' }
+  if (isPropertyViolated(property, verdict, scenario.config)) return { state: 'violated', words: 'violated' }
   return { state: 'pending', words: verdict.outside ?? 'temporarily false' }
 }

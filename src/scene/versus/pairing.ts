@@ -1,6 +1,6 @@
 import type { Recording } from '../../engine/record/recording.ts'
-import { isRoutine, type Step } from '../../engine/record/step.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import { type Alignment, align } from '../alignment.ts'
 import { type Match, matches } from './matches.ts'
@@ -33,7 +33,7 @@ const MOST_CELLS = 4_000_000
  * such actions, it aligns equal events, so that one extra step on one side does not make all later steps differ.
  */
 export function pair(runs: Both<ComparedRun>): Pairing {
-  const stops = both(runs, ({ recording }) => recording.steps.filter((step) => !isRoutine(step)))
+  const stops = both(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
   const events = both(runs, ({ protocol }, side) => stops[side].map((step) => eventOf(step, protocol)))
   const begun = both(runs, ({ scenario }, side) => beginnings(stops[side], scenario.actions))
   const shared = matches(...both(begun, (all) => all.map(({ name }) => name)), MOST_CELLS).map((match) =>
@@ -91,8 +91,8 @@ interface Beginning {
 /**
  * Returns the first non-background step of each action. A user action without a mark is treated as an ordinary event.
  */
-function beginnings(stops: readonly Step<unknown>[], actions: readonly Action[]): Beginning[] {
-  const found = new Map<Action, Beginning>()
+function beginnings(stops: readonly Step<unknown>[], actions: readonly ScenarioAction[]): Beginning[] {
+  const found = new Map<ScenarioAction, Beginning>()
   stops.forEach((step, stop) => {
     const action = actions[step.action ?? -1]
     if (action === undefined || found.has(action)) return

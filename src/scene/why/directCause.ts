@@ -1,5 +1,5 @@
 import { type Sentence, say } from '../../engine/kernel/role.ts'
-import { named, narrate } from '../../engine/record/narrate.ts'
+import { narrateStep, nodeWithNoun } from '../../engine/record/narrate.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { Asking } from './story.ts'
@@ -12,7 +12,7 @@ export function directCause(step: Step<unknown> | undefined, run: Run): Sentence
   const cause = causeOf(step, run)
   if (cause !== undefined) {
     const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
-    return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrate(cause, run.names)]
+    return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrateStep(cause, run.names)]
   }
   if (step.kind === 'timer') return [...timerFired(step), ' Timers let a node act without waiting for a message.']
   if (step.kind === 'message' || step.kind === 'lost') return ['No earlier event in this run affects this step.']
@@ -37,7 +37,7 @@ const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
 function timerFired({ node, input }: Step<unknown>): Sentence {
   const name = TIMER_NAMES.get((input as { readonly kind?: unknown } | null | undefined)?.kind)
   const timer = name === undefined ? 'A timer' : `The ${name} timer`
-  return node === null ? [`${timer} fired.`] : say`${timer} fired at ${named(node)}.`
+  return node === null ? [`${timer} fired.`] : say`${timer} fired at ${nodeWithNoun(node)}.`
 }
 
 /**

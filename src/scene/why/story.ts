@@ -1,10 +1,16 @@
-import type { Causes, Writer } from '../../engine/causes/causes.ts'
-import { valueAt } from '../../engine/causes/reads.ts'
-import { type Note, plain, type Sentence, say, wrong } from '../../engine/kernel/role.ts'
-import { describeMessage, findLine, type Names, named, narrate } from '../../engine/record/narrate.ts'
+import type { CausalWrite, CauseAnalyzer } from '../../engine/causes/causes.ts'
+import { valueAtStatePath } from '../../engine/causes/reads.ts'
+import { errorSegment, type Sentence, type StepNote, say, sentenceToText } from '../../engine/kernel/role.ts'
+import {
+  describeMessage,
+  findListingLine,
+  type NarrationLabels,
+  narrateStep,
+  nodeWithNoun,
+} from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { isRoutine, type Step } from '../../engine/record/step.ts'
-import type { Procedure } from '../../engine/run/protocol.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
+import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import { type FieldLabels, formatFieldPath } from '../fieldNames.ts'
 import { formatNodeName } from '../nodeName.ts'
 import { formatStepNumber } from '../stepNumber.ts'
@@ -33,11 +39,11 @@ export interface Link {
 
 /** The run data needed to trace causes and effects. */
 export interface Asking {
-  readonly causes: Causes
+  readonly causes: CauseAnalyzer
   readonly recording: Recording<unknown>
-  readonly names: Names
+  readonly names: NarrationLabels
   readonly fieldLabels?: FieldLabels | undefined
-  readonly listing: readonly Procedure[]
+  readonly listing: readonly ListingProcedure[]
   /** The last step that may be revealed while the user is predicting. */
   readonly horizon?: number | undefined
 }
@@ -107,7 +113,7 @@ export function* effectsOf(run: Asking, asked: AnyStep): Story {
   const reached = new Set<AnyStep | undefined>([asked])
   yield linkOf(run, asked)
   for (const step of recording.steps.slice(asked.index, run.horizon)) {
-    if (isRoutine(step)) continue
+    if (isRoutineStep(step)) continue
     const cause = [causes.trigger(step), causes.obstacle(step)].find((one) => reached.has(one))
     const writer = !cause ? causes.writers(step).find((one) => reached.has(one.step)) : undefined
     const missed =
@@ -142,13 +148,13 @@ function* missedBy(run: Asking, step: AnyStep): Story {
     const otherwise = instead(run, step, notes, 'If this message had arrived first: ')
     // Do not reveal the effect of an in-flight message that the user may be about to predict.
     if (otherwise === undefined || record.endStep > (run.horizon ?? Infinity)) continue
-    const fate = wrong(record.endStep < step.index ? 'was lost' : 'is still in flight')
+    const fate = errorSegment(record.endStep < step.index ? 'was lost' : 'is still in flight')
     yield {
       step: record.sentStep,
       parentStep: step.index,
       kind: 'missed',
       relation: 'Sent a message that did not arrive in time',
-      sentence: say`${describeMessage(run.names.label(record.message), record.from)} to ${named(record.to)} ${fate}.`,
+      sentence: say`${describeMessage(run.names.label(record.message), record.from)} to ${nodeWithNoun(record.to)} ${fate}.`,
       counterfactual: otherwise,
     }
   }
@@ -158,14 +164,14 @@ function linkOf({ names, listing }: Asking, step: AnyStep): Link {
   const valued = step.notes.filter(({ value }) => value !== undefined)
   const conditions = valued.filter(({ outcome }) => outcome !== undefined)
   const found = (conditions.length > 0 ? conditions : valued.slice(0, 1)).map(({ line = '', value, outcome }) => ({
-    line: findLine(listing, line)?.line.text ?? '',
+    line: findListingLine(listing, line)?.line.text ?? '',
     result: outcome === undefined ? `${value}` : `${value}: ${outcome ? 'yes' : 'no'}`,
   }))
   return {
     step: step.index,
     kind: 'chain',
     relation: '',
-    sentence: narrate(step, names),
+    sentence: narrateStep(step, names),
     lineResults: found.slice(-MOST_FOUND),
   }
 }
@@ -177,13 +183,13 @@ function howLed({ names, recording }: Asking, cause: AnyStep, effect: AnyStep): 
     : `Sent ${names.label(effect.input)}`
 }
 
-function written({ recording, fieldLabels }: Asking, { paths, state }: Writer, reader: AnyStep): string {
+function written({ recording, fieldLabels }: Asking, { paths, state }: CausalWrite, reader: AnyStep): string {
   const shown = paths.filter(([field = '']) => !recording.bookkeeping.includes(field))
   const [path] = shown
   if (path === undefined) return `the list of events that ${formatNodeName(reader.node)} is waiting for`
   if (shown.length > 1 || path.length > 1)
     return [...new Set(shown.map((one) => formatFieldPath(one.slice(0, 1), fieldLabels)))].slice(0, 2).join(', ')
-  const value = valueWords(valueAt(state, path))
+  const value = valueWords(valueAtStatePath(state, path))
   const field = formatFieldPath(path, fieldLabels)
   return value === undefined ? field : `${field} (now ${value})`
 }
@@ -192,10 +198,10 @@ function written({ recording, fieldLabels }: Asking, { paths, state }: Writer, r
 function instead(
   { names }: Asking,
   step: AnyStep,
-  notes: readonly Note[] | undefined,
+  notes: readonly StepNote[] | undefined,
   lead: string,
 ): Sentence | undefined {
   if (!notes?.some(({ says, sends }) => says ?? sends)) return undefined
-  const other = narrate({ ...step, kind: step.kind, node: step.node, notes }, names)
-  return plain(other) === plain(narrate(step, names)) ? undefined : [lead, ...other]
+  const other = narrateStep({ ...step, kind: step.kind, node: step.node, notes }, names)
+  return sentenceToText(other) === sentenceToText(narrateStep(step, names)) ? undefined : [lead, ...other]
 }

@@ -1,4 +1,4 @@
-import { isCompound, type Path, valueAt } from '../../engine/causes/reads.ts'
+import { isArrayOrPlainObject, type StatePath, valueAtStatePath } from '../../engine/causes/reads.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import type { Frame } from '../../engine/record/frame.ts'
@@ -9,7 +9,7 @@ const DEEPEST = 2
 /** Formats a value as short text. Returns undefined if the value is too long or too complex. */
 export function valueWords(value: unknown): string | undefined {
   if (value === null || value === undefined) return 'nil'
-  if (isCompound(value) && (!Array.isArray(value) || value.some(isCompound))) return undefined
+  if (isArrayOrPlainObject(value) && (!Array.isArray(value) || value.some(isArrayOrPlainObject))) return undefined
   const words = Array.isArray(value)
     ? value.map((one) => one ?? 'nil').join(', ')
     : String(value as string | number | boolean)
@@ -17,11 +17,11 @@ export function valueWords(value: unknown): string | undefined {
 }
 
 /** Returns the paths of the values in a node's state that differ from the initial state. */
-export function changedValues(frame: Frame<unknown>, node: Address): Path[] {
-  const differing = (first: unknown, now: unknown, path: Path): Path[] => {
+export function changedValues(frame: Frame<unknown>, node: Address): StatePath[] {
+  const differing = (first: unknown, now: unknown, path: StatePath): StatePath[] => {
     if (isSameData(first, now)) return []
-    if (!isCompound(now) || Array.isArray(now) || path.length === DEEPEST) return [path]
-    return Object.keys(now).flatMap((name) => differing(valueAt(first, [name]), now[name], [...path, name]))
+    if (!isArrayOrPlainObject(now) || Array.isArray(now) || path.length === DEEPEST) return [path]
+    return Object.keys(now).flatMap((name) => differing(valueAtStatePath(first, [name]), now[name], [...path, name]))
   }
   const { recording } = frame
   return differing(recording.stateAt(node, 0), frame.state(node), []).filter(
@@ -33,10 +33,10 @@ export function changedValues(frame: Frame<unknown>, node: Address): Path[] {
  * Finds the state path of a displayed field. Tries the field's name, and then looks one level down for the part after
  * the first space (`K14` in `copy K14`).
  */
-export function pathOfField(state: unknown, name: string): Path | undefined {
-  if (!isCompound(state)) return undefined
+export function pathOfField(state: unknown, name: string): StatePath | undefined {
+  if (!isArrayOrPlainObject(state)) return undefined
   const last = name.slice(name.indexOf(' ') + 1)
   return [[name], ...Object.keys(state).map((field) => [field, last])].find(
-    (path) => valueAt(state, path) !== undefined,
+    (path) => valueAtStatePath(state, path) !== undefined,
   )
 }

@@ -1,10 +1,10 @@
-import type { Fault } from '../../engine/scenario/fault.ts'
-import type { Action, Allowance } from '../../engine/scenario/scenario.ts'
+import type { ValidationError } from '../../engine/scenario/fault.ts'
+import type { AllowedMove, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { BranchId, BranchTree } from '../branches.ts'
 import type { Snapshot } from '../opened.ts'
 
 /** Returns the actions that the user added to the original scenario to reach a branch. */
-export function deedsOf(tree: BranchTree, branch: BranchId): readonly Action[] {
+export function deedsOf(tree: BranchTree, branch: BranchId): readonly ScenarioAction[] {
   const own = tree.branch(0).scenario.actions
   return tree.branch(branch).scenario.actions.filter((action) => !own.includes(action))
 }
@@ -12,7 +12,10 @@ export function deedsOf(tree: BranchTree, branch: BranchId): readonly Action[] {
 /**
  * Returns the reasons why the challenge forbids these actions at the current step. Empty if the actions are allowed.
  */
-export function refusals({ scenario, tree, branch, cursor }: Snapshot, actions: readonly Action[]): Fault[] {
+export function refusals(
+  { scenario, tree, branch, cursor }: Snapshot,
+  actions: readonly ScenarioAction[],
+): ValidationError[] {
   const { allowed } = scenario
   if (allowed === undefined) return []
   // Moves at later steps do not count, because the new branch will not contain them.
@@ -30,7 +33,7 @@ export function refusals({ scenario, tree, branch, cursor }: Snapshot, actions: 
 }
 
 /** Returns how many moves remain after the given moves, or undefined if the given moves are not allowed. */
-export function actionsLeft(allowed: readonly Allowance[], deeds: readonly Action[]): number | undefined {
+export function actionsLeft(allowed: readonly AllowedMove[], deeds: readonly ScenarioAction[]): number | undefined {
   const left = allowed.map(({ times }) => times)
   for (const deed of deeds) {
     const at = allowed.findIndex((one, i) => isMeant(one, deed) && (left[i] as number) > 0)
@@ -42,7 +45,7 @@ export function actionsLeft(allowed: readonly Allowance[], deeds: readonly Actio
 
 const verbOf = (verb: string) => (verb === 'fail' ? 'crash' : verb)
 
-function isMeant({ do: verb, nodes }: Allowance, action: Action): boolean {
+function isMeant({ do: verb, nodes }: AllowedMove, action: ScenarioAction): boolean {
   if (verbOf(verb) !== verbOf(action.do)) return false
   return nodes === undefined || (action.node !== undefined && nodes.includes(action.node))
 }
@@ -66,11 +69,11 @@ const WORDS: Readonly<Record<string, readonly [one: string, thing: string, thing
 }
 
 /** Describes the allowed moves in a phrase that follows "you may", such as `drop one message and crash 10`. */
-export function allowedWords(allowed: readonly Allowance[]): string {
+export function allowedWords(allowed: readonly AllowedMove[]): string {
   return LIST.format(allowed.map(wordsOf))
 }
 
-function wordsOf({ do: verb, times, nodes }: Allowance): string {
+function wordsOf({ do: verb, times, nodes }: AllowedMove): string {
   const count = COUNTS[times] ?? String(times)
   const spaced = verb.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
   const [words, thing, things] = WORDS[verbOf(verb)] ?? [`${spaced} …`, 'time', 'times']

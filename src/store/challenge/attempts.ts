@@ -1,5 +1,5 @@
-import { type GoalVerdict, judgeGoal } from '../../engine/run/goal.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { evaluateChallengeGoal, type GoalVerdict } from '../../engine/run/goal.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Branch, BranchId } from '../branches.ts'
 import type { Snapshot } from '../opened.ts'
 import { stepsAtATime } from '../session.ts'
@@ -8,7 +8,7 @@ import { actionsLeft, deedsOf } from './allowed.ts'
 /** A branch, evaluated as an attempt to reach the goal of a challenge. */
 export interface Attempt extends GoalVerdict {
   readonly branch: BranchId
-  readonly moves: readonly Action[]
+  readonly moves: readonly ScenarioAction[]
   /** Whether the attempt has no moves left. */
   readonly isOver: boolean
   /** Whether the attempt is the sample solution rather than the user's own. */
@@ -24,7 +24,7 @@ export function attemptOf(
   id: BranchId,
 ): Attempt | undefined {
   const branch = tree.branch(id)
-  const verdict = verdicts.get(branch) ?? judgeGoal(protocol, branch.scenario, stepsAtATime(protocol))
+  const verdict = verdicts.get(branch) ?? evaluateChallengeGoal(protocol, branch.scenario, stepsAtATime(protocol))
   if (verdict === undefined) return undefined
   verdicts.set(branch, verdict)
   const deeds = deedsOf(tree, id)

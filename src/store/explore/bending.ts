@@ -1,6 +1,6 @@
 import { eventNames } from '../../engine/run/eventNames.ts'
-import { outlineOf } from '../../engine/run/outline.ts'
-import { type Bend, codeOf } from '../../engine/scenario/bends.ts'
+import { traceScenario } from '../../engine/run/outline.ts'
+import { type CodeMutation, codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { editScenario } from '../editScenario.ts'
 import type { Opened } from '../opened.ts'
@@ -10,14 +10,14 @@ import { useSession } from '../session.ts'
 export type Form = 'own' | 'out' | { readonly as: string }
 
 export function formIn(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): Form {
-  const code = codeOf(scenario)
+  const code = codeVariantOf(scenario)
   const form = code.formOf(line)
   if (!code.has(line)) return 'out'
   return form === undefined ? 'own' : { as: form }
 }
 
 /** Returns the text that the listing shows for a variant of a line. */
-export const textOf = (bend: Bend, form: Form, own: string): string =>
+export const textOf = (bend: CodeMutation, form: Form, own: string): string =>
   typeof form === 'string' ? own : (bend.instead?.[form.as] ?? own)
 
 /** Switches a line to another variant and recomputes the run. The view stays at the same event. */
@@ -52,6 +52,8 @@ const MOST_MORE = 1000
 function stepOfSameEvent({ protocol, recording, cursor }: Opened, changed: Scenario): number {
   const { steps, messages } = recording
   const before = eventNames({ steps: steps.slice(0, cursor), messages })
-  const after = new Map(eventNames(outlineOf(protocol, changed, cursor + MOST_MORE)).map((name, i) => [name, i + 1]))
+  const after = new Map(
+    eventNames(traceScenario(protocol, changed, cursor + MOST_MORE)).map((name, i) => [name, i + 1]),
+  )
   return after.get(before.findLast((name) => after.has(name)) ?? '') ?? 0
 }

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Bounds } from '../../engine/explore/exploring.ts'
+import type { ModelCheckBounds } from '../../engine/explore/exploring.ts'
 import type { BranchId } from '../branches.ts'
 import { usePlayer } from '../player.ts'
 import { useSession } from '../session.ts'
@@ -7,7 +7,7 @@ import { useView } from '../view.ts'
 import type { Order, Report } from './worker.ts'
 
 /** The maximum number of each kind of fault that the user allows the model checker to inject. */
-export type Allowed = Pick<Bounds, 'losses' | 'duplicates' | 'crashes' | 'rounds'>
+export type Allowed = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'rounds'>
 
 const NOTHING: Allowed = { losses: 0, duplicates: 0, crashes: 0, rounds: 0 }
 

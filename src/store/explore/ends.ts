@@ -1,6 +1,6 @@
-import type { Verdict } from '../../engine/explore/property.ts'
-import { placeActions } from '../../engine/run/placeActions.ts'
-import { Run } from '../../engine/run/run.ts'
+import type { PropertyVerdict } from '../../engine/explore/property.ts'
+import { realignUserActions } from '../../engine/run/placeActions.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 
@@ -9,8 +9,8 @@ import type { AnyProtocol } from '../../protocols/registry.ts'
  * (`changed`).
  */
 export interface Ends {
-  readonly written: readonly Verdict[]
-  readonly changed: readonly Verdict[]
+  readonly written: readonly PropertyVerdict[]
+  readonly changed: readonly PropertyVerdict[]
 }
 
 /** A run that never ends is checked after this many steps. */
@@ -19,9 +19,9 @@ const MAX_STEPS = 200_000
 export function endsOf(protocol: AnyProtocol, bent: Scenario): Ends {
   const { without: _without, instead: _instead, ...whole } = bent
   const endOf = (scenario: Scenario) => {
-    const run = new Run(protocol, scenario)
+    const run = new ScenarioRun(protocol, scenario)
     run.toEnd(MAX_STEPS)
     return protocol.suite.check(run.kernel)
   }
-  return { written: endOf(placeActions(protocol, whole).scenario), changed: endOf(bent) }
+  return { written: endOf(realignUserActions(protocol, whole).scenario), changed: endOf(bent) }
 }

@@ -1,15 +1,15 @@
-import { rulesOf } from '../../engine/explore/check.ts'
-import { type Explored, Explorer } from '../../engine/explore/explorer.ts'
-import { BOUNDS, type Bounds } from '../../engine/explore/exploring.ts'
-import { questionAt, usualIn } from '../../engine/explore/questionAt.ts'
-import { replayOf } from '../../engine/explore/replay.ts'
-import type { Question } from '../../engine/explore/space.ts'
-import { type StatedBounds, statedBoundsOf } from '../../engine/explore/statedBounds.ts'
+import { describeSearchRules } from '../../engine/explore/check.ts'
+import { ModelChecker, type ModelCheckResult } from '../../engine/explore/explorer.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/explore/exploring.ts'
+import { createModelCheckQuery, defaultSearchSettings } from '../../engine/explore/questionAt.ts'
+import { traceToScenario } from '../../engine/explore/replay.ts'
+import type { ModelCheckQuery } from '../../engine/explore/space.ts'
+import { describeSearchBounds, type ReportedSearchBounds } from '../../engine/explore/statedBounds.ts'
 import type { Sentence } from '../../engine/kernel/role.ts'
-import { narrate, narrateArrival } from '../../engine/record/narrate.ts'
+import { narrateArrival, narrateStep } from '../../engine/record/narrate.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
-import { isRoutine } from '../../engine/record/step.ts'
-import type { Action, Scenario } from '../../engine/scenario/scenario.ts'
+import { isRoutineStep } from '../../engine/record/step.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import type { BranchOrigin } from '../branches.ts'
 
@@ -18,12 +18,12 @@ export interface Asked {
   readonly scenario: Scenario
   readonly step: number
   readonly property: string
-  readonly bounds: Partial<Bounds>
+  readonly bounds: Partial<ModelCheckBounds>
 }
 
 /** The result of the search so far. The outcome is `unfinished` while the search is running or after it was stopped. */
-export interface Found extends Explored {
-  readonly bounds: StatedBounds
+export interface Found extends ModelCheckResult {
+  readonly bounds: ReportedSearchBounds
   /** The assumptions of the search, one sentence each: which events were tried and which were excluded. */
   readonly rules: readonly string[]
   readonly way?: WayShown
@@ -35,7 +35,7 @@ export interface Found extends Explored {
  */
 export interface WayShown {
   readonly origin: Omit<BranchOrigin, 'parent'>
-  /** See `Exploring.move`. If it is set, `steps` omits background events. */
+  /** See `ModelCheckSpec.move`. If it is set, `steps` omits background events. */
   readonly move: string | undefined
   readonly steps: readonly { readonly step: number; readonly says: Sentence }[]
 }
@@ -45,27 +45,27 @@ const FURTHER = 4
 
 /** Runs the model checker in short time slices to find a violation of a property. */
 export class Search {
-  readonly #question: Question<unknown, unknown, unknown, unknown>
-  readonly #checker: Explorer<unknown, unknown, unknown, unknown>
+  readonly #question: ModelCheckQuery<unknown, unknown, unknown, unknown>
+  readonly #checker: ModelChecker<unknown, unknown, unknown, unknown>
   readonly #move: string | undefined
   readonly #step: number
   readonly #rules: readonly string[]
-  #bounds: Bounds
+  #bounds: ModelCheckBounds
 
   constructor(protocol: AnyProtocol, { scenario, step, property, bounds }: Asked) {
-    this.#question = questionAt(protocol, scenario, step, { property, bounds })
+    this.#question = createModelCheckQuery(protocol, scenario, step, { property, bounds })
     this.#step = step
-    this.#move = usualIn(protocol, scenario, property).move
-    this.#checker = new Explorer(this.#question)
-    this.#rules = rulesOf(this.#question)
-    this.#bounds = { ...BOUNDS, ...bounds }
+    this.#move = defaultSearchSettings(protocol, scenario, property).move
+    this.#checker = new ModelChecker(this.#question)
+    this.#rules = describeSearchRules(this.#question)
+    this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   }
 
   /** Continues the search for about the given time. */
   runFor(milliseconds: number): Found {
     const end = performance.now() + milliseconds
     const explored = this.#checker.search(() => performance.now() >= end)
-    const bounds = statedBoundsOf({ ...this.#question, bounds: this.#bounds })
+    const bounds = describeSearchBounds({ ...this.#question, bounds: this.#bounds })
     const found = { ...explored, bounds, rules: this.#rules }
     return explored.outcome === 'violated' && explored.depth > 0
       ? { ...found, way: this.#buildCounterexample() }
@@ -81,11 +81,11 @@ export class Search {
 
   #buildCounterexample(): WayShown {
     const { protocol, run, scenario: asked } = this.#question
-    const { scenario, steps } = replayOf(this.#question, this.#checker.counterexampleTrace())
+    const { scenario, steps } = traceToScenario(this.#question, this.#checker.counterexampleTrace())
     const from = run.kernel.steps
     const [action, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step) as [
-      Action,
-      ...Action[],
+      ScenarioAction,
+      ...ScenarioAction[],
     ]
     const scripted = asked.actions.filter(({ at_step }) => at_step === undefined).length
     const { choices, until_ms = 0 } = scenario
@@ -102,10 +102,10 @@ export class Search {
       move: this.#move,
       steps: recording.steps
         .slice(from, steps)
-        .filter((step) => this.#move === undefined || !isRoutine(step))
+        .filter((step) => this.#move === undefined || !isRoutineStep(step))
         .map((step) => ({
           step: step.index,
-          says: narrateArrival(step, protocol) ?? narrate(step, protocol),
+          says: narrateArrival(step, protocol) ?? narrateStep(step, protocol),
         })),
     }
   }

@@ -1,7 +1,7 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import { messageName } from '../../engine/run/eventNames.ts'
-import { named } from '../../engine/run/placeActions.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import { withEventNames } from '../../engine/run/placeActions.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { BranchOrigin } from '../branches.ts'
 import type { Opened } from '../opened.ts'
 
@@ -13,12 +13,12 @@ export function originOf(
   { branch, cursor, recording }: Pick<Opened, 'branch' | 'cursor' | 'recording'>,
   order: readonly MessageId[],
 ): BranchOrigin {
-  const [action, ...later] = order.map((message, i): Action => {
-    const first = named({ do: 'deliver', message, at_step: cursor }, recording)
+  const [action, ...later] = order.map((message, i): ScenarioAction => {
+    const first = withEventNames({ do: 'deliver', message, at_step: cursor }, recording)
     const before = order[i - 1]
     if (before === undefined) return first
     // The previous step is the arrival of the previous message, and an arrival event has the name of its message.
     return { ...first, at_step: cursor + i, at_event: messageName(recording, before) as string }
   })
-  return { parent: branch, action: action as Action, later }
+  return { parent: branch, action: action as ScenarioAction, later }
 }

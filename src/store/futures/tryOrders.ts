@@ -1,4 +1,4 @@
-import { type Future, Futures, type Traveller } from '../../engine/explore/futures.ts'
+import { type DeliveryOrderOutcome, DeliveryOrderSearch, type ReorderedMessage } from '../../engine/explore/futures.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { protocolOf } from '../../protocols/registry.ts'
@@ -13,7 +13,7 @@ export interface Moment {
 
 /** The messages that are reordered after a step, and the resulting number of delivery orders. */
 export interface Tried {
-  readonly travellers: readonly Traveller[]
+  readonly travellers: readonly ReorderedMessage[]
   /** The number of in-flight messages that keep their original delays. */
   readonly others: number
   /** The number of delivery orders. */
@@ -22,7 +22,7 @@ export interface Tried {
 
 export type TryingReport =
   | { readonly kind: 'begun'; readonly tried: Tried }
-  | { readonly kind: 'found'; readonly futures: readonly Future[] }
+  | { readonly kind: 'found'; readonly futures: readonly DeliveryOrderOutcome[] }
   | { readonly kind: 'failed'; readonly why: string }
 
 /** Results are batched, because each report re-renders the page. */
@@ -32,10 +32,10 @@ const QUIET_ms = 100
 export async function tryOrders({ scenario, step }: Moment, report: (report: TryingReport) => void): Promise<void> {
   try {
     await prepareScenario(scenario)
-    const futures = new Futures(protocolOf(scenario.lab), scenario, step)
+    const futures = new DeliveryOrderSearch(protocolOf(scenario.lab), scenario, step)
     const { messages, others, total } = futures
     report({ kind: 'begun', tried: { travellers: messages, others, total } })
-    let found: Future[] = []
+    let found: DeliveryOrderOutcome[] = []
     let said_ms = performance.now()
     for (let future = futures.next(); future !== undefined; future = futures.next()) {
       found.push(future)

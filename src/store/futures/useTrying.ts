@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
-import type { Future } from '../../engine/explore/futures.ts'
+import type { DeliveryOrderOutcome } from '../../engine/explore/futures.ts'
 import type { Moment, Tried, TryingReport } from './tryOrders.ts'
 
 /** The progress and results of simulating all delivery orders after a step. */
 export interface Trying {
   /** Undefined until the worker has reported which messages are in flight. */
   readonly reordering: Tried | undefined
-  readonly results: readonly Future[]
+  readonly results: readonly DeliveryOrderOutcome[]
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
   /** The error message, if the simulation failed. */
   readonly why?: string

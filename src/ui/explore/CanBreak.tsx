@@ -1,7 +1,7 @@
 import { Play } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import type { Property } from '../../engine/explore/property.ts'
-import { usualIn } from '../../engine/explore/questionAt.ts'
+import { defaultSearchSettings } from '../../engine/explore/questionAt.ts'
 import { type Allowed, useCanBreak } from '../../store/explore/canBreak.ts'
 import type { Found, WayShown } from '../../store/explore/search.ts'
 import { usePlayer } from '../../store/player.ts'
@@ -62,7 +62,7 @@ export function CanBreak() {
   const found = report?.kind === 'failed' ? undefined : report?.found
   const isWorking = report === undefined || report.kind === 'working'
   const canGoOn = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
-  const { settles } = usualIn(opened.protocol, opened.scenario, property.name)
+  const { settles } = defaultSearchSettings(opened.protocol, opened.scenario, property.name)
   const isOffered = ({ key, isMessageLevel }: Fault) =>
     !(settles && isMessageLevel) &&
     !(key === 'crashes' && opened.protocol.hasMachines) &&

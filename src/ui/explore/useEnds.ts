@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
-import type { Verdict } from '../../engine/explore/property.ts'
+import type { PropertyVerdict } from '../../engine/explore/property.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { shownScenario } from '../../store/explore/bending.ts'
 import type { Ends } from '../../store/explore/ends.ts'
 import type { Opened } from '../../store/opened.ts'
 
 /** The verdicts of one property at the end of the run, with the original code and with the modified code. */
-export type End = Readonly<Record<keyof Ends, Verdict>>
+export type End = Readonly<Record<keyof Ends, PropertyVerdict>>
 
 /**
  * Returns one entry per property, which is defined only if the user's code changes alter that property's final verdict.
@@ -33,7 +33,7 @@ export function useEnds(opened: Opened | undefined): readonly (End | undefined)[
   if (known === undefined || known.of !== scenario) return undefined
   const { written, changed } = known.ends
   return written.map((verdict, i) => {
-    const now = changed[i] as Verdict
+    const now = changed[i] as PropertyVerdict
     return verdict.holds === now.holds ? undefined : { written: verdict, changed: now }
   })
 }

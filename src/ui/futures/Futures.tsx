@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { use, useEffect, useMemo, useRef } from 'react'
-import type { Future } from '../../engine/explore/futures.ts'
+import type { DeliveryOrderOutcome } from '../../engine/explore/futures.ts'
 import { type Outcome, outcomesOf, sentenceOf } from '../../scene/futures.ts'
 import { useAsked } from '../../store/futures/asked.ts'
 import { originOf } from '../../store/futures/originOf.ts'
@@ -37,7 +37,7 @@ function FuturesOf({ opened }: { opened: Opened }) {
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
   useFocusWhileOpen(box)
-  const watch = (future: Future) => {
+  const watch = (future: DeliveryOrderOutcome) => {
     const player = usePlayer.getState()
     player.seek(cursor)
     player.setSteppingMode('events')

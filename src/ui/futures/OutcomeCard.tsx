@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, useState } from 'react'
-import type { Future, Traveller } from '../../engine/explore/futures.ts'
+import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/explore/futures.ts'
 import { formatOrderCount, headingOf, type Outcome } from '../../scene/futures.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { useAsked } from '../../store/futures/asked.ts'
@@ -11,20 +11,20 @@ import styles from './OutcomeCard.module.css'
 interface Props {
   readonly outcome: Outcome
   readonly all: readonly Outcome[]
-  readonly travellers: readonly Traveller[]
-  onWatch(future: Future): void
+  readonly travellers: readonly ReorderedMessage[]
+  onWatch(future: DeliveryOrderOutcome): void
 }
 
 /** Describes one outcome, shows how many delivery orders lead to it, and lets the user watch one of these orders. */
 export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
   const { results, violated } = outcome
   const [index, setIndex] = useState(0)
-  const future = results[index] as Future
+  const future = results[index] as DeliveryOrderOutcome
   const total = all.reduce((sum, other) => sum + other.results.length, 0)
   const preview = () => useAsked.getState().previewOrder(future.order)
   const chooseOrder = (value: string) => {
     setIndex(Number(value))
-    useAsked.getState().previewOrder((results[Number(value)] as Future).order)
+    useAsked.getState().previewOrder((results[Number(value)] as DeliveryOrderOutcome).order)
   }
   // The page's shortcuts ignore keys that are pressed in a select.
   const onKeyDown = (event: KeyboardEvent) => {
@@ -65,7 +65,7 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
         <summary>Messages in this order</summary>
         <ol data-order={future.order.join()}>
           {future.order.map((id, i) => {
-            const { label, from, to } = travellers.find((message) => message.id === id) as Traveller
+            const { label, from, to } = travellers.find((message) => message.id === id) as ReorderedMessage
             return (
               <li key={id}>
                 The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.

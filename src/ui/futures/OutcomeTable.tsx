@@ -1,4 +1,4 @@
-import type { Future, Traveller } from '../../engine/explore/futures.ts'
+import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/explore/futures.ts'
 import { headingOf, type Outcome } from '../../scene/futures.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { PlainTable } from '../TwinTable.tsx'
@@ -6,12 +6,12 @@ import styles from './Futures.module.css'
 
 interface Props {
   readonly outcomes: readonly Outcome[]
-  readonly travellers: readonly Traveller[]
+  readonly travellers: readonly ReorderedMessage[]
 }
 
 /** All outcomes in one table, which is collapsed at first. */
 export function OutcomeTable({ outcomes, travellers }: Props) {
-  const formatOrder = ({ order }: Future) =>
+  const formatOrder = ({ order }: DeliveryOrderOutcome) =>
     order
       .flatMap((id) => travellers.filter((message) => message.id === id))
       .map(({ label, to }) => `${label} to ${formatNodeName(to)}`)
@@ -26,7 +26,7 @@ export function OutcomeTable({ outcomes, travellers }: Props) {
           headingOf(outcome, outcomes),
           outcome.results.length,
           outcome.violated.join(', ') || 'none',
-          formatOrder(outcome.results[0] as Future),
+          formatOrder(outcome.results[0] as DeliveryOrderOutcome),
         ])}
       />
     </details>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../engine/kernel/role.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Point } from '../../scene/geometry.ts'
 import type { Pull, Thing } from '../../store/hand.ts'
 
@@ -8,7 +8,7 @@ import type { Pull, Thing } from '../../store/hand.ts'
 export interface Prospect {
   readonly description: Sentence
   /** The actions to perform. Empty if the item would just return to its original position. */
-  readonly actions: readonly Action[]
+  readonly actions: readonly ScenarioAction[]
   /** The SVG preview that is drawn over the figure. */
   readonly ghost: ReactNode
 }

@@ -1,5 +1,5 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { call, change, node, say, wrong } from '../../engine/kernel/role.ts'
+import { callSegment, changeSegment, errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { MessageRecord } from '../../engine/record/step.ts'
 import { refusals } from '../../store/challenge/allowed.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -26,15 +26,15 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
   const { frame, protocol } = opened
   const other = frame.inFlight.find(({ id }) => id === fate && id !== held.id)
   const name = ({ message, from, to }: MessageRecord) =>
-    say`${call(protocol.label(message))} ${held.to === other?.to ? say`from ${node(from)}` : say`to ${node(to)}`}`
+    say`${callSegment(protocol.label(message))} ${held.to === other?.to ? say`from ${nodeSegment(from)}` : say`to ${nodeSegment(to)}`}`
   const atOnce = (first: MessageRecord, second?: MessageRecord) => ({
-    description: say`If you release now, ${name(first)} ${change('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
+    description: say`If you release now, ${name(first)} ${changeSegment('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
     actions: [{ do: 'deliver', message: first.id }],
   })
   if (fate === 'now') return atOnce(held)
   if (fate === 'lost')
     return {
-      description: say`If you release now, ${name(held)} ${wrong('is lost')}.`,
+      description: say`If you release now, ${name(held)} ${errorSegment('is lost')}.`,
       actions: [{ do: 'drop', message: held.id }],
     }
   if (other === undefined) {
@@ -53,8 +53,8 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
   return {
     description:
       early === held
-        ? say`If you release now, ${name(held)} is delayed by ${ms} ms and ${change('arrives after')} ${name(other)}.`
-        : say`If you release now, ${name(held)} ${change('arrives before')} ${name(other)}, which is delayed by ${ms} ms.`,
+        ? say`If you release now, ${name(held)} is delayed by ${ms} ms and ${changeSegment('arrives after')} ${name(other)}.`
+        : say`If you release now, ${name(held)} ${changeSegment('arrives before')} ${name(other)}, which is delayed by ${ms} ms.`,
     actions,
   }
 }

@@ -1,4 +1,4 @@
-import type { Property, Verdict } from '../../engine/explore/property.ts'
+import type { Property, PropertyVerdict } from '../../engine/explore/property.ts'
 import { formatInvariantStatus, type InvariantStatus } from '../../scene/invariantStatus.ts'
 import { nextTurn, type Turn } from '../../scene/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
@@ -32,7 +32,7 @@ export function InvariantRow({
 }: {
   property: Property
   label: string
-  verdict: Verdict
+  verdict: PropertyVerdict
   status: InvariantStatus
   end: End | undefined
   turns: readonly Turn[]

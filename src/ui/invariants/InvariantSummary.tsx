@@ -1,6 +1,6 @@
 import { createContext, use } from 'react'
 import { createPortal } from 'react-dom'
-import type { Verdict } from '../../engine/explore/property.ts'
+import type { PropertyVerdict } from '../../engine/explore/property.ts'
 import { countWorstStatus, type InvariantCount, type InvariantStatus } from '../../scene/invariantStatus.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { STATUS_ICONS } from '../PropertyIcon.tsx'
@@ -15,7 +15,7 @@ export const InvariantSlots = createContext<{
 interface Row {
   readonly label: string
   readonly status: InvariantStatus
-  readonly verdict: Verdict
+  readonly verdict: PropertyVerdict
   /** It holds at the end of the original run, but not with the user's changes to the code. */
   readonly failsWithChangedCode: boolean
 }

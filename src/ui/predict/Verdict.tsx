@@ -1,4 +1,4 @@
-import { plain } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/kernel/role.ts'
 import { reasonOf } from '../../scene/predict/results.ts'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
@@ -9,7 +9,7 @@ export function Verdict({ quiz: { question, guess, isPosed, context } }: { quiz:
     <div className={styles.verdict} aria-live="polite" data-testid="verdict">
       {question && !guess && (!isPosed || question.given) && (
         <p>
-          {!isPosed && <b>{plain(question.prompt)}</b>} {question.given}
+          {!isPosed && <b>{sentenceToText(question.prompt)}</b>} {question.given}
         </p>
       )}
       {question && guess && (

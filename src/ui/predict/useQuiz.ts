@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
-import { narrate } from '../../engine/record/narrate.ts'
+import { narrateStep } from '../../engine/record/narrate.ts'
 import { type Asker, type Choice, narrowed, type Question, type Trace } from '../../scene/predict/question.ts'
 import type { Answer } from '../../scene/predict/results.ts'
 import { questionOf, seriesOf } from '../../scene/predict/series.ts'
@@ -65,7 +65,7 @@ export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
 
-  const told = useMemo(() => guess && frame.last && narrate(frame.last, trace.names), [guess, frame, trace])
+  const told = useMemo(() => guess && frame.last && narrateStep(frame.last, trace.names), [guess, frame, trace])
   const answered = answers.map((answer) => answer.question.step)
   const left = series.filter((one) => !answered.includes(one) && !(isPosed && one === step))
   const next = left.find((one) => one > cursor) ?? left[0]

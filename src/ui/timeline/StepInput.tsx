@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useLayoutEffect, useRef } from 'react'
-import { narratePlainly } from '../../engine/record/narrate.ts'
+import { narrateStepAsText } from '../../engine/record/narrate.ts'
 import type { Opened } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { formatPosition } from './counter.ts'
@@ -35,7 +35,9 @@ export function StepInput({ opened }: { opened: Opened }) {
       type="range"
       className={styles.input}
       aria-label="Step"
-      aria-valuetext={frame.last ? `${place}: ${narratePlainly(frame.last, protocol)}` : `${place}: start of the run`}
+      aria-valuetext={
+        frame.last ? `${place}: ${narrateStepAsText(frame.last, protocol)}` : `${place}: start of the run`
+      }
       min={0}
       max={length}
       step={1}

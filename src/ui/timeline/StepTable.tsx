@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { Names } from '../../engine/record/narrate.ts'
+import type { NarrationLabels } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { eventWords, virtualTime } from './words.ts'
@@ -14,7 +14,7 @@ export const StepTable = memo(function StepTable({
   recording: Recording<unknown>
   first: number
   last: number
-  names: Names
+  names: NarrationLabels
 }) {
   const steps = recording.steps.slice(Math.max(0, first - 1), last)
   // The wrapper hides the table: Firefox does not clip a caption to its table's box.

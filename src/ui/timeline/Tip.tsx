@@ -1,4 +1,4 @@
-import { narratePlainly } from '../../engine/record/narrate.ts'
+import { narrateStepAsText } from '../../engine/record/narrate.ts'
 import type { Target } from '../../scene/spaceTime.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -64,7 +64,7 @@ export function Tip({
         <b>Step {formatStepNumber(recording, step.index)}</b>
         <span>{virtualTime(step.time_us)}</span>
       </p>
-      <p>{narratePlainly(step, protocol)}</p>
+      <p>{narrateStepAsText(step, protocol)}</p>
     </div>
   )
 }

@@ -1,9 +1,9 @@
-import { plain } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import { lossWords, type Names } from '../../engine/record/narrate.ts'
+import { describeMessageLoss, type NarrationLabels } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
-import type { Action } from '../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { Branch } from '../../store/branches.ts'
@@ -34,10 +34,10 @@ export function flightWords(inFlight: number): string {
 }
 
 /** Returns a short description of a step: its milestone, its narration if that is short enough, or else its event. */
-export function shortWords(step: Step<unknown>, names: Names): string {
+export function shortWords(step: Step<unknown>, names: NarrationLabels): string {
   if (step.milestone !== undefined) return step.milestone.label
   const says = step.notes.find((note) => note.says !== undefined)?.says
-  const words = says === undefined ? '' : plain(says)
+  const words = says === undefined ? '' : sentenceToText(says)
   if (words !== '' && words.length <= LONGEST) return words
   return eventWords(step, names)
 }
@@ -45,7 +45,7 @@ export function shortWords(step: Step<unknown>, names: Names): string {
 const LONGEST = 40
 
 /** Describes the kind of event in a step and the node at which it happens. */
-export function eventWords(step: Step<unknown>, names: Names): string {
+export function eventWords(step: Step<unknown>, names: NarrationLabels): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
   const own = names.describeEvent?.(step)
   if (own !== undefined) return own
@@ -57,7 +57,7 @@ export function eventWords(step: Step<unknown>, names: Names): string {
     case 'timer':
       return `a timer fires at ${node}`
     case 'command':
-      return `${node} ${commandWords(step.input as Action)}`
+      return `${node} ${commandWords(step.input as ScenarioAction)}`
     case 'crash':
       return `${node} crashes`
     case 'recover':
@@ -98,8 +98,8 @@ const DOES: Readonly<Record<string, string>> = {
  * Describes a command from the node's point of view: `starts lookup 42`. The arguments are in the command itself or in
  * its `asked` field.
  */
-function commandWords(command: Action): string {
-  const [verb, ...rest] = partsOf({ ...command, ...(command.asked as Action | undefined) })
+function commandWords(command: ScenarioAction): string {
+  const [verb, ...rest] = partsOf({ ...command, ...(command.asked as ScenarioAction | undefined) })
   return [DOES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
 }
 
@@ -113,7 +113,7 @@ export function messageWords(
   const sent = `sent in step ${numberOf(sentStep)} (${virtualTime(sentAt_us)})`
   if (lost !== undefined) {
     const why = endStep > sentStep ? `, lost in step ${numberOf(endStep)}` : ''
-    return `${sent}${why}: ${lossWords(record)}`
+    return `${sent}${why}: ${describeMessageLoss(record)}`
   }
   const at = dueAt_us ?? time(endStep)
   const when = at === undefined ? '' : ` (${virtualTime(at)})`
@@ -123,7 +123,11 @@ export function messageWords(
 }
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
-export function actionWords(action: Action, names: Names, recording: Recording<unknown> | undefined): string {
+export function actionWords(
+  action: ScenarioAction,
+  names: NarrationLabels,
+  recording: Recording<unknown> | undefined,
+): string {
   const { do: verb, message, ms } = action
   if (verb === 'steady') return 'stop random message loss'
   if (message !== undefined) {
@@ -135,7 +139,7 @@ export function actionWords(action: Action, names: Names, recording: Recording<u
 }
 
 /** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
-function partsOf(action: Action): readonly string[] {
+function partsOf(action: ScenarioAction): readonly string[] {
   const part = (before: string, value: unknown, after = '') =>
     value === undefined || value === null ? '' : `${before}${shown(value)}${after}`
   const parts = [
@@ -152,7 +156,7 @@ function partsOf(action: Action): readonly string[] {
 }
 
 /** Describes the action that created a branch and the step after which it happened. */
-export function originWords(branch: Branch, names: Names, recording: Recording<unknown> | undefined): string {
+export function originWords(branch: Branch, names: NarrationLabels, recording: Recording<unknown> | undefined): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0

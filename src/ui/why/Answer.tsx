@@ -1,5 +1,5 @@
 import { useCallback, useMemo, useState } from 'react'
-import { Causes } from '../../engine/causes/causes.ts'
+import { CauseAnalyzer } from '../../engine/causes/causes.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
@@ -22,7 +22,10 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
   const { wordTracing } = useExplaining()
   const word = tab === 'causes' && wordTracing ? question.word : undefined
   const horizon = opened.frame.revealsFuture ? undefined : cursor
-  const causes = useMemo(() => new Causes(recording, protocol.behavior(scenario)), [recording, protocol, scenario])
+  const causes = useMemo(
+    () => new CauseAnalyzer(recording, protocol.behavior(scenario)),
+    [recording, protocol, scenario],
+  )
   const at = Math.min(question.step, horizon ?? length)
   const step = useMemo(
     () => (value ? causes.lastWrite(value.node, value.path, at) : recording.step(at)),

@@ -1,4 +1,4 @@
-import { plain } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/kernel/role.ts'
 import type { Link } from '../../scene/why/story.ts'
 import { askWhy, visit } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
@@ -40,7 +40,7 @@ export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boole
             <span>{line}</span> <b>{result}</b>
           </p>
         ))}
-        {counterfactual && <p className={styles.otherwise}>{plain(counterfactual)}</p>}
+        {counterfactual && <p className={styles.otherwise}>{sentenceToText(counterfactual)}</p>}
       </div>
     </li>
   )

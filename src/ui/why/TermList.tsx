@@ -1,4 +1,4 @@
-import { plain } from '../../engine/kernel/role.ts'
+import { sentenceToText } from '../../engine/kernel/role.ts'
 import { captionOf } from '../../scene/caption.ts'
 import { nameOfTerm, withTerms } from '../../scene/terms.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -8,7 +8,7 @@ import styles from './Why.module.css'
 /** Shows the lab's glossary, starting with the terms in the current narration. */
 export function TermList({ opened }: { opened: Opened }) {
   const { glossary } = useExplaining()
-  const said = withTerms(plain(captionOf(opened.frame, opened.protocol, '')), glossary).map(({ term }) => term)
+  const said = withTerms(sentenceToText(captionOf(opened.frame, opened.protocol, '')), glossary).map(({ term }) => term)
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
     'Terms in this step': all.filter((term) => said.includes(term)),

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react'
-import { valueAt } from '../../engine/causes/reads.ts'
+import { valueAtStatePath } from '../../engine/causes/reads.ts'
 import { captionOf } from '../../scene/caption.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { mentionsIn } from '../../scene/mention.ts'
@@ -52,7 +52,8 @@ export function Values({ opened }: { opened: Opened }) {
         <Choices title={`Values that have changed at ${formatNodeName(node)}`}>
           {changedValues(frame, node).map((path, i) => (
             <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
-              {formatFieldPath(path, protocol.fieldLabels)} <b>{valueWords(valueAt(frame.state(node), path))}</b>
+              {formatFieldPath(path, protocol.fieldLabels)}{' '}
+              <b>{valueWords(valueAtStatePath(frame.state(node), path))}</b>
             </Button>
           ))}
         </Choices>

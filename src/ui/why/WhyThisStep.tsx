@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { Causes } from '../../engine/causes/causes.ts'
+import { CauseAnalyzer } from '../../engine/causes/causes.ts'
 import { directCause } from '../../scene/why/directCause.ts'
 import type { Opened } from '../../store/opened.ts'
 import { SessionOverride, useSession } from '../../store/session.ts'
@@ -30,7 +30,10 @@ function CauseInWholeRun() {
 
 function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: Opened }) {
   const { scenario } = tree.branch(branch)
-  const causes = useMemo(() => new Causes(recording, protocol.behavior(scenario)), [recording, protocol, scenario])
+  const causes = useMemo(
+    () => new CauseAnalyzer(recording, protocol.behavior(scenario)),
+    [recording, protocol, scenario],
+  )
   const step = frame.last
   const sentence = useMemo(
     () => directCause(step, { causes, recording, names: protocol, actions: scenario.actions }),

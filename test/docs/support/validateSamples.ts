@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as v from 'valibot'
 import { transformWithOxc } from 'vite'
-import { faultLines, faultsOf } from '../../../src/engine/scenario/fault.ts'
+import { errorsFromSchemaIssues, formatErrorLines } from '../../../src/engine/scenario/fault.ts'
 import { isObject } from '../../../src/engine/scenario/shapes.ts'
 import { formats } from '../../../src/protocols/registry.ts'
 import { publicText, refusal } from '../../support/scenarios.ts'
@@ -37,7 +37,7 @@ function checkFragment(field: 'config' | 'actions', lab: string, text: string): 
       ? { ...base, config: isObject(value) ? { ...base.config, ...value } : value }
       : { ...base, actions: [value].flat() }
   const result = v.safeParse(format.schema, format.resolve?.(document).document ?? document)
-  return result.success ? [] : faultLines(faultsOf(result.issues))
+  return result.success ? [] : formatErrorLines(errorsFromSchemaIssues(result.issues))
 }
 
 async function validateSample(sample: Sample): Promise<string[]> {

@@ -1,6 +1,6 @@
 // A run as the engine computes it. Specs read step numbers and sentences from it instead of hard-coding them.
 import type { Page } from '@playwright/test'
-import { plain } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
@@ -29,7 +29,7 @@ export class RunModel {
 
   /** Returns the narration at a step, as plain text. During prediction, the narration must not reveal the next step. */
   narrationAt(step: number, foretells = true): string {
-    return plain(captionOf(this.recording.frame(step, foretells), this.protocol, openingOf(this.scenario)))
+    return sentenceToText(captionOf(this.recording.frame(step, foretells), this.protocol, openingOf(this.scenario)))
   }
 
   /** Returns a milestone by its ID, such as `adopt(58, 50)`. The second occurrence is `adopt(58, 50) #2`. */

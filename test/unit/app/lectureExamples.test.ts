@@ -1,9 +1,9 @@
 // Pins the values and sentences of the examples that the browser specs use. The specs compare the page with the model,
 // and these tests check the model's own answers.
 import { expect, test } from 'vitest'
-import { Causes } from '../../../src/engine/causes/causes.ts'
-import { plain } from '../../../src/engine/kernel/role.ts'
-import { narratePlainly } from '../../../src/engine/record/narrate.ts'
+import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { keyMoves, moveSentence } from '../../../src/labs/chord/hands/nodeMove.ts'
 import { groundOf } from '../../../src/labs/chord/picture/ground.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
@@ -21,7 +21,7 @@ function traceOf(name: string, ...actions) {
   const scenario = { ...original, actions: [...original.actions, ...actions] }
   const names = protocolOf(scenario.lab)
   const recording = recorded(names, scenario)
-  const causes = new Causes(recording, names.behavior(scenario))
+  const causes = new CauseAnalyzer(recording, names.behavior(scenario))
   return { recording, names, causes, listing: names.listing(scenario), config: scenario.config }
 }
 
@@ -42,10 +42,10 @@ test('dragging node 32 previews the keys that would move', () => {
   const [backward, forward] = [26, 41].map((place) => keyMoves(ground, 32, place))
   expect(backward).toMatchObject([28, 30].map((key) => ({ key, from: 32, to: 35 })))
   expect(forward).toContainEqual(expect.objectContaining({ key: 40, from: 44, to: 41 }))
-  expect(plain(moveSentence(32, 26, backward))).toMatchInlineSnapshot(
+  expect(sentenceToText(moveSentence(32, 26, backward))).toMatchInlineSnapshot(
     `"Release to move node 32 to identifier 26: keys 28 and 30 move from node 32 to node 35."`,
   )
-  expect(plain(moveSentence(32, 41, forward))).toMatchInlineSnapshot(
+  expect(sentenceToText(moveSentence(32, 41, forward))).toMatchInlineSnapshot(
     `"Release to move node 32 to identifier 41: keys 24, 28 and 30 move from node 32 to node 35, and key 40 moves from node 44 to node 41."`,
   )
 })
@@ -57,7 +57,7 @@ test('each action on notify(50) is the next step, and has its own narration', ()
     traceOf('chord-join-50', { ...action, message: id, at_step: 10 }).recording.step(11),
   )
   expect(steps.map(({ kind }) => kind)).toEqual(['drop', 'duplicate', 'delay', 'message'])
-  expect(steps.map((step) => narratePlainly(step, protocolOf('chord')))).toMatchInlineSnapshot(`
+  expect(steps.map((step) => narrateStepAsText(step, protocolOf('chord')))).toMatchInlineSnapshot(`
     [
       "The message notify(50) from node 50 is dropped, so it never arrives.",
       "The message notify(50) from node 50 is duplicated, so it will arrive twice.",
@@ -73,7 +73,7 @@ test('before notify(50) arrives, the user is asked which pointer changes', async
   expect(question.right.label).toContain('58')
   expect(wrong.isRight).toBe(false)
   expect([
-    plain(question.prompt),
+    sentenceToText(question.prompt),
     question.right.label,
     reasonOf(question, trace),
     wrong.label,
@@ -109,7 +109,7 @@ test('the causes and effects of notify(50) are explained', () => {
   expect([
     sending.relation,
     write.relation,
-    plain(effects.find(({ counterfactual }) => counterfactual).counterfactual),
+    sentenceToText(effects.find(({ counterfactual }) => counterfactual).counterfactual),
   ]).toMatchInlineSnapshot(`
     [
       "Sent notify(50)",
@@ -123,7 +123,7 @@ test('a stale get is explained by the write that has not arrived', () => {
   const missed = explain('quorum-stale-read', causesOf, 34).filter(({ kind }) => kind === 'missed')
   expect(missed).toHaveLength(1)
   expect(missed[0].sentence).toEqual(expect.arrayContaining([{ node: 'writer' }, { node: 'N5' }]))
-  expect(plain(missed[0].sentence)).toMatchInlineSnapshot(
+  expect(sentenceToText(missed[0].sentence)).toMatchInlineSnapshot(
     `"The message “v2” from the writer to node N5 is still in flight."`,
   )
 })

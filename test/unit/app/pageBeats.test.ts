@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { listLabs } from '../../../src/app/labParts.ts'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
-import { claimHolds } from '../../../src/engine/run/claim.ts'
+import { claimChecksPass } from '../../../src/engine/run/claim.ts'
 import { labs } from '../../../src/labs/registry.ts'
 
 const listed = await listLabs(labs)
@@ -10,7 +10,7 @@ const withBeats = pages.filter(({ loadKeySteps }) => loadKeySteps !== undefined)
 
 async function checkClaims({ loadKeySteps: loadBeats }) {
   const { beats, facts } = await loadBeats()
-  const judged = await Promise.all(beats.map(async (beat) => claimHolds(beat, await facts(beat.rest))))
+  const judged = await Promise.all(beats.map(async (beat) => claimChecksPass(beat, await facts(beat.rest))))
   expect(beats.filter((_, i) => !judged[i])).toEqual([])
   expect(new Set(beats.map(({ rest }) => rest)).size).toBe(beats.length)
 }

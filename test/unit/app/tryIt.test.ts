@@ -2,7 +2,7 @@ import { beforeEach, expect, test, vi } from 'vitest'
 import { listLab } from '../../../src/app/labParts.ts'
 import { FEATURES } from '../../../src/app/tryIt/features.ts'
 import { planFeature } from '../../../src/app/tryIt/planFeature.ts'
-import { Futures } from '../../../src/engine/explore/futures.ts'
+import { DeliveryOrderSearch } from '../../../src/engine/explore/futures.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { labs } from '../../../src/labs/registry.ts'
 import { outcomesOf } from '../../../src/scene/futures.ts'
@@ -62,7 +62,7 @@ test('in the example of Try all delivery orders, the orders give different outco
   const planned = plan({ ...context, opened: { ...context.opened, cursor: example.step } })
   if ('start' in planned) planned.start()
   const { protocol, scenario, cursor } = opened()
-  const search = new Futures(protocol, scenario, cursor)
+  const search = new DeliveryOrderSearch(protocol, scenario, cursor)
   const futures = Array.from({ length: search.total }, () => search.next())
   expect(scenario.lab).toBe(example.lab)
   expect(outcomesOf(futures, protocol.suite.properties).map(({ violated }) => violated.length)).toEqual([0, 1])

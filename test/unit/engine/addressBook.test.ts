@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { AddressBook } from '../../../src/engine/kernel/addressBook.ts'
+import { NodeAddressIndex } from '../../../src/engine/kernel/addressBook.ts'
 import { Kernel } from '../../../src/engine/kernel/kernel.ts'
 
 describe('address lookup', () => {
   test('finds small integers, hashed identifiers, unusual numbers and names, and no absent address', () => {
-    const book = new AddressBook()
+    const book = new NodeAddressIndex()
     const hashed = Array.from({ length: 5000 }, (_, i) => Math.imul(i + 1, 0x9e3779b1) >>> 0)
     const addresses = [0, 1, 2, 50, ...hashed, -7, 0.5, 2 ** 40, 'S1', '1']
     addresses.forEach((address, i) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { decode, decodeToUtf8 } from '../../../src/engine/text/decode.ts'
+import { decodeTextFile, decodeToUtf8 } from '../../../src/engine/text/decode.ts'
 
 const TEXT = 'to be or not to be\nl’été à Paris: 5 €\n'
 
@@ -25,28 +25,28 @@ const saved = [
 describe('decoding a text in common encodings', () => {
   test.each(saved)('%s is decoded without a warning and without a byte order mark in the first word', (name, given) => {
     const encoding = name.replace(/ .*/, '')
-    expect(decode(given)).toEqual({ ok: true, text: TEXT, encoding, note: undefined })
+    expect(decodeTextFile(given)).toEqual({ ok: true, text: TEXT, encoding, note: undefined })
     expect(decodeToUtf8(given)).toEqual({ ok: true, bytes: utf8(TEXT), encoding, note: undefined })
   })
 
   test('Windows-1252 is decoded with a warning', () => {
     const given = bytes('to be or not to be\nl\x92\xE9t\xE9 \xE0 Paris: 5 \x80\n')
-    const { note } = decode(given)
+    const { note } = decodeTextFile(given)
     expect(note).toBeTypeOf('string')
     expect(note).toMatchInlineSnapshot(
       `"is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8"`,
     )
-    expect(decode(given)).toEqual({ ok: true, text: TEXT, encoding: 'Windows-1252', note })
+    expect(decodeTextFile(given)).toEqual({ ok: true, text: TEXT, encoding: 'Windows-1252', note })
     expect(decodeToUtf8(given)).toEqual({ ok: true, bytes: utf8(TEXT), encoding: 'Windows-1252', note })
   })
 
   test('four accented words stay four distinct words', () => {
-    expect(decode(bytes('\xE9 \xE8 \xEA \xE0'))).toMatchObject({ text: 'é è ê à' })
+    expect(decodeTextFile(bytes('\xE9 \xE8 \xEA \xE0'))).toMatchObject({ text: 'é è ê à' })
   })
 
   test('partly damaged UTF-8 is decoded with a warning', () => {
     const part = utf8('Über größere Wörter kostet es 5 €')
-    const { text, note } = decode(part.subarray(0, -1))
+    const { text, note } = decodeTextFile(part.subarray(0, -1))
     expect(text).toBe('Über größere Wörter kostet es 5 \uFFFD')
     expect(note).toBeTypeOf('string')
     expect(note).toMatchInlineSnapshot(`"is damaged: one character is not valid UTF-8 and will be shown as �"`)
@@ -62,14 +62,14 @@ describe('rejected input gets an error that names the cause', () => {
     ['a program', bytes('\x7FELF\x02\x01\x01\0\0\0')],
     ['zeros between letters', bytes('A\0B')],
   ])('%s', (_, given) => {
-    expect(decode(given)).toEqual({ ok: false, why: expect.any(String) })
-    expect(decode(given).why).toMatchSnapshot()
-    expect(decodeToUtf8(given)).toEqual(decode(given))
+    expect(decodeTextFile(given)).toEqual({ ok: false, why: expect.any(String) })
+    expect(decodeTextFile(given).why).toMatchSnapshot()
+    expect(decodeToUtf8(given)).toEqual(decodeTextFile(given))
   })
 })
 
 test('CR line endings become LF, and CRLF line endings are kept', () => {
-  expect(decode(utf8('a\rb\r'))).toMatchObject({ text: 'a\nb\n' })
+  expect(decodeTextFile(utf8('a\rb\r'))).toMatchObject({ text: 'a\nb\n' })
   expect(decodeToUtf8(utf8('a\rb\r'))).toMatchObject({ bytes: utf8('a\nb\n') })
-  expect(decode(utf8('a\r\nb\r\n'))).toMatchObject({ text: 'a\r\nb\r\n' })
+  expect(decodeTextFile(utf8('a\r\nb\r\n'))).toMatchObject({ text: 'a\r\nb\r\n' })
 })

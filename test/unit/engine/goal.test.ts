@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { judgeGoal } from '../../../src/engine/run/goal.ts'
+import { evaluateChallengeGoal } from '../../../src/engine/run/goal.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
@@ -11,7 +11,7 @@ import { rejectedPaths } from './rejectedPaths.ts'
 const challenges = publicNames.filter((name) => name.includes('-challenge-'))
 
 const after = (scenario: Scenario, deeds = scenario.solution ?? []) =>
-  judgeGoal(protocolOf(scenario.lab), { ...scenario, actions: [...scenario.actions, ...deeds] })
+  evaluateChallengeGoal(protocolOf(scenario.lab), { ...scenario, actions: [...scenario.actions, ...deeds] })
 
 describe('the built-in challenges', () => {
   test('include at least nine challenges in five labs', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readHistory } from '../../../src/engine/check/readHistory.ts'
-import { whereNotJson } from '../../../src/engine/scenario/json.ts'
+import { describeJsonSyntaxError } from '../../../src/engine/scenario/json.ts'
 import { formatJsonErrorCause } from '../../../src/engine/text/jsonErrorCause.ts'
 
 /** Texts with the same mistake; `▸` marks the position of the syntax error. */
@@ -19,7 +19,7 @@ function causeOf(marked: string): string {
   const text = marked.replace('▸', '')
   const cause = formatJsonErrorCause(text, marked.indexOf('▸'))
   expect(() => JSON.parse(text)).toThrow(SyntaxError)
-  expect(whereNotJson(text).endsWith(cause)).toBe(true)
+  expect(describeJsonSyntaxError(text).endsWith(cause)).toBe(true)
   return cause
 }
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../src/engine/kernel/random.ts'
-import { type Latency, latencySampler } from '../../../src/engine/network/latency.ts'
+import { type LatencyDistribution, latencySampler } from '../../../src/engine/network/latency.ts'
 
-function delays(latency: Latency, count = 100_000): Float64Array {
+function delays(latency: LatencyDistribution, count = 100_000): Float64Array {
   const sample = latencySampler(latency)
   const stream = new RandomStream(5, 'latency')
   return Float64Array.from({ length: count }, () => sample(stream))

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { type HistoryEntry, linearizability } from '../../../src/engine/check/linearizability.ts'
-import { RegisterSearch } from '../../../src/engine/check/registerSearch.ts'
+import { checkLinearizability, type HistoryEntry } from '../../../src/engine/check/linearizability.ts'
+import { LinearizationSearch } from '../../../src/engine/check/registerSearch.ts'
 
 const put = (value: string, call: number, end: number | null, key = 'x'): HistoryEntry => ({
   do: 'put',
@@ -26,7 +26,7 @@ const cas = (expected: string | null, value: string, ok: boolean, call: number, 
   return: end,
 })
 
-const verdict = (...history: HistoryEntry[]) => linearizability(history).verdict
+const verdict = (...history: HistoryEntry[]) => checkLinearizability(history).verdict
 
 describe('histories of one register', () => {
   test('an empty history is linearizable, and a get of a value that was never put is not', () => {
@@ -87,7 +87,7 @@ describe('keys', () => {
   test('are checked one after another, with progress reported to a callback', () => {
     const heard: string[] = []
     const history = [put('1', 0, 1), put('2', 0, 1, 'y'), get('2', 2, 3, 'y')]
-    linearizability(history, undefined, ({ done, keys }) => void heard.push(`${done} of ${keys}`))
+    checkLinearizability(history, undefined, ({ done, keys }) => void heard.push(`${done} of ${keys}`))
     expect(heard).toEqual(['0 of 2', '1 of 2'])
   })
 
@@ -100,7 +100,7 @@ describe('keys', () => {
 describe('witnesses', () => {
   test('the witness of a linearizable history is an order that explains every result', () => {
     const history = [put('a', 0, 9), put('b', 0, 9), get('a', 1, 2), get('b', 3, 4)]
-    const { witness } = linearizability(history)
+    const { witness } = checkLinearizability(history)
     expect(witness).toEqual([0, 2, 1, 3])
   })
 
@@ -111,7 +111,7 @@ describe('witnesses', () => {
     ])
     const later = Array.from({ length: 50 }, (_, i) => get('new', 1010 + 2 * i, 1011 + 2 * i))
     const history = [...earlier.flat(), put('new', 1000, 1001), get('v199', 1002, 1003), ...later]
-    const { verdict, witness } = linearizability(history)
+    const { verdict, witness } = checkLinearizability(history)
     expect(verdict).toBe(false)
     expect(witness.map((i) => history[i])).toEqual([
       put('v199', 796, 797),
@@ -124,21 +124,21 @@ describe('witnesses', () => {
 describe('large histories', () => {
   test('a get of a value that was never put is found without a search', () => {
     const puts = Array.from({ length: 24 }, (_, i) => put(`v${i}`, 0, 100))
-    expect(linearizability([...puts, get('none', 101, 102)], 1)).toEqual({ verdict: false, witness: [24] })
+    expect(checkLinearizability([...puts, get('none', 101, 102)], 1)).toEqual({ verdict: false, witness: [24] })
   })
 
   test('a long sequential history needs no backtracking', () => {
     const history = Array.from({ length: 200_000 }, (_, i) =>
       i % 2 === 0 ? put(`v${i}`, 2 * i, 2 * i + 1) : get(`v${i - 1}`, 2 * i, 2 * i + 1),
     )
-    const { verdict, witness } = linearizability(history, 200_000)
+    const { verdict, witness } = checkLinearizability(history, 200_000)
     expect(verdict).toBe(true)
     expect(witness).toHaveLength(200_000)
   })
 
   test('a stale read at the end of a long history is found, together with a put that overwrote its value', () => {
     const puts = Array.from({ length: 10_000 }, (_, i) => put(`v${i}`, 2 * i, 2 * i + 1))
-    const { verdict, witness } = linearizability([...puts, get('v5000', 30_000, 30_001)], 20_000)
+    const { verdict, witness } = checkLinearizability([...puts, get('v5000', 30_000, 30_001)], 20_000)
     expect(verdict).toBe(false)
     expect(witness).toHaveLength(3)
     expect(witness).toEqual(expect.arrayContaining([5000, 10_000]))
@@ -146,8 +146,8 @@ describe('large histories', () => {
 
   test('many concurrent puts are decided within a small search budget', () => {
     const puts = Array.from({ length: 24 }, (_, i) => put(`v${i}`, 0, 100))
-    expect(linearizability([...puts, get('v1', 101, 102)], 50).verdict).toBe(true)
-    const { verdict, witness } = linearizability([...puts, get('v1', 101, 102), get('v2', 103, 104)], 50)
+    expect(checkLinearizability([...puts, get('v1', 101, 102)], 50).verdict).toBe(true)
+    const { verdict, witness } = checkLinearizability([...puts, get('v1', 101, 102), get('v2', 103, 104)], 50)
     expect(verdict).toBe(false)
     expect(witness).toEqual([1, 2, 24, 25])
   })
@@ -160,14 +160,14 @@ describe('large histories', () => {
   test('puts without a return do not slow the search if no get saw them', () => {
     const lost = Array.from({ length: 500 }, (_, i) => put(`lost${i}`, i, null))
     const history = [...lost, put('a', 1000, 1001), get('a', 1002, 1003), get('b', 1004, 1005)]
-    expect(linearizability(history, 100).verdict).toBe(false)
+    expect(checkLinearizability(history, 100).verdict).toBe(false)
   })
 
   test('a history that exceeds the search budget gets no verdict', () => {
     // The failed compare-and-set could have seen any of these values, so no put can be treated as unseen.
     const puts = Array.from({ length: 24 }, (_, i) => put(`v${i}`, 0, 100))
     const failed = cas('v1', 'x', false, 0, 100)
-    expect(linearizability([...puts, failed, get('v1', 101, 102), get('v2', 103, 104)], 50)).toEqual({
+    expect(checkLinearizability([...puts, failed, get('v1', 101, 102), get('v2', 103, 104)], 50)).toEqual({
       verdict: null,
       witness: [],
     })
@@ -178,9 +178,9 @@ describe('large histories', () => {
       ...Array.from({ length: count }, (_, i) => put(`v${i}`, 0, null)),
       ...Array.from({ length: count }, (_, i) => get(`v${i}`, 2 * i + 1, 2 * i + 2)),
     ]
-    expect(linearizability(wide(200)).verdict).toBe(true)
+    expect(checkLinearizability(wide(200)).verdict).toBe(true)
     const [count, bound] = [5000, 100]
-    const search = new RegisterSearch(wide(count), bound)
+    const search = new LinearizationSearch(wide(count), bound)
     expect(search.run()).toBeUndefined()
     // The scan that reaches the budget runs to its end, which covers at most all operations.
     expect(search.spent).toBeLessThanOrEqual(bound + (2 * count) / 64 + 1)

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { linearizability } from '../../../src/engine/check/linearizability.ts'
+import { checkLinearizability } from '../../../src/engine/check/linearizability.ts'
 import { linearizationPoints } from '../../../src/engine/check/linearizationPoints.ts'
-import { RegisterSearch } from '../../../src/engine/check/registerSearch.ts'
-import { smallestViolation } from '../../../src/engine/check/smallestViolation.ts'
+import { LinearizationSearch } from '../../../src/engine/check/registerSearch.ts'
+import { minimizeHistoryViolation } from '../../../src/engine/check/smallestViolation.ts'
 import { histories } from '../../property/quorumArbitraries.ts'
 
 const span = (call: number, end: number | null) => ({ call, return: end })
@@ -52,7 +52,7 @@ describe('linearization points', () => {
     let linearizable = 0
     fc.assert(
       fc.property(histories, (history) => {
-        const { verdict, witness } = linearizability(history)
+        const { verdict, witness } = checkLinearizability(history)
         if (verdict !== true) return
         linearizable++
         const order = witness.map((i) => history[i] as (typeof history)[number])
@@ -64,25 +64,26 @@ describe('linearization points', () => {
 })
 
 describe('the smallest violation', () => {
-  const violates = (history: Parameters<typeof linearizability>[0]) => linearizability(history).verdict === false
+  const violates = (history: Parameters<typeof checkLinearizability>[0]) =>
+    checkLinearizability(history).verdict === false
 
   test('put [0,10] and get → NIL [20,30] form a violation, but get → NIL [10,20] is allowed', () => {
     const history = (call: number, end: number) => [
       { do: 'put' as const, key: 'x', value: '1', call: 0, return: 10 },
       { do: 'get' as const, key: 'x', value: null, call, return: end },
     ]
-    expect(linearizability(history(20, 30))).toEqual({ verdict: false, witness: [0, 1] })
-    expect(linearizability(history(10, 20)).verdict).toBe(true)
+    expect(checkLinearizability(history(20, 30))).toEqual({ verdict: false, witness: [0, 1] })
+    expect(checkLinearizability(history(10, 20)).verdict).toBe(true)
   })
 
   test('is still a violation, and stops being one if any get is removed', () => {
     let violations = 0
     fc.assert(
       fc.property(histories, (history) => {
-        const search = new RegisterSearch(history, 50_000)
+        const search = new LinearizationSearch(history, 50_000)
         if (search.run() !== false) return
         violations++
-        const kept = smallestViolation(history, search.blocked, 50_000).map(
+        const kept = minimizeHistoryViolation(history, search.blocked, 50_000).map(
           (i) => history[i] as (typeof history)[number],
         )
         expect(violates(kept)).toBe(true)

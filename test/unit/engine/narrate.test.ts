@@ -1,16 +1,29 @@
 import { describe, expect, test } from 'vitest'
-import { call, change, key, node, plain, say } from '../../../src/engine/kernel/role.ts'
-import { findLine, lossWords, narrate, narrateArrival, narratePlainly } from '../../../src/engine/record/narrate.ts'
+import {
+  callSegment,
+  changeSegment,
+  keySegment,
+  nodeSegment,
+  say,
+  sentenceToText,
+} from '../../../src/engine/kernel/role.ts'
+import {
+  describeMessageLoss,
+  findListingLine,
+  narrateArrival,
+  narrateStep,
+  narrateStepAsText,
+} from '../../../src/engine/record/narrate.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
-import type { Action } from '../../../src/engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayState, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
 const names = { label: (message: unknown) => relay.label(message as never) }
-const send: Action = { do: 'say', node: 'A', to: 'B', word: 'one', hops: 0 }
+const send: ScenarioAction = { do: 'say', node: 'A', to: 'B', word: 'one', hops: 0 }
 
-function narration(...actions: readonly Action[]): string[] {
-  return recorded(relay, relayScenario(actions)).steps.map((step) => narratePlainly(step, names))
+function narration(...actions: readonly ScenarioAction[]): string[] {
+  return recorded(relay, relayScenario(actions)).steps.map((step) => narrateStepAsText(step, names))
 }
 
 /** Returns a step with the given notes, as if a role had written them. */
@@ -21,8 +34,10 @@ function explained(notes: Step<RelayState>['notes']): Step<RelayState> {
 
 describe('sentences', () => {
   test('say joins text, nodes, calls, keys, changes, numbers and whole sentences', () => {
-    const clause = say`hands ${key(46)} to ${node(50)}`
-    expect(say`${node(58)} ${change('from 44 to 50')} after ${3} ${call('notify(50)')} and ${clause}`).toEqual([
+    const clause = say`hands ${keySegment(46)} to ${nodeSegment(50)}`
+    expect(
+      say`${nodeSegment(58)} ${changeSegment('from 44 to 50')} after ${3} ${callSegment('notify(50)')} and ${clause}`,
+    ).toEqual([
       { node: 58 },
       ' ',
       { change: 'from 44 to 50' },
@@ -39,36 +54,40 @@ describe('sentences', () => {
   })
 
   test('plain text puts the word "key" before a key', () => {
-    expect(plain(say`${node('N1')} stores ${key('K14')} by ${call('put')}: ${change('new')}`)).toBe(
-      'N1 stores key K14 by put: new',
-    )
+    expect(
+      sentenceToText(
+        say`${nodeSegment('N1')} stores ${keySegment('K14')} by ${callSegment('put')}: ${changeSegment('new')}`,
+      ),
+    ).toBe('N1 stores key K14 by put: new')
   })
 })
 
 describe('narration of a step that a role explains', () => {
-  const says = say`${node(58)} changes its predecessor`
-  const sends = say`sends ${call('notify(58)')} to ${node(4)}`
+  const says = say`${nodeSegment(58)} changes its predecessor`
+  const sends = say`sends ${callSegment('notify(58)')} to ${nodeSegment(4)}`
 
   test('gives the decision first, then the messages sent', () => {
-    expect(narratePlainly(explained([{ says }, { sends }]), names)).toBe(
+    expect(narrateStepAsText(explained([{ says }, { sends }]), names)).toBe(
       '58 changes its predecessor. It sends notify(58) to 4.',
     )
   })
 
   test('works with only a decision or only a sent message', () => {
-    expect(narratePlainly(explained([{ says }]), names)).toBe('58 changes its predecessor.')
-    expect(narratePlainly(explained([{ sends }]), names)).toMatchInlineSnapshot(`"Node B sends notify(58) to 4."`)
+    expect(narrateStepAsText(explained([{ says }]), names)).toBe('58 changes its predecessor.')
+    expect(narrateStepAsText(explained([{ sends }]), names)).toMatchInlineSnapshot(`"Node B sends notify(58) to 4."`)
   })
 
   test('joins several decisions and several sent messages', () => {
-    const more = say`tells ${node(8)}`
-    expect(narratePlainly(explained([{ says }, { sends }, { says: say`it rests` }, { sends: more }]), names)).toBe(
+    const more = say`tells ${nodeSegment(8)}`
+    expect(narrateStepAsText(explained([{ says }, { sends }, { says: say`it rests` }, { sends: more }]), names)).toBe(
       '58 changes its predecessor. it rests. It sends notify(58) to 4 and tells 8.',
     )
   })
 
   test('a decision can be narrated without the messages that it sends', () => {
-    expect(plain(narrateArrival(explained([{ says }, { sends }]), names) ?? [])).toBe('58 changes its predecessor')
+    expect(sentenceToText(narrateArrival(explained([{ says }, { sends }]), names) ?? [])).toBe(
+      '58 changes its predecessor',
+    )
     expect(narrateArrival(explained([]), names)).toBeUndefined()
   })
 })
@@ -112,7 +131,7 @@ describe('narration of steps that no role explains', () => {
   })
 
   test('interventions on a message', () => {
-    const meddle = (action: Action) => narration(send, { message: 1, at_step: 1, ...action })[1]
+    const meddle = (action: ScenarioAction) => narration(send, { message: 1, at_step: 1, ...action })[1]
     expect(meddle({ do: 'drop' })).toMatchInlineSnapshot(
       `"The message “one” from node A is dropped, so it never arrives."`,
     )
@@ -143,7 +162,7 @@ describe('narration of steps that no role explains', () => {
 
   test('nodes remain structured parts of the sentence, so that views can render them', () => {
     const recording = recorded(relay, relayScenario([{ do: 'crash', node: 'B' }]))
-    expect(narrate(recording.step(1) as Step<RelayState>, names)).toEqual([
+    expect(narrateStep(recording.step(1) as Step<RelayState>, names)).toEqual([
       expect.any(String),
       { node: 'B' },
       expect.any(String),
@@ -156,14 +175,14 @@ describe('loss descriptions and line lookup', () => {
   test('each loss reason has a description, and a delivered message has none', () => {
     const record = recorded(relay, relayScenario([send])).message(1)
     if (record === undefined) throw new Error('nothing was sent')
-    expect(lossWords(record)).toBeUndefined()
-    expect(lossWords({ ...record, lost: 'network' })).toMatchInlineSnapshot(`"lost in the network"`)
-    expect(lossWords({ ...record, lost: 'dropped' })).toMatchInlineSnapshot(`"dropped"`)
+    expect(describeMessageLoss(record)).toBeUndefined()
+    expect(describeMessageLoss({ ...record, lost: 'network' })).toMatchInlineSnapshot(`"lost in the network"`)
+    expect(describeMessageLoss({ ...record, lost: 'dropped' })).toMatchInlineSnapshot(`"dropped"`)
   })
 
   test("a line and its procedure are found by the line's ID", () => {
     const listing = relay.listing(relayScenario([]))
-    expect(findLine(listing, 'hear.note')).toEqual({ procedure: listing[0], line: listing[0]?.lines[0] })
-    expect(findLine(listing, 'hear.nothing')).toBeUndefined()
+    expect(findListingLine(listing, 'hear.note')).toEqual({ procedure: listing[0], line: listing[0]?.lines[0] })
+    expect(findListingLine(listing, 'hear.nothing')).toBeUndefined()
   })
 })

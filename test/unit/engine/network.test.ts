@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { RandomStreams } from '../../../src/engine/kernel/random.ts'
-import { DEFAULT_NETWORK, Network, type NetworkConfig } from '../../../src/engine/network/network.ts'
+import { DEFAULT_NETWORK, type NetworkConfig, SimulatedNetwork } from '../../../src/engine/network/network.ts'
 import { testKernel } from '../../support/kernel.ts'
 
 const network = (config: Partial<NetworkConfig> = {}) =>
-  new Network({ ...DEFAULT_NETWORK, ...config }, new RandomStreams(1))
+  new SimulatedNetwork({ ...DEFAULT_NETWORK, ...config }, new RandomStreams(1))
 
 const share = (count: number, toss: () => boolean) => Array.from({ length: count }, toss).filter(Boolean).length / count
 

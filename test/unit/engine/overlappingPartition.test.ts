@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { brokenLinks, connectedComponents, separates } from '../../../src/engine/network/partition.ts'
-import { narratePlainly } from '../../../src/engine/record/narrate.ts'
-import { Run } from '../../../src/engine/run/run.ts'
+import { brokenLinks, connectedComponents, partitionSeparates } from '../../../src/engine/network/partition.ts'
+import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { formats, protocolOf } from '../../../src/protocols/registry.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 import { publicScenario, publicText, read, recorded } from '../../support/scenarios.ts'
@@ -13,11 +13,11 @@ const groups = [
 
 test('overlapping groups take down only the links that no group contains', () => {
   expect([...brokenLinks(groups)]).toEqual([['A', 'C']])
-  expect([separates(groups, 'C', 'A'), separates(groups, 'B', 'C'), separates(groups, 'B', 'D')]).toEqual([
-    true,
-    false,
-    true,
-  ])
+  expect([
+    partitionSeparates(groups, 'C', 'A'),
+    partitionSeparates(groups, 'B', 'C'),
+    partitionSeparates(groups, 'B', 'D'),
+  ]).toEqual([true, false, true])
 })
 
 test('groups that overlap, directly or through others, form one component', () => {
@@ -27,7 +27,7 @@ test('groups that overlap, directly or through others, form one component', () =
 
 test('the narration names the link that goes down', () => {
   const step = recorded(relay, relayScenario([{ do: 'partition', groups }])).step(1)
-  expect(narratePlainly(step, relay)).toMatchInlineSnapshot(`"The link A–C goes down."`)
+  expect(narrateStepAsText(step, relay)).toMatchInlineSnapshot(`"The link A–C goes down."`)
 })
 
 // The threads and stack labs have no partition action.
@@ -36,7 +36,7 @@ const labsWithPartitions = Object.keys(formats).filter((lab) => lab !== 'threads
 test.each(labsWithPartitions)('%s accepts and applies overlapping groups', (lab) => {
   const name =
     { chord: 'chord-join-50', overlays: 'overlays-can-lookup', mesos: 'mesos-two-frameworks' }[lab] ?? `${lab}-new`
-  const [a, b, c] = new Run(protocolOf(lab), publicScenario(name)).kernel.addresses
+  const [a, b, c] = new ScenarioRun(protocolOf(lab), publicScenario(name)).kernel.addresses
   const actions = [
     {
       do: 'partition',
@@ -46,7 +46,7 @@ test.each(labsWithPartitions)('%s accepts and applies overlapping groups', (lab)
       ],
     },
   ]
-  const run = new Run(protocolOf(lab), read({ ...JSON.parse(publicText(name)), actions, beats: undefined }))
+  const run = new ScenarioRun(protocolOf(lab), read({ ...JSON.parse(publicText(name)), actions, beats: undefined }))
   while (run.kernel.networkPartition === undefined && run.step());
   expect([...brokenLinks(run.kernel.networkPartition)]).toEqual([[a, c]])
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Purpose, RandomStream, RandomStreams } from '../../../src/engine/kernel/random.ts'
+import { RandomStream, type RandomStreamPurpose, RandomStreams } from '../../../src/engine/kernel/random.ts'
 
 const draws = (stream: RandomStream, count: number) => Array.from({ length: count }, () => stream.float())
 
@@ -33,7 +33,7 @@ describe('random streams', () => {
   })
 
   test('different purposes and seeds give different numbers', () => {
-    const purposes: Purpose[] = ['latency', 'loss', 'workload', 'choices']
+    const purposes: RandomStreamPurpose[] = ['latency', 'loss', 'workload', 'choices']
     const seeds = [0, 1, 2, 2 ** 32, 2 ** 32 + 1, Number.MAX_SAFE_INTEGER]
     const first = seeds.flatMap((seed) => purposes.map((purpose) => new RandomStream(seed, purpose).float()))
     expect(new Set(first).size).toBe(first.length)

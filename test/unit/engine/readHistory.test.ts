@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { contentOf, judgeHistory } from '../../../src/engine/check/judgeHistory.ts'
+import { checkRegisterHistory, serializeHistoryScalar } from '../../../src/engine/check/judgeHistory.ts'
 import { looksLikeHistory, readHistory } from '../../../src/engine/check/readHistory.ts'
 import { expectErrors } from '../protocols/quorum/rejections.ts'
 
@@ -7,7 +7,7 @@ import { expectErrors } from '../protocols/quorum/rejections.ts'
 function judged(text, initial = null) {
   const read = readHistory(text)
   if (!read.ok) return read.faults
-  const { verdict, witness } = judgeHistory(read.operations, initial, 10_000)
+  const { verdict, witness } = checkRegisterHistory(read.operations, initial, 10_000)
   return [verdict, ...witness.map(({ line }) => line)]
 }
 
@@ -31,7 +31,7 @@ describe('histories with one record per operation', () => {
     const text = lines(record('put', '9007199254740993', 0), record('get', '9007199254740992', 2))
     expect(judged(text)[0]).toBe(false)
     const { operations } = readHistory(text)
-    expect(contentOf(operations[0].given.value)).toBe('9007199254740993')
+    expect(serializeHistoryScalar(operations[0].given.value)).toBe('9007199254740993')
   })
 
   test('a put with ok: false had no effect if it returned, and may have had an effect otherwise', () => {
@@ -56,7 +56,7 @@ describe('histories with one record per operation', () => {
 
   test('a history without effective operations gets a reason instead of a verdict', () => {
     const failed = lines({ do: 'put', value: 1, call: 1, return: 2, ok: false })
-    const judge = (text) => judgeHistory(readHistory(text).operations, null, 10)
+    const judge = (text) => checkRegisterHistory(readHistory(text).operations, null, 10)
     const verdicts = [judge('\n'), judge(failed)]
     expect(verdicts).toEqual(Array(2).fill({ verdict: null, witness: [], why: expect.any(String) }))
     expect(verdicts[0].why).not.toBe(verdicts[1].why)

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { Recording } from '../../../src/engine/record/recording.ts'
-import { changesOf, runningLine, type Step } from '../../../src/engine/record/step.ts'
+import { runningLine, type Step, stateChangesOf } from '../../../src/engine/record/step.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import type { Action } from '../../../src/engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayProtocol, type RelayState, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
-const tell = (from: string, to: string, word: string, more: Partial<Action> = {}): Action => ({
+const tell = (from: string, to: string, word: string, more: Partial<ScenarioAction> = {}): ScenarioAction => ({
   do: 'say',
   node: from,
   to,
@@ -15,7 +15,7 @@ const tell = (from: string, to: string, word: string, more: Partial<Action> = {}
   hops: 0,
   ...more,
 })
-const record = (actions: readonly Action[], more: Parameters<typeof relayScenario>[1] = {}) =>
+const record = (actions: readonly ScenarioAction[], more: Parameters<typeof relayScenario>[1] = {}) =>
   recorded(relay, relayScenario(actions, more))
 
 const stepOf = (recording: Recording<RelayState>, index: number) => recording.step(index) as Step<RelayState>
@@ -61,11 +61,11 @@ describe('steps', () => {
 
   test('changes list only the modified fields, with their old and new values', () => {
     const recording = record([tell('A', 'B', 'one'), tell('A', 'B', 'two'), { do: 'work', node: 'A', ticks: 0 }])
-    expect(changesOf(stepOf(recording, 1))).toEqual([])
-    expect(changesOf(stepOf(recording, 4))).toEqual([
+    expect(stateChangesOf(stepOf(recording, 1))).toEqual([])
+    expect(stateChangesOf(stepOf(recording, 4))).toEqual([
       { node: 'B', field: 'heard', before: ['one'], after: ['one', 'two'] },
     ])
-    expect(changesOf(stepOf(recording, 5))).toEqual([])
+    expect(stateChangesOf(stepOf(recording, 5))).toEqual([])
   })
 
   test('creation, crash, recovery and departure are recorded as status changes', () => {
@@ -76,7 +76,7 @@ describe('steps', () => {
       { do: 'quit', node: 'D' },
     ])
     const statuses = recording.steps.flatMap((step) =>
-      changesOf(step)
+      stateChangesOf(step)
         .filter(({ field }) => field === 'status')
         .map(({ node, before, after }) => [step.index, node, before, after]),
     )
@@ -148,7 +148,7 @@ describe('messages', () => {
   })
 
   test('every loss has a reason: the network, a partition at sending or arrival, a crashed receiver, or a drop', () => {
-    const why = (actions: readonly Action[], loss = 0) =>
+    const why = (actions: readonly ScenarioAction[], loss = 0) =>
       record(actions, { network: { latency_ms: 10, loss, duplication: 0 } }).message(1)?.lost
     const send = tell('A', 'B', 'one')
     const cut = { do: 'partition', groups: [['A'], ['B', 'C']] }

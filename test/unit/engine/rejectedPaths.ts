@@ -1,5 +1,5 @@
 import { expect } from 'vitest'
-import { faultLines } from '../../../src/engine/scenario/fault.ts'
+import { formatErrorLines } from '../../../src/engine/scenario/fault.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { formats } from '../../../src/protocols/registry.ts'
 
@@ -7,6 +7,6 @@ import { formats } from '../../../src/protocols/registry.ts'
 export function rejectedPaths(document: unknown): string[] {
   const result = parseScenario(typeof document === 'string' ? document : JSON.stringify(document), formats)
   if (result.ok) return []
-  expect(faultLines(result.faults)).toMatchSnapshot()
+  expect(formatErrorLines(result.faults)).toMatchSnapshot()
   return result.faults.map(({ path }) => path)
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Protocol } from '../../../src/engine/run/protocol.ts'
-import type { Action } from '../../../src/engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayProtocol, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
@@ -22,7 +22,7 @@ const withRoutine: RelayProtocol = {
   },
 }
 
-const say = (word: string, more: Partial<Action> = {}): Action => ({
+const say = (word: string, more: Partial<ScenarioAction> = {}): ScenarioAction => ({
   do: 'say',
   node: 'A',
   to: 'B',

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import type { Action, Scenario } from '../../../src/engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayMessage, relay, relayScenario } from '../../support/relay.ts'
 import { recorded } from '../../support/scenarios.ts'
 
-const tell = (node: string, to: string, word: string, more: Partial<Action> = {}): Action => ({
+const tell = (node: string, to: string, word: string, more: Partial<ScenarioAction> = {}): ScenarioAction => ({
   do: 'say',
   node,
   to,
@@ -13,7 +13,12 @@ const tell = (node: string, to: string, word: string, more: Partial<Action> = {}
   hops: 0,
   ...more,
 })
-const wait = (node: string, ms: number, kind: 'foreground' | 'background', more: Partial<Action> = {}): Action => ({
+const wait = (
+  node: string,
+  ms: number,
+  kind: 'foreground' | 'background',
+  more: Partial<ScenarioAction> = {},
+): ScenarioAction => ({
   do: 'wait',
   node,
   ms,
@@ -279,7 +284,7 @@ describe('interventions: actions with at_step', () => {
 
   test('interventions refer to messages by ID', () => {
     const send = tell('A', 'B', 'one')
-    const meddled = (more: Partial<Action> & { do: string }) =>
+    const meddled = (more: Partial<ScenarioAction> & { do: string }) =>
       story(relayScenario([send, { message: 1, at_step: 1, ...more }])).slice(1)
     expect(meddled({ do: 'deliver' })).toEqual(['0 message B one'])
     expect(meddled({ do: 'drop' })).toEqual(['0 drop one'])
@@ -345,7 +350,7 @@ describe('marks', () => {
 
 describe('limits', () => {
   test('toEnd runs at most the given number of steps and returns whether the run has ended', () => {
-    const run = new Run(relay, relayScenario([tell('A', 'B', 'x'), tell('B', 'C', 'y')]))
+    const run = new ScenarioRun(relay, relayScenario([tell('A', 'B', 'x'), tell('B', 'C', 'y')]))
     expect([run.toEnd(3), run.kernel.steps]).toEqual([false, 3])
     expect([run.toEnd(), run.kernel.steps]).toEqual([true, 4])
     expect([run.step(), run.kernel.steps]).toEqual([false, 4])

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
 import { maxPendingEvents, PendingEventLimitError } from '../../../src/engine/kernel/runLimit.ts'
-import { Run } from '../../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 
 test('a run whose messages multiply is stopped at the limit on pending events', { tags: ['slow'] }, () => {
   const network = { latency_ms: 10, loss: 0, duplication: 1 }
-  const run = new Run(relay, relayScenario([{ do: 'say', node: 'A', to: 'B', word: 'w', hops: 60 }], { network }))
+  const run = new ScenarioRun(
+    relay,
+    relayScenario([{ do: 'say', node: 'A', to: 'B', word: 'w', hops: 60 }], { network }),
+  )
   expect(() => run.toEnd()).toThrow(PendingEventLimitError)
   expect(run.kernel.messagesInFlight()).toHaveLength(maxPendingEvents(3) + 1)
 })

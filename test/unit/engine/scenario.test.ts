@@ -1,8 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../../src/engine/run/run.ts'
-import { fault, faultLines, faultSentences, shown } from '../../../src/engine/scenario/fault.ts'
-import { checkScenario, MAX_CHARACTERS, parseScenario, serializeScenario } from '../../../src/engine/scenario/parse.ts'
-import { documentOf } from '../../../src/engine/scenario/scenario.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
+import {
+  formatErrorLines,
+  formatErrorSentences,
+  formatValueForError,
+  validationError,
+} from '../../../src/engine/scenario/fault.ts'
+import {
+  MAX_SCENARIO_CHARACTERS,
+  parseScenario,
+  serializeScenario,
+  validateScenario,
+} from '../../../src/engine/scenario/parse.ts'
+import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { chord } from '../../../src/protocols/chord/protocol.ts'
 import { formats, protocolOf } from '../../../src/protocols/registry.ts'
 import {
@@ -306,7 +316,7 @@ describe('ring membership is tracked from action to action', () => {
     const everyId = Array.from({ length: 64 }, (_, id) => id)
     for (const seed of [1, 2]) {
       const members = everyId.filter((id) => refusal(drawn(seed, id)).length === 0)
-      const ring = new Run(chord, read(chordDocument([], { seed, config: { nodes: { count: 8 } } })))
+      const ring = new ScenarioRun(chord, read(chordDocument([], { seed, config: { nodes: { count: 8 } } })))
       expect(members).toEqual(ring.kernel.addresses)
     }
   })
@@ -349,7 +359,7 @@ describe('invalid JSON', () => {
 
 describe('hostile documents', () => {
   test('a huge text is rejected before it is parsed', () => {
-    expect(rejectedPaths(' '.repeat(MAX_CHARACTERS + 1))).toEqual([''])
+    expect(rejectedPaths(' '.repeat(MAX_SCENARIO_CHARACTERS + 1))).toEqual([''])
   })
 
   test('deep nesting does not overflow the stack, at any position', () => {
@@ -411,9 +421,13 @@ describe('hostile documents', () => {
   })
 
   test('a value is shown in at most 60 characters', () => {
-    expect(shown(undefined)).toMatchInlineSnapshot(`"nothing"`)
-    expect(shown('x'.repeat(100))).toHaveLength(58)
-    expect([shown(null), shown('a'), shown([1, { a: 2 }])]).toEqual(['null', '"a"', '[1,{"a":2}]'])
+    expect(formatValueForError(undefined)).toMatchInlineSnapshot(`"nothing"`)
+    expect(formatValueForError('x'.repeat(100))).toHaveLength(58)
+    expect([formatValueForError(null), formatValueForError('a'), formatValueForError([1, { a: 2 }])]).toEqual([
+      'null',
+      '"a"',
+      '[1,{"a":2}]',
+    ])
   })
 })
 
@@ -421,18 +435,18 @@ describe('serialization and error formatting', () => {
   test.each(publicNames)('%s: parse → serialize → parse is the identity', (name) => {
     const scenario = publicScenario(name)
     const again = parseScenario(serializeScenario(scenario), formats)
-    expect(again).toEqual({ ok: true, scenario: documentOf(scenario) })
+    expect(again).toEqual({ ok: true, scenario: toScenarioDocument(scenario) })
   })
 
   test('a serialized scenario ends with a line break, and a parsed scenario passes validation unchanged', () => {
     const scenario = publicScenario('chord-join-50')
     expect(serializeScenario(scenario).endsWith('}\n')).toBe(true)
-    expect(checkScenario(scenario, formats)).toEqual({ ok: true, scenario })
+    expect(validateScenario(scenario, formats)).toEqual({ ok: true, scenario })
   })
 
   test('a validation error is formatted as a line that starts with its path, if it has one', () => {
     expect(
-      faultLines([
+      formatErrorLines([
         { path: 'a.b', text: 'is wrong' },
         { path: '', text: 'all is wrong' },
       ]),
@@ -447,10 +461,10 @@ describe('serialization and error formatting', () => {
 })
 
 test('a form shows errors as sentences without paths', () => {
-  const sentences = faultSentences([
-    fault('actions[3].node', 'an identifier 0..63', 99),
-    fault('actions[3].framework.name', 'at most 24 characters', '…'),
-    fault('actions[3].key', 'text', undefined),
+  const sentences = formatErrorSentences([
+    validationError('actions[3].node', 'an identifier 0..63', 99),
+    validationError('actions[3].framework.name', 'at most 24 characters', '…'),
+    validationError('actions[3].key', 'text', undefined),
     { path: '', text: '15 is in the ring already. Choose another identifier.' },
   ])
   expect(sentences.join()).not.toContain('actions[3]')

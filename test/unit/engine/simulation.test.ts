@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { TraceHash } from '../../../src/engine/run/hash.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import type { Action, Scenario } from '../../../src/engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { testKernel } from '../../support/kernel.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 
-const actions: Action[] = [
+const actions: ScenarioAction[] = [
   { do: 'say', node: 'A', to: 'B', word: 'one', hops: 6 },
   { do: 'ask', node: 'B', to: 'C' },
   { do: 'work', node: 'C', ticks: 2 },

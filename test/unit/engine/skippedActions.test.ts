@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { formatSkippedActions } from '../../../src/engine/run/skippedActions.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
@@ -8,7 +8,7 @@ import { chordScenario, publicScenario, publicText, read, shortNames } from '../
 import { testScenarios } from '../../support/testScenarios.ts'
 
 function skippedIn(scenario) {
-  const run = new Run(protocolOf(scenario.lab), scenario)
+  const run = new ScenarioRun(protocolOf(scenario.lab), scenario)
   return run.skippedActions(run.toEnd())
 }
 

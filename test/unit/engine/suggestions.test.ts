@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { readHistory } from '../../../src/engine/check/readHistory.ts'
-import { faultLines, faultSentences } from '../../../src/engine/scenario/fault.ts'
-import { checkScenario } from '../../../src/engine/scenario/parse.ts'
+import { formatErrorLines, formatErrorSentences } from '../../../src/engine/scenario/fault.ts'
+import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { labs } from '../../../src/labs/registry.ts'
 import { formats } from '../../../src/protocols/registry.ts'
 import { chordDocument, publicText } from '../../support/scenarios.ts'
 
 function errorsOf(document) {
-  const result = checkScenario(document, formats)
+  const result = validateScenario(document, formats)
   return result.ok ? [] : result.faults
 }
 const suggestionsOf = (document) => errorsOf(document).map(({ suggestions }) => suggestions)
@@ -24,7 +24,7 @@ test('a misspelled field and enum value each get a suggestion', () => {
     'config.timeout': ['timeout_ms'],
     'config.read': ['writeBack'],
   })
-  expect([faultLines(errors), faultSentences(errors)]).toMatchInlineSnapshot(`
+  expect([formatErrorLines(errors), formatErrorSentences(errors)]).toMatchInlineSnapshot(`
     [
       [
         "config.read: expected one of "none", "asyncRepair", "blockingRepair", "writeBack", got "writeback". Did you mean writeBack?",

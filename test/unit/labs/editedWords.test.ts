@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { documentOf } from '../../../src/engine/scenario/scenario.ts'
+import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { withWorkers } from '../../../src/labs/mapreduce/sizes.ts'
 import { withAgents, withFrameworks } from '../../../src/labs/mesos/sizes.ts'
 import { withNodes, withValues } from '../../../src/labs/overlays/edits.ts'
@@ -108,12 +108,12 @@ describe('the title and summary of a built-in scenario after any edit', () => {
     const protocol = protocolOf(original.lab)
     const seeds = [{ ...original, seed: original.seed + 1 }]
     const changed = [...CHANGES[original.lab](original), ...seeds].filter(
-      (one) => refusal(documentOf(one)).length === 0,
+      (one) => refusal(toScenarioDocument(one)).length === 0,
     )
     expect(changed.length).toBeGreaterThan(5)
     let checkedValues = 0
     for (const one of changed) {
-      const edited = { ...read(documentOf(one)), files: original.files }
+      const edited = { ...read(toScenarioDocument(one)), files: original.files }
       const isSame = settings(edited) === settings(original)
       expect(runsAs(edited, original)).toBe(isSame)
       if (isSame) continue
@@ -131,7 +131,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
       }
       const opening = openingOf(worded)
       for (const sentence of original.summary.split(/(?<=[.!?])\s+/)) expect(opening).not.toContain(sentence)
-      expect(refusal(documentOf(worded))).toEqual([])
+      expect(refusal(toScenarioDocument(worded))).toEqual([])
     }
     expect(checkedValues).toBeGreaterThan(0)
   })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { check } from '../../../src/engine/explore/check.ts'
-import { Run } from '../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../src/engine/explore/check.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { chord } from '../../../src/protocols/chord/protocol.ts'
 import { mapreduce } from '../../../src/protocols/mapreduce/protocol.ts'
@@ -13,7 +13,7 @@ import { chordScenario, publicScenario, read } from '../../support/scenarios.ts'
  * counterexample in the engine.
  */
 function found(protocol, scenario, question) {
-  const checked = check({ protocol, scenario, run: new Run(protocol, scenario), ...question })
+  const checked = runModelCheck({ protocol, scenario, run: new ScenarioRun(protocol, scenario), ...question })
   const { outcome, states, depth, waitsForTimers, counterexample } = checked
   const deeds = counterexample?.actions.map(({ do: verb, node }) => [verb, node])
   if (counterexample !== null)
@@ -98,7 +98,7 @@ describe('a put and two gets by three clients, with N = 3 and W = R = 2', () => 
 
 /** Returns a run that has been stepped until the condition holds. */
 function runUntil(protocol, scenario, isSo) {
-  const run = new Run(protocol, scenario)
+  const run = new ScenarioRun(protocol, scenario)
   while (!isSo(run)) run.step()
   return run
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { check } from '../../../src/engine/explore/check.ts'
-import { questionAt } from '../../../src/engine/explore/questionAt.ts'
-import { Run } from '../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../src/engine/explore/check.ts'
+import { createModelCheckQuery } from '../../../src/engine/explore/questionAt.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { quorum } from '../../../src/protocols/quorum/protocol.ts'
 import { witnessing } from '../../../src/protocols/raft/past.ts'
@@ -51,8 +51,8 @@ describe('Raft, figure 8', () => {
     tags: ['slow'],
   }, () => {
     const outcome = (without) =>
-      check(
-        questionAt(raft, raftScenario({ servers: THREE }, [], { without }), 0, {
+      runModelCheck(
+        createModelCheckQuery(raft, raftScenario({ servers: THREE }, [], { without }), 0, {
           property: 'LeaderCompleteness',
         }),
       ).outcome
@@ -123,7 +123,7 @@ test('a paused leader is still the leader when it resumes, but a crashed leader 
 })
 
 test('LeaderAppendOnly detects a leader that truncates its log', () => {
-  const { kernel } = new Run(raft, builtIn('figure-7'))
+  const { kernel } = new ScenarioRun(raft, builtIn('figure-7'))
   const leader = kernel.state('L')
   witnessing(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
   expect(raft.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { check } from '../../../src/engine/explore/check.ts'
-import { questionAt } from '../../../src/engine/explore/questionAt.ts'
-import { Run } from '../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../src/engine/explore/check.ts'
+import { createModelCheckQuery } from '../../../src/engine/explore/questionAt.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { raft } from '../../../src/protocols/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/branches.ts'
@@ -18,7 +18,7 @@ const ended = (...parts) => simulate(raft, raftScenario(...parts))
 test.each([[{ disk_ms: 400 }], [{ timeout_ms: 10, spread_ms: 5 }]])(
   'a run in which no vote arrives in time still executes its script and ends: %o',
   (config) => {
-    const run = new Run(raft, raftScenario(config, [PUT, PUT]))
+    const run = new ScenarioRun(raft, raftScenario(config, [PUT, PUT]))
     expect(run.toEnd(50_000)).toBe(true)
     expect(raft.result(run.kernel).operations.map(({ status }) => status)).toEqual(['unknown', 'unknown'])
   },
@@ -67,7 +67,7 @@ test.each([
 ])('a counterexample that is found %s can be replayed both as a file and as a branch', (_, step, more) => {
   const scenario = raftScenario(LED, [PUT], { without: ['vote.once'], ...more })
   const asked = { property: 'ElectionSafety', bounds: {} }
-  const file = read(check(questionAt(raft, scenario, step, asked)).counterexample)
+  const file = read(runModelCheck(createModelCheckQuery(raft, scenario, step, asked)).counterexample)
   const { way } = new Search(raft, { scenario, step, ...asked }).runFor(Number.POSITIVE_INFINITY)
   const branch = BranchTree.of(raft, scenario)
     .addBranch({ parent: 0, ...way.origin })
@@ -77,7 +77,7 @@ test.each([
 
 test('the model checker reports a bound, not a violation of HasLeader, while timers are stopped', () => {
   const scenario = raftScenario({ servers: ['S1', 'S2'] }, [on('S2', 'crash')])
-  expect(check(questionAt(raft, scenario, 3, { property: 'HasLeader' }))).toMatchObject({
+  expect(runModelCheck(createModelCheckQuery(raft, scenario, 3, { property: 'HasLeader' }))).toMatchObject({
     outcome: 'bounded',
     limit: 'timers',
     waitsForTimers: true,

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { check } from '../../../src/engine/explore/check.ts'
-import { questionAt } from '../../../src/engine/explore/questionAt.ts'
-import { plain } from '../../../src/engine/kernel/role.ts'
-import { narratePlainly } from '../../../src/engine/record/narrate.ts'
-import { Run } from '../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../src/engine/explore/check.ts'
+import { createModelCheckQuery } from '../../../src/engine/explore/questionAt.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { orders } from '../../../src/experiments/threads/orders.ts'
 import { PROGRAMS } from '../../../src/protocols/threads/code.ts'
@@ -24,7 +24,7 @@ const documentOf = (config, more = {}) => ({
 })
 const scenarioOf = (config, more) => read(documentOf(config, more))
 const running = (order) => ({ actions: [...order].map((node) => ({ do: 'run', node })) })
-const explored = (scenario, property) => check(questionAt(threads, scenario, 0, { property }))
+const explored = (scenario, property) => runModelCheck(createModelCheckQuery(threads, scenario, 0, { property }))
 function allOf(config) {
   const search = ordersOf(scenarioOf(config))
   search.search()
@@ -99,7 +99,7 @@ describe('K8: dining philosophers', () => {
     ])
     const last = recorded(threads, way).steps.at(-1)
     expect(last.input.closesRing).toBe(true)
-    expect(narratePlainly(last, threads)).toMatchInlineSnapshot(
+    expect(narrateStepAsText(last, threads)).toMatchInlineSnapshot(
       `"Thread P5 requests fork 1 and blocks, because P1 holds it. Deadlock: each thread waits for another’s fork."`,
     )
   })
@@ -162,7 +162,7 @@ test('a run terminates, whichever line is disabled', () => {
       const scenario = scenarioOf({ program, variant, threads: PROGRAMS[program].threads.min })
       const lines = threads.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
       for (const { line } of threads.format.mutations.filter((bend) => lines.includes(bend.line)))
-        expect(new Run(threads, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(true)
+        expect(new ScenarioRun(threads, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(true)
     }
 })
 
@@ -188,7 +188,7 @@ test('a thread that is killed keeps its lock', () => {
       ],
     },
   )
-  const run = new Run(threads, scenario)
+  const run = new ScenarioRun(threads, scenario)
   run.toEnd()
   expect(simulate(threads, scenario)).toMatchObject({
     deadlocked: ['B'],
@@ -197,7 +197,7 @@ test('a thread that is killed keeps its lock', () => {
       { waitsAt: 'm', waitsFor: ['A'] },
     ],
   })
-  expect(plain(threads.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
+  expect(sentenceToText(threads.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
     `"Deadlock: B waits for m (held by A)"`,
   )
 })
@@ -233,7 +233,7 @@ test('the line that loses an update is a milestone, and the narration names the 
   const { steps } = recorded(threads, scenarioOf({ program: 'counter' }, running('BAAABB')))
   const step = steps.find(({ milestone }) => milestone?.id === 'violation(lostUpdate)')
   expect(step).toMatchObject({ node: 'B', after: { wrong: 'an update is lost' } })
-  expect(narratePlainly(step, threads)).toMatchInlineSnapshot(
+  expect(narrateStepAsText(step, threads)).toMatchInlineSnapshot(
     `"Thread B writes 1 to the shared variable “counter”, which was 1. Error: an update is lost."`,
   )
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../src/engine/kernel/role.ts'
-import { claimHolds, factsOf, valueAt } from '../../../src/engine/run/claim.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { claimChecksPass, factsOfFrame, valueAtResultPath } from '../../../src/engine/run/claim.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { claimSentence, placeBeats, shortClaim } from '../../../src/scene/beats.ts'
 import { publicNames, publicScenario, recorded, recordedChord } from '../../support/scenarios.ts'
@@ -20,7 +20,7 @@ describe('the key steps of a scenario', () => {
     expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)
     const protocol = protocolOf(scenario.lab)
     const wrong = placed.filter(
-      ({ step, beat }) => !claimHolds(beat, factsOf(protocol, recording.frame(step) as never)),
+      ({ step, beat }) => !claimChecksPass(beat, factsOfFrame(protocol, recording.frame(step) as never)),
     )
     expect(wrong.map(({ beat }) => beat.claim)).toEqual([])
     expect(beats.at(-1)?.question).toBeDefined()
@@ -55,11 +55,11 @@ describe('a claim', () => {
   }
 
   test('is checked against the run’s result, where list items are selected by id, name or index', () => {
-    expect(valueAt(facts, ['nodes', '50', 'successors', '1'])).toBe(4)
-    expect(valueAt(facts, ['nodes', '50', 'successors', 'length'])).toBe(2)
-    expect(valueAt(facts, ['output', '0', '0'])).toBe('rose')
-    expect(valueAt(facts, ['nodes', '51', 'successors'])).toBeUndefined()
-    expect(valueAt(facts, ['constructor'])).toBeUndefined()
+    expect(valueAtResultPath(facts, ['nodes', '50', 'successors', '1'])).toBe(4)
+    expect(valueAtResultPath(facts, ['nodes', '50', 'successors', 'length'])).toBe(2)
+    expect(valueAtResultPath(facts, ['output', '0', '0'])).toBe('rose')
+    expect(valueAtResultPath(facts, ['nodes', '51', 'successors'])).toBeUndefined()
+    expect(valueAtResultPath(facts, ['constructor'])).toBeUndefined()
   })
 
   test.each([
@@ -69,13 +69,13 @@ describe('a claim', () => {
     ['nodes.50.successors', [58], false],
     ['nodes.51', null, true],
   ])('checking %s = %j gives %s', (path, equals, holds) => {
-    expect(claimHolds({ at: 'end', claim: '', check: [{ path, equals }] }, facts)).toBe(holds)
+    expect(claimChecksPass({ at: 'end', claim: '', check: [{ path, equals }] }, facts)).toBe(holds)
   })
 
   test('renders node chips and emphasis, and keeps other brackets as text', () => {
     const sentence = claimSentence('[50] asks [x]: *why*?', [50])
     expect(sentence).toEqual([{ node: 50 }, ' asks ', '[x]', ': ', { change: 'why' }, '?'])
-    expect(plain(sentence)).toBe('50 asks [x]: why?')
+    expect(sentenceToText(sentence)).toBe('50 asks [x]: why?')
     expect(shortClaim('Both hold *67 %*: A through memory.')).toBe('Both hold 67 %')
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../src/engine/kernel/role.ts'
-import { narrate } from '../../../src/engine/record/narrate.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { narrateStep } from '../../../src/engine/record/narrate.ts'
 import { chord } from '../../../src/protocols/chord/protocol.ts'
 import { captionOf, openingOf } from '../../../src/scene/caption.ts'
 import { focusOf } from '../../../src/scene/focus.ts'
@@ -28,10 +28,10 @@ describe('the sentence before the first step', () => {
 describe('while the user is predicting the next step', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
   const captionAt = (cursor: number, foretells: boolean) =>
-    plain(captionOf(recording.frame(cursor, foretells), chord as never, ''))
+    sentenceToText(captionOf(recording.frame(cursor, foretells), chord as never, ''))
 
   test('the narration ends with a question about the next step', () => {
-    const narration = (step: number) => plain(narrate(recording.step(step), chord))
+    const narration = (step: number) => sentenceToText(narrateStep(recording.step(step), chord))
     expect(captionAt(10, true)).toBe(narration(10))
     expect(captionAt(8, false)).toContain(narration(8))
     expect(captionAt(8, false)).toMatch(/\?$/)

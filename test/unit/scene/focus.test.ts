@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { changesOf } from '../../../src/engine/record/step.ts'
+import { stateChangesOf } from '../../../src/engine/record/step.ts'
 import { focusOf } from '../../../src/scene/focus.ts'
 import { chordScenario, recordedChord } from '../../support/scenarios.ts'
 
@@ -9,7 +9,7 @@ describe('the focus of a frame', () => {
 
   test('recording a pending request does not count as a state change', () => {
     const asks = recording.frame(1)
-    expect(changesOf(recording.steps[0] as never).map(({ field }) => field)).toContain('waiting')
+    expect(stateChangesOf(recording.steps[0] as never).map(({ field }) => field)).toContain('waiting')
     expect(focusOf(asks)).toMatchObject({ changes: [], nodes: [8, 15] })
   })
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { markMilestone } from '../../../src/engine/kernel/milestone.ts'
-import { plain } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { formatOrderCount, headingOf, nameOf, outcomesOf, sentenceOf } from '../../../src/scene/futures.ts'
 
 const properties = [{ name: 'Fresh', label: 'Gets are fresh' }]
@@ -11,7 +11,7 @@ const future = (milestones, broken = []) => ({
   broken,
 })
 const moment = { moved: 3, others: 0, total: 6 }
-const told = (futures, of = moment) => plain(sentenceOf(of, outcomesOf(futures, properties)))
+const told = (futures, of = moment) => sentenceToText(sentenceOf(of, outcomesOf(futures, properties)))
 
 test('outcomes differ by the milestones that only some orders reach, regardless of order or repetition', () => {
   const outcomes = outcomesOf(

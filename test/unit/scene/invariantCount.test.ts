@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import { HOLDS, UNDECIDED } from '../../../src/engine/explore/property.ts'
+import { VERDICT_HOLDS, VERDICT_UNDECIDED } from '../../../src/engine/explore/property.ts'
 import { countWorstStatus } from '../../../src/scene/invariantStatus.ts'
 
-const holds = { status: 'holds', verdict: HOLDS } as const
-const unchecked = { status: 'pending', verdict: UNDECIDED } as const
+const holds = { status: 'holds', verdict: VERDICT_HOLDS } as const
+const unchecked = { status: 'pending', verdict: VERDICT_UNDECIDED } as const
 const temporarilyFalse = { status: 'pending', verdict: { holds: false } } as const
 const violated = { status: 'violated', verdict: { holds: false } } as const
 

@@ -1,24 +1,24 @@
 import { expect, test } from 'vitest'
-import { HOLDS, holdsUnless, undecided } from '../../../src/engine/explore/property.ts'
+import { holdsUnless, undecidedVerdict, VERDICT_HOLDS } from '../../../src/engine/explore/property.ts'
 import { formatInvariantStatus, invariantStatus } from '../../../src/scene/invariantStatus.ts'
 
 const safety = { kind: 'always' }
 const liveness = { kind: 'eventually' }
 
 test('only an invariant that must always hold can be violated', () => {
-  expect(invariantStatus(safety, HOLDS, {})).toBe('holds')
+  expect(invariantStatus(safety, VERDICT_HOLDS, {})).toBe('holds')
   expect(invariantStatus(safety, holdsUnless([44]), {})).toBe('violated')
   expect(invariantStatus(liveness, holdsUnless([44]), {})).toBe('pending')
-  expect(invariantStatus(safety, undecided('no reads yet'), {})).toBe('pending')
+  expect(invariantStatus(safety, undecidedVerdict('no reads yet'), {})).toBe('pending')
 })
 
 test('each status has its own text, and node and key numbers come with a noun', () => {
   const cases = [
-    [safety, HOLDS],
+    [safety, VERDICT_HOLDS],
     [liveness, holdsUnless([44, 50])],
     [safety, holdsUnless(['N1', 'N2', 'N3', 'N4', 'N5', 'N6'])],
     [{ ...liveness, offenderNoun: 'key' }, holdsUnless([46])],
-    [safety, undecided('no reads yet')],
+    [safety, undecidedVerdict('no reads yet')],
   ]
   expect(
     cases.map(([property, verdict]) =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { AnyProtocol } from '../../../src/protocols/registry.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
@@ -50,7 +50,7 @@ function checkTones(name: string) {
       (one) => sent.length > 0 && one.look.tone === 'told' && !isQuoted(one) && !named.has(one.record.to),
     )
     for (const { record } of [...pale, ...unnamed])
-      mistakes.push(`step ${cursor}, message ${record.id}: ${plain(sentence)}`)
+      mistakes.push(`step ${cursor}, message ${record.id}: ${sentenceToText(sentence)}`)
     const next = recording.stopAfter(cursor)
     cursor = next > cursor ? next : 0
   }

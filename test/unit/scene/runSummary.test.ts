@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { Causes } from '../../../src/engine/causes/causes.ts'
-import { plain } from '../../../src/engine/kernel/role.ts'
+import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { hiddenProperties } from '../../../src/labs/chord/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
@@ -18,7 +18,7 @@ function runOf(name: string, extraActions: readonly { do: string }[] = [], chang
     recording,
     scenario,
     actions: scenario.actions,
-    causes: new Causes(recording, names.behavior(scenario)),
+    causes: new CauseAnalyzer(recording, names.behavior(scenario)),
   }
 }
 
@@ -100,7 +100,7 @@ test('a periodic timer is named with its node', () => {
   const round = run.recording.steps.findLast(
     (step) => step.kind === 'timer' && step.input.kind === 'allocate' && causeOf(step, run) === undefined,
   )
-  expect(plain(directCause(round, run))).toMatchInlineSnapshot(
+  expect(sentenceToText(directCause(round, run))).toMatchInlineSnapshot(
     `"The allocation timer fired at the master. Timers let a node act without waiting for a message."`,
   )
 })

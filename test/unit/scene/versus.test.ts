@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Side } from '../../../src/app/versus/useSide.ts'
 import { summaryOf } from '../../../src/app/versus/words.ts'
-import type { Action } from '../../../src/engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { twigsOf } from '../../../src/scene/branchDrawing.ts'
 import { differencesOf } from '../../../src/scene/versus/differences.ts'
@@ -9,7 +9,7 @@ import { both, type ComparedRun, pair } from '../../../src/scene/versus/pairing.
 import { formatVersus, readVersus } from '../../../src/store/versus/address.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
-function run(name: string, change = (actions: readonly Action[]) => actions): ComparedRun {
+function run(name: string, change = (actions: readonly ScenarioAction[]) => actions): ComparedRun {
   const original = publicScenario(name)
   const scenario = { ...original, actions: change(original.actions) }
   const protocol = protocolOf(scenario.lab)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { Causes } from '../../../src/engine/causes/causes.ts'
-import { plain } from '../../../src/engine/kernel/role.ts'
-import { isRoutine, type Step } from '../../../src/engine/record/step.ts'
+import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
+import { sentenceToText } from '../../../src/engine/kernel/role.ts'
+import { isRoutineStep, type Step } from '../../../src/engine/record/step.ts'
 import { protocolOf } from '../../../src/protocols/registry.ts'
 import { withTerms } from '../../../src/scene/terms.ts'
 import { causesOf } from '../../../src/scene/why/story.ts'
@@ -11,7 +11,7 @@ function asking(name: string, horizon?: number) {
   const scenario = publicScenario(name)
   const names = protocolOf(scenario.lab)
   const recording = recorded(names, scenario)
-  const causes = new Causes(recording, names.behavior(scenario))
+  const causes = new CauseAnalyzer(recording, names.behavior(scenario))
   const run = { causes, recording, names, listing: names.listing(scenario), horizon }
   const why = (step: number) =>
     [...causesOf(run, recording.step(step) as Step<unknown>)].filter((link) => link !== undefined)
@@ -30,7 +30,7 @@ test('MPI gets the next offer because of Hadoop’s allocation', () => {
   const { recording, why } = asking('mesos-two-frameworks')
   const [, cause] = why(26)
   expect(recording.step(cause.step)).toMatchObject({ index: 18, from: 'Hadoop', input: { kind: 'accept' } })
-  expect(plain(cause.sentence)).toMatchInlineSnapshot(
+  expect(sentenceToText(cause.sentence)).toMatchInlineSnapshot(
     `"The master allocates <6 CPU, 8 GB> to Hadoop and frees the remaining <26 CPU, 32 GB>. It sends task 1 to S1 and task 2 to S2."`,
   )
 })
@@ -42,8 +42,8 @@ test('a stale get names the late write, unless the user may still have to predic
       .filter(({ kind }) => kind === 'missed')
   const links = missed()
   expect(links).toMatchObject([{ step: 12 }])
-  expect(plain(links[0].counterfactual)).toContain('v2')
-  expect(plain(links[0].counterfactual)).toMatchInlineSnapshot(
+  expect(sentenceToText(links[0].counterfactual)).toContain('v2')
+  expect(sentenceToText(links[0].counterfactual)).toMatchInlineSnapshot(
     `"If this message had arrived first: Replica N5 reads the value v2 for key k14. It responds to the reader with v2."`,
   )
   expect(missed(34)).toEqual([])
@@ -53,14 +53,14 @@ test('a lost update is traced back to the read', () => {
   const { recording, why } = asking('threads-counter')
   const read = why(16).at(-1)
   expect(recording.step(read.step)).toMatchObject({ index: 8, node: 'B', input: { before: 0, value: 0 } })
-  expect(plain(read.sentence)).toMatchInlineSnapshot(`"Thread B reads 0 from the shared variable “counter”."`)
+  expect(sentenceToText(read.sentence)).toMatchInlineSnapshot(`"Thread B reads 0 from the shared variable “counter”."`)
 })
 
 test('a read is traced back to another thread’s write, although the memory’s reply is a background event', () => {
   const { recording, why } = asking('threads-counter-lock')
   const [, cause] = why(22)
   expect(recording.step(cause.step)).toMatchObject({ index: 15, node: 'A', input: { before: 0, value: 1 } })
-  expect(plain(cause.sentence)).toMatchInlineSnapshot(
+  expect(sentenceToText(cause.sentence)).toMatchInlineSnapshot(
     `"Thread A writes 1 to the shared variable “counter”, which was 0."`,
   )
 })
@@ -75,7 +75,7 @@ test.each([
   'threads-buffer',
 ])('%s: causes precede their effects, their text is well formed, and tracing them changes no state', (name) => {
   const { recording, why } = asking(name)
-  const steps = recording.steps.filter((step) => !isRoutine(step)).slice(0, 25)
+  const steps = recording.steps.filter((step) => !isRoutineStep(step)).slice(0, 25)
   const states = () => JSON.stringify(steps.map(({ before, after, input }) => [before, after, input]))
   const before = states()
   const links = steps.flatMap(({ index }) => why(index).slice(1))
@@ -83,7 +83,7 @@ test.each([
   expect(links.filter(({ step, parentStep = 0 }) => step >= parentStep)).toEqual([])
   expect(
     links
-      .map(({ relation, counterfactual = [] }) => relation + plain(counterfactual))
+      .map(({ relation, counterfactual = [] }) => relation + sentenceToText(counterfactual))
       .filter((words) => /undefined|NaN|null|\[object /.test(words)),
   ).toEqual([])
   expect(states()).toBe(before)

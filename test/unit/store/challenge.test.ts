@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
-import type { Action, Scenario } from '../../../src/engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { allowedWords } from '../../../src/store/challenge/allowed.ts'
 import { attemptOf, attemptsOf } from '../../../src/store/challenge/attempts.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -51,7 +51,7 @@ test('each branch is an attempt, which is evaluated at the end of its run', () =
 })
 
 test('a solution is shown as a branch that can be undone', () => {
-  session().addBranch({ parent: 0, action: scenario.solution?.[0] as Action })
+  session().addBranch({ parent: 0, action: scenario.solution?.[0] as ScenarioAction })
   expect(opened()).toMatchObject({ branch: 1, cursor: 6 })
   expect(attemptsOf(opened())).toMatchObject([{ met: true, isShown: true }])
   session().undo()

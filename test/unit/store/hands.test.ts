@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Action } from '../../../src/engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { keyMoves, moveActions } from '../../../src/labs/chord/hands/nodeMove.ts'
 import { groundOf } from '../../../src/labs/chord/picture/ground.ts'
 import { setBeside, setPulled } from '../../../src/labs/quorum/hands/readSets.ts'
@@ -15,7 +15,7 @@ async function openAt(name: string, cursor: number): Promise<Opened> {
   return useSession.getState().opened as Opened
 }
 
-function branchOf(opened: Opened, actions: readonly Action[]) {
+function branchOf(opened: Opened, actions: readonly ScenarioAction[]) {
   const outcome = act(opened, actions, 1)
   if (!outcome.ok) throw new Error(JSON.stringify(outcome.faults))
   return outcome.next.tree.branch(outcome.next.branch).scenario

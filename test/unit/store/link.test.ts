@@ -3,9 +3,9 @@ import zlib from 'node:zlib'
 import { deflateSync, zlibSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { eventName } from '../../../src/engine/run/eventNames.ts'
-import { outlineOf } from '../../../src/engine/run/outline.ts'
+import { traceScenario } from '../../../src/engine/run/outline.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
-import { documentOf, type Scenario } from '../../../src/engine/scenario/scenario.ts'
+import { type Scenario, toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { formats, protocolOf } from '../../../src/protocols/registry.ts'
 import { type BranchOrigin, BranchTree } from '../../../src/store/branches.ts'
 import { eventMark } from '../../../src/store/eventMark.ts'
@@ -282,7 +282,7 @@ describe('the branches of a link', () => {
       return placeOf(result.link, { ...join50, actions }, undefined)
     }
     // The event was step 5 when the link was created, and is step 1 in the current run.
-    const event = eventName(outlineOf(protocolOf('chord'), join50, 1), 1) as string
+    const event = eventName(traceScenario(protocolOf('chord'), join50, 1), 1) as string
     const moved = await withDeed(5, event)
     if ('kind' in moved) throw new Error(moved.title)
     expect(moved.scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 1, at_event: event })
@@ -293,14 +293,14 @@ describe('the branches of a link', () => {
 
   test('from the first release keep their event and message in a user’s job, although each map task now takes one more step', async () => {
     const own = load('mapreduce-word-count')
-    const run = outlineOf(protocolOf('mapreduce'), own, 1000)
+    const run = traceScenario(protocolOf('mapreduce'), own, 1000)
     const later = run.steps.flatMap(({ input }, i) => (input?.kind === 'mapped' ? [i + 1] : []))
     const rose = run.messages.find(({ message }) => message.piece?.data === 'rose\t3\n')
     expect(later).toHaveLength(4)
     const branches = [
       { parent: 0, action: { do: 'drop', message: rose.id - later.length, at_step: rose.sentStep - 4 } },
     ]
-    const path = `/mapreduce/~${pack({ v: 1, scenario: documentOf(own) })}/${later[0]}/${pack({ v: 1, branches, current: 0 })}`
+    const path = `/mapreduce/~${pack({ v: 1, scenario: toScenarioDocument(own) })}/${later[0]}/${pack({ v: 1, branches, current: 0 })}`
     const result = parseLink(path)
     if (!result.ok) throw new Error('the link was not read')
     const place = await placeOf(result.link, own, undefined)

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { Futures } from '../../../src/engine/explore/futures.ts'
-import { named } from '../../../src/engine/run/placeActions.ts'
-import { Run } from '../../../src/engine/run/run.ts'
+import { DeliveryOrderSearch } from '../../../src/engine/explore/futures.ts'
+import { withEventNames } from '../../../src/engine/run/placeActions.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { chord } from '../../../src/protocols/chord/protocol.ts'
 import { edit } from '../../../src/store/byHand.ts'
@@ -87,7 +87,7 @@ describe('a user action opens a branch', () => {
     const { actions } = opened().tree.branch(1).scenario
     expect(actions.slice(-3).map(({ do: verb }) => verb)).toEqual(['join', 'stabilize', 'stabilize'])
     for (const count of [actions.length - 2, actions.length - 1]) {
-      const before = new Run(chord, { ...scenario, actions: actions.slice(0, count) })
+      const before = new ScenarioRun(chord, { ...scenario, actions: actions.slice(0, count) })
       before.toEnd((actions[count - 1]?.at_step ?? 0) + 1)
       while (!before.isSettled && before.step());
       expect(actions[count]?.at_step).toBe(before.kernel.steps)
@@ -229,7 +229,7 @@ test('a ring that is too large for the page is rejected before it is built, and 
 test('a delivery order becomes a branch with one step per message, and has the predicted outcome', async () => {
   const quorumRun = publicScenario('quorum-new-then-old')
   await session().open(quorumRun, { builtIn: 'quorum-new-then-old' }, { cursor: 12 })
-  const futures = new Futures(opened().protocol, quorumRun, 12)
+  const futures = new DeliveryOrderSearch(opened().protocol, quorumRun, 12)
   for (let future = futures.next(); future !== undefined; future = futures.next()) {
     const { order, milestones } = future
     session().addBranch(originOf(opened(), order))
@@ -239,7 +239,7 @@ test('a delivery order becomes a branch with one step per message, and has the p
     expect(recording.milestones.filter(({ step }) => step > 12)).toMatchObject(milestones)
     // The actions have the same event names as in a recording, so a link still works if the step numbers change.
     const { actions } = tree.branch(branch).scenario
-    expect(actions.slice(-4).map((action) => named(action, recording))).toEqual(actions.slice(-4))
+    expect(actions.slice(-4).map((action) => withEventNames(action, recording))).toEqual(actions.slice(-4))
     session().switchTo(0)
   }
   expect(opened().tree.branches).toHaveLength(25)

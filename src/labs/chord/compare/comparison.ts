@@ -1,6 +1,6 @@
-import { isBroken, type Property } from '../../../engine/explore/property.ts'
+import { isPropertyViolated, type Property } from '../../../engine/explore/property.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Action, Scenario } from '../../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
 import { type Alignment, align } from '../../../scene/alignment.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
@@ -25,7 +25,7 @@ export interface Comparison {
   readonly columns: readonly Column[]
   readonly alignment: Alignment
   /** The scripted actions. Each starts one part of the timeline, and part 0 is the time before the first action. */
-  readonly script: readonly Action[]
+  readonly script: readonly ScenarioAction[]
 }
 
 /** Aligns the recorded runs of the variants on one timeline. */
@@ -97,7 +97,7 @@ export function standingsOf(
     if (hidden.includes(property.name)) return []
     const verdict = frame.verdicts[i]
     const holds = verdict?.holds ?? true
-    const broken = verdict !== undefined && isBroken(property, verdict, scenario.config)
+    const broken = verdict !== undefined && isPropertyViolated(property, verdict, scenario.config)
     const last = turns[i]?.findLast(({ step }) => step <= frame.cursor)
     return [
       {

@@ -1,6 +1,6 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import type { Action, Scenario } from '../../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { Parts } from '../../../scene/alignment.ts'
 import { messageSignature } from './messageSignature.ts'
@@ -20,7 +20,12 @@ export interface CutRun {
  * @param earliest the step of the previous translated action, so that the actions keep their order.
  * @returns undefined if the other run sends no matching message.
  */
-export function counterpart(action: Action, from: CutRun, to: CutRun, earliest: number): Action | undefined {
+export function counterpart(
+  action: ScenarioAction,
+  from: CutRun,
+  to: CutRun,
+  earliest: number,
+): ScenarioAction | undefined {
   const fork = action.at_step ?? 0
   if (action.message === undefined) {
     return { ...action, at_step: Math.max(earliest, asFarInto(fork, from, to)) }

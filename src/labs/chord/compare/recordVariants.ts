@@ -1,6 +1,6 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import type { Action, Scenario } from '../../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { Variant } from '../../../protocols/chord/settings.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
@@ -113,7 +113,7 @@ export function recordVariants(
 type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
 
 /** Returns the user's actions in the order in which they happened. */
-function byHand({ actions }: Scenario): Action[] {
+function byHand({ actions }: Scenario): ScenarioAction[] {
   return actions
     .filter(({ at_step }) => at_step !== undefined)
     .sort((a, b) => (a.at_step as number) - (b.at_step as number))

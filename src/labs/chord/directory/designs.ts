@@ -1,8 +1,8 @@
 import { Kernel } from '../../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../../engine/kernel/random.ts'
-import type { Address, Behaviour } from '../../../engine/kernel/role.ts'
+import type { Address, Behavior } from '../../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../../engine/network/network.ts'
-import { SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
 import { centralDirectory, DIRECTORY, directoryPopulation } from '../../../protocols/chord/centralDirectory.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
@@ -58,7 +58,7 @@ export function build({ design, nodes, trouble }: System): Built {
     return assemble(centralDirectory, directoryPopulation(ids), ids, () => [nodes])
   }
   const scenario: Scenario = {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'chord',
     title: '',
     summary: '',
@@ -94,7 +94,7 @@ function entriesOf(state: ChordState, design: Design): number {
 }
 
 function assemble<S, M extends { readonly kind: string }, T, C>(
-  behaviour: Behaviour<S, M, T, C>,
+  behaviour: Behavior<S, M, T, C>,
   population: Iterable<readonly [Address, S]>,
   ids: readonly Id[],
   entriesIn: (states: readonly S[]) => readonly number[],
@@ -124,9 +124,9 @@ function assemble<S, M extends { readonly kind: string }, T, C>(
 
 /** Wraps a behavior so that `onQuery` is called whenever a node receives a query. */
 function watched<S, M extends { readonly kind: string }, T, C>(
-  behaviour: Behaviour<S, M, T, C>,
+  behaviour: Behavior<S, M, T, C>,
   takesIn: (address: Address) => void,
-): Behaviour<S, M, T, C> {
+): Behavior<S, M, T, C> {
   const role = behaviour.role(DIRECTORY)
   const seen: typeof role = {
     ...role,

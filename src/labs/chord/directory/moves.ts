@@ -1,5 +1,5 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
-import { change, key, node, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, keySegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { moduloNode, movedByHashing, movedByModulo, rangeOf } from '../../../protocols/chord/directory.ts'
 import { distinct } from '../../../protocols/dht/distinct.ts'
 import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
@@ -73,16 +73,16 @@ export function rangeText(id: Id, nodes: readonly Id[]): string {
 export function sentenceOf({ keys, before, after, change: made, modulo, hashing }: Directories, k: Id): Sentence {
   if (made === undefined) {
     const owner = ownerOf(k, after) as Id
-    return say`Modulo hashing puts ${key(k)} on node ${node(moduloNode(k, after.length))}. Consistent hashing puts it on node ${node(owner)}, the first node at or after identifier ${k}.`
+    return say`Modulo hashing puts ${keySegment(k)} on node ${nodeSegment(moduloNode(k, after.length))}. Consistent hashing puts it on node ${nodeSegment(owner)}, the first node at or after identifier ${k}.`
   }
   // A no-break space keeps the range on one line.
   const range = rangeText(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
-  const strawman = say`Modulo hashing moves ${change(`${byModulo} of ${keys.length} keys`)}`
+  const strawman = say`Modulo hashing moves ${changeSegment(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {
     const giver = ownerOf(made.id, before) as Id
-    return say`Node ${node(made.id)} joins. ${strawman}; consistent hashing moves ${change(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${node(giver)}.`
+    return say`Node ${nodeSegment(made.id)} joins. ${strawman}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${nodeSegment(giver)}.`
   }
   const taker = ownerOf(made.id, after) as Id
-  return say`Node ${node(made.id)} leaves. ${strawman}; consistent hashing moves ${change(`${onRing}`)}. Node ${node(taker)} takes over identifiers ${range} from node ${made.id}.`
+  return say`Node ${nodeSegment(made.id)} leaves. ${strawman}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${nodeSegment(taker)} takes over identifiers ${range} from node ${made.id}.`
 }

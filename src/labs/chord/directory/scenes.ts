@@ -1,4 +1,4 @@
-import { change, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { Measured } from './measure.ts'
 import type { Design, QueriesPlace, Trouble } from './place.ts'
 
@@ -51,19 +51,19 @@ export function queriesSentence({ design, trouble }: QueriesPlace, now: Measured
   const right = percent(now.right)
   const steps = figure(now.steps.mean)
   if (trouble === 'crashed' && design === 'directory') {
-    return say`The directory is a single point of failure. After it crashes, ${change(`${percent(now.answered)} of the queries`)} are answered, although all nodes are up.`
+    return say`The directory is a single point of failure. After it crashes, ${changeSegment(`${percent(now.answered)} of the queries`)} are answered, although all nodes are up.`
   }
   if (trouble === 'crashed') {
-    return say`A node crashes. Its predecessor falls back on the next successor, so ${change(`${right} of the queries`)} get the correct answer.`
+    return say`A node crashes. Its predecessor falls back on the next successor, so ${changeSegment(`${right} of the queries`)} get the correct answer.`
   }
   if (trouble === 'wrecked' && design === 'fingers') {
-    return say`With random fingers, a query takes ${change(`${steps} hops`)} instead of ${figure(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
+    return say`With random fingers, a query takes ${changeSegment(`${steps} hops`)} instead of ${figure(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
   }
   if (design === 'directory') {
-    return say`A central directory lists all ${figure(now.entries.max)} nodes. It handles ${change(percent(now.load.max))} of the queries, so it is a hot spot.`
+    return say`A central directory lists all ${figure(now.entries.max)} nodes. It handles ${changeSegment(percent(now.load.max))} of the queries, so it is a hot spot.`
   }
   if (design === 'successors') {
-    return say`Each node knows only its next two successors. A query takes ${change(`${steps} hops`)} on average, so each node handles ${percent(now.load.mean)} of all queries.`
+    return say`Each node knows only its next two successors. A query takes ${changeSegment(`${steps} hops`)} on average, so each node handles ${percent(now.load.mean)} of all queries.`
   }
-  return say`With finger tables, an average node knows ${figure(now.entries.mean)} others, and an average query takes ${change(`${steps} hops`)}. The busiest node handles ${percent(now.load.max)} of the queries.`
+  return say`With finger tables, an average node knows ${figure(now.entries.mean)} others, and an average query takes ${changeSegment(`${steps} hops`)}. The busiest node handles ${percent(now.load.max)} of the queries.`
 }

@@ -1,4 +1,4 @@
-import { node, say } from '../../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { distance } from '../../../scene/geometry.ts'
 import { idAt, pointOf } from '../../../scene/ring.ts'
@@ -33,8 +33,8 @@ export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: I
       if (indexOf(snapshot, place) !== undefined) {
         const says =
           place === id
-            ? say`Move node ${node(id)} along the ring to see which keys would get a new owner.`
-            : say`Identifier ${place} is already taken by node ${node(place)}. Two nodes cannot share an identifier.`
+            ? say`Move node ${nodeSegment(id)} along the ring to see which keys would get a new owner.`
+            : say`Identifier ${place} is already taken by node ${nodeSegment(place)}. Two nodes cannot share an identifier.`
         return { description: says, actions: [], ghost: tag }
       }
       const moves = keyMoves(snapshot, id, place)

@@ -1,6 +1,6 @@
 import { groups } from 'd3-array'
-import { change, node, type Sentence, say } from '../../../engine/kernel/role.ts'
-import type { Action } from '../../../engine/scenario/scenario.ts'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { ascending, type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
 import { keysOf, type RingGround } from '../picture/ground.ts'
 
@@ -19,7 +19,7 @@ const LIST = new Intl.ListFormat('en-GB')
  * Chord cannot change an identifier, so the node joins under the new identifier and leaves under the old one. It joins
  * first, while all pointers are correct. This order also lets the only node of a ring move.
  */
-export function moveActions({ ids, statuses }: RingGround, id: Id, place: Id): Action[] {
+export function moveActions({ ids, statuses }: RingGround, id: Id, place: Id): ScenarioAction[] {
   const members = ids.filter((_, i) => statuses[i] === 'member')
   const before = members.findLast((one) => one < place) ?? members.at(-1) ?? id
   return [
@@ -48,7 +48,7 @@ export function moveSentence(id: Id, place: Id, moves: readonly KeyMove[]): Sent
     const keys = LIST.format(own.slice(0, MOST_NAMED).map(({ key }) => String(key)))
     const what =
       own.length === 1 ? `key ${keys} moves` : own.length > MOST_NAMED ? `${own.length} keys move` : `keys ${keys} move`
-    return say`${change(what)} from node ${own[0]?.from ?? id} to node ${to}`
+    return say`${changeSegment(what)} from node ${own[0]?.from ?? id} to node ${to}`
   })
-  return say`Release to move node ${node(id)} to identifier ${place}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`
+  return say`Release to move node ${nodeSegment(id)} to identifier ${place}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`
 }

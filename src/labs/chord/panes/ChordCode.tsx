@@ -1,4 +1,4 @@
-import { findLine } from '../../../engine/record/narrate.ts'
+import { findListingLine } from '../../../engine/record/narrate.ts'
 import { runningLine } from '../../../engine/record/step.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
@@ -13,5 +13,5 @@ export function ChordCode() {
 /** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */
 function firstProcedure({ frame, listing }: Opened): string {
   const line = frame.revealsFuture && frame.next ? runningLine(frame.next) : undefined
-  return findLine(listing, line ?? '')?.procedure.name ?? 'lookup'
+  return findListingLine(listing, line ?? '')?.procedure.name ?? 'lookup'
 }

@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { Operation } from '../../../engine/kernel/world.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
@@ -55,7 +55,7 @@ export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Compar
     const asked = description as Asked
     return asked.key === key && asked.from === from
   })
-  const routingOf = ({ description }: Operation) => (description as Asked).routing ?? config.routing
+  const routingOf = ({ description }: UserOperation) => (description as Asked).routing ?? config.routing
   const others = same.filter((one) => one !== event)
   const other = others.findLast((one) => routingOf(one) !== routingOf(event)) ?? others.at(-1)
   if (other === undefined && (event.description as Asked).routing === undefined) return undefined
@@ -71,7 +71,7 @@ export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Compar
 }
 
 /** Describes a repeated lookup by the nodes that crashed since the first lookup. */
-function againWords(frame: Frame<unknown>, first: Operation, second: Operation): string {
+function againWords(frame: Frame<unknown>, first: UserOperation, second: UserOperation): string {
   const crashed = new Set<Id>()
   for (let at = frame.cursor; at > 0; at--) {
     const step = frame.recording.step(at)
@@ -134,7 +134,7 @@ function queryIn(message: ChordMessage): Query | undefined {
   return 'query' in message ? message.query : undefined
 }
 
-function shownLookup(frame: Frame<unknown>, operation: Operation, routing: Routing): ShownLookup {
+function shownLookup(frame: Frame<unknown>, operation: UserOperation, routing: Routing): ShownLookup {
   const { id } = operation
   const answer = operation.result as Answer | undefined
   if (answer !== undefined && answer.owner !== null) {
@@ -149,7 +149,7 @@ function shownLookup(frame: Frame<unknown>, operation: Operation, routing: Routi
 /**
  * Returns the longest path of a lookup that is found in a message in flight, in the last event, or at a waiting node.
  */
-function pathSoFar(frame: Frame<unknown>, { id, node }: Operation): readonly Id[] {
+function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly Id[] {
   let longest: readonly Id[] = [node as Id]
   const take = (query: Query | undefined) => {
     if (query?.operation === id && query.path.length > longest.length) longest = query.path

@@ -1,4 +1,4 @@
-import type { Frame, Recorded } from '../../../engine/record/frame.ts'
+import type { Frame, FrameSource } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 
@@ -14,7 +14,7 @@ interface Memberships {
   readonly changes: Map<Id, Turn[]>
 }
 
-const found = new WeakMap<Recorded<unknown>, Memberships>()
+const found = new WeakMap<FrameSource<unknown>, Memberships>()
 
 /**
  * Returns whether a node is a member of the ring. A node becomes a member once it has both neighbors, and stays a
@@ -25,7 +25,7 @@ export function isMember({ recording, cursor }: Frame<unknown>, id: Id): boolean
   return turnBefore(membershipsOf(recording, cursor), id, cursor) ?? wasMember(recording, id)
 }
 
-function membershipsOf(recording: Recorded<unknown>, cursor: number): Memberships {
+function membershipsOf(recording: FrameSource<unknown>, cursor: number): Memberships {
   const memberships = found.get(recording) ?? { scannedSteps: 0, changes: new Map<Id, Turn[]>() }
   found.set(recording, memberships)
   const { changes } = memberships
@@ -50,7 +50,7 @@ function turnBefore({ changes }: Memberships, id: Id, cursor: number): boolean |
 }
 
 /** The nodes of the initial ring are members. */
-function wasMember(recording: Recorded<unknown>, id: Id): boolean {
+function wasMember(recording: FrameSource<unknown>, id: Id): boolean {
   const state = recording.stateAt(id, 0) as ChordState | undefined
   return state !== undefined && state.successor !== null
 }

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Change } from '../../../engine/record/step.ts'
+import type { StateFieldChange } from '../../../engine/record/step.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Id } from '../../../protocols/dht/identifiers.ts'
 import { isDense } from '../../../scene/ringNodes.ts'
@@ -13,7 +13,7 @@ export interface RunChanges {
    * pointers.
    */
   readonly since: 'start' | 'crash'
-  readonly changes: readonly Change[]
+  readonly changes: readonly StateFieldChange[]
 }
 
 /** Returns undefined if no pointer of a live node has changed, or if the ring is too dense to draw all changes. */

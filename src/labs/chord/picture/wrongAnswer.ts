@@ -1,4 +1,4 @@
-import type { Operation, World } from '../../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { Frame } from '../../../engine/record/frame.ts'
 import type { Asked, ChordState } from '../../../protocols/chord/messages.ts'
 import { survey } from '../../../protocols/chord/survey.ts'
@@ -14,7 +14,7 @@ export interface WrongAnswer {
 }
 
 /** Returns the details of an operation's wrong result, or undefined if the result is correct or has not arrived. */
-export function wrongAnswerOf(frame: Frame<unknown>, operation: Operation): WrongAnswer | undefined {
+export function wrongAnswerOf(frame: Frame<unknown>, operation: UserOperation): WrongAnswer | undefined {
   const { id, description, result, judgement } = operation
   const answered = (result as Answer | undefined)?.owner ?? null
   if (answered === null || (judgement as { ok: boolean }).ok) return undefined

@@ -1,4 +1,4 @@
-import { change, node, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { Value } from '../../../protocols/mapreduce/state.ts'
 import { formatPair, listed } from '../../../protocols/mapreduce/words.ts'
 import { inWords } from './journey.ts'
@@ -18,20 +18,21 @@ export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], 
   const sum = listed([...parts.values()], 4)
   switch (kind) {
     case 'map':
-      return say`Map task ${map ?? ''} on worker ${node(address)} emits ${change(own)}.`
+      return say`Map task ${map ?? ''} on worker ${nodeSegment(address)} emits ${changeSegment(own)}.`
     case 'combine':
       return combiner
-        ? say`Map task ${map ?? ''} on worker ${node(address)} combines its pairs for this key into ${change(own)}, for reducer ${reducer ?? ''}.`
-        : say`Map task ${map ?? ''} on worker ${node(address)} writes ${change(own)} to its local disk, for reducer ${reducer ?? ''}.`
+        ? say`Map task ${map ?? ''} on worker ${nodeSegment(address)} combines its pairs for this key into ${changeSegment(own)}, for reducer ${reducer ?? ''}.`
+        : say`Map task ${map ?? ''} on worker ${nodeSegment(address)} writes ${changeSegment(own)} to its local disk, for reducer ${reducer ?? ''}.`
     case 'shuffle': {
       const source = before.findLast((one) => one.kind === 'combine' && one.map === map)?.address
-      const from = source === undefined || source === address ? say`the same worker` : say`worker ${node(source)}`
-      return say`Reducer ${reducer ?? ''} on worker ${node(address)} fetches ${change(own)} from map task ${map ?? ''} on ${from}.`
+      const from =
+        source === undefined || source === address ? say`the same worker` : say`worker ${nodeSegment(source)}`
+      return say`Reducer ${reducer ?? ''} on worker ${nodeSegment(address)} fetches ${changeSegment(own)} from map task ${map ?? ''} on ${from}.`
     }
     case 'reduce':
-      return say`Reducer ${reducer ?? ''} on worker ${node(address)} computes ${change(own)} from its input: ${sum}.`
+      return say`Reducer ${reducer ?? ''} on worker ${nodeSegment(address)} computes ${changeSegment(own)} from its input: ${sum}.`
     case 'output':
-      return say`Reducer ${reducer ?? ''} on worker ${node(address)} writes ${change(own)} to its output file. The input was ${sum}.`
+      return say`Reducer ${reducer ?? ''} on worker ${nodeSegment(address)} writes ${changeSegment(own)} to its output file. The input was ${sum}.`
   }
 }
 

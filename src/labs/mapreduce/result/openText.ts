@@ -1,4 +1,4 @@
-import { decodeToUtf8, HEAD_BYTES, utf8Start } from '../../../engine/text/decode.ts'
+import { decodeToUtf8, FILE_SNIFF_BYTES, findUtf8Start } from '../../../engine/text/decode.ts'
 import type { Source } from '../../../protocols/mapreduce/countPieces.ts'
 import { inputFiles } from '../../../protocols/mapreduce/input.ts'
 import { splitRanges } from '../../../protocols/mapreduce/splits.ts'
@@ -51,8 +51,8 @@ async function openFile(file: File, asWhole: boolean): Promise<OpenedText> {
   const job = jobOf(undefined)
   if (file.size > MOST) throw new RangeError(`${name} is too large. The limit is ${MOST / 1e9} GB.`)
   try {
-    const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())
-    const start = asWhole || file.size <= HEAD_BYTES ? undefined : utf8Start(head)
+    const head = new Uint8Array(await file.slice(0, FILE_SNIFF_BYTES).arrayBuffer())
+    const start = asWhole || file.size <= FILE_SNIFF_BYTES ? undefined : findUtf8Start(head)
     if (start !== undefined) return await opened(name, file.slice(start), false, { encoding: 'UTF-8', job })
     if (file.size > MOST_HELD) {
       throw new RangeError(`${name} is not in UTF-8. Files larger than ${MOST_HELD / 1e6} MB must be in UTF-8.`)

@@ -1,5 +1,5 @@
 import { looksLikeHistory } from '../../../engine/check/readHistory.ts'
-import { decode, HEAD_BYTES } from '../../../engine/text/decode.ts'
+import { decodeTextFile, FILE_SNIFF_BYTES } from '../../../engine/text/decode.ts'
 import { LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { addressOfFile } from './brought.ts'
 
@@ -10,13 +10,13 @@ import { addressOfFile } from './brought.ts'
 export async function addressOfOwn(file: File, isHere: boolean): Promise<string | undefined> {
   if (/\.json$/i.test(file.name) || (!isHere && file.size <= LIMITS.bytes)) return undefined
   const read = await file
-    .slice(0, HEAD_BYTES)
+    .slice(0, FILE_SNIFF_BYTES)
     .arrayBuffer()
     .catch(() => undefined)
   // The read fails for a folder. The next handler that tries to read it reports the error.
   if (read === undefined) return undefined
   const head = new Uint8Array(read)
-  const decoded = decode(head.subarray(0, head.lastIndexOf(10) + 1 || head.length))
+  const decoded = decodeTextFile(head.subarray(0, head.lastIndexOf(10) + 1 || head.length))
   if (!decoded.ok) throw new Error(`${file.name} ${decoded.why}.`)
   const isOther = /^\s*\{/.test(decoded.text) || looksLikeHistory(decoded.text)
   return isOther ? undefined : addressOfFile(file)

@@ -1,4 +1,4 @@
-import { decode } from '../../../engine/text/decode.ts'
+import { decodeTextFile } from '../../../engine/text/decode.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { formatLink } from '../../../store/link.ts'
 import { useNotices } from '../../../store/notices.ts'
@@ -31,7 +31,7 @@ export async function stepFirstPart(file: File): Promise<void> {
       lines: [why],
     })
   try {
-    const decoded = decode(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
+    const decoded = decodeTextFile(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
     if (!decoded.ok) return refuse(`The file ${decoded.why}.`)
     // The slice may end in the middle of a character.
     stepLines(`The beginning of ${file.name}`, decoded.text.replace(/\ufffd$/, ''), 'asTheyStand')

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Action } from '../../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { plan } from '../../../protocols/mesos/framework/placement.ts'
 import {
   amountOf,
@@ -110,7 +110,7 @@ export function placeTheRest(answer: OpenAnswer, places: Draft['places'], state:
 }
 
 /** Converts the draft to a scenario action: `accept` with its launches, or `decline` if no task is placed. */
-export function actionOf(answer: OpenAnswer, { places, refuse_s }: Draft): Action {
+export function actionOf(answer: OpenAnswer, { places, refuse_s }: Draft): ScenarioAction {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
   return launches.length === 0
     ? { ...refusalOf(answer), refuse_s }

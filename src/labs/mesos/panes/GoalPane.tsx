@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { wordOf } from '../../../engine/run/eventNames.ts'
+import { inputKindOf } from '../../../engine/run/eventNames.ts'
 import type { FrameworkState, MesosState } from '../../../protocols/mesos/state.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { usePlayer } from '../../../store/player.ts'
@@ -68,6 +68,6 @@ export function GoalPane() {
 function lastAnswerStep({ recording, cursor }: Opened, framework: string): number | undefined {
   return recording.steps.findLast(
     ({ index, kind, node, input }) =>
-      index <= cursor && kind === 'command' && node === framework && ['accept', 'decline'].includes(wordOf(input)),
+      index <= cursor && kind === 'command' && node === framework && ['accept', 'decline'].includes(inputKindOf(input)),
   )?.index
 }

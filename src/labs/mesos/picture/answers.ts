@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Action } from '../../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { plus, type Resources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState, ReceivedOffer, Task } from '../../../protocols/mesos/state.ts'
 
@@ -47,6 +47,6 @@ export function openAnswers(world: World<MesosState>): OpenAnswer[] {
 }
 
 /** Returns the action that declines all offers to a framework. */
-export function refusalOf({ framework }: OpenAnswer): Action {
+export function refusalOf({ framework }: OpenAnswer): ScenarioAction {
   return { do: 'decline', framework }
 }

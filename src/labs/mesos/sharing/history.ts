@@ -1,4 +1,4 @@
-import { Run } from '../../../engine/run/run.ts'
+import { ScenarioRun } from '../../../engine/run/run.ts'
 import { mesos } from '../../../protocols/mesos/protocol.ts'
 import type { Description } from '../../../protocols/mesos/result.ts'
 import type { AgentCell } from '../agents/cells.ts'
@@ -28,7 +28,7 @@ export async function historyOf(
   applied: readonly Applied[],
   rest: () => Promise<boolean>,
 ): Promise<History | undefined> {
-  const run = new Run(mesos, sharingScenario(applied))
+  const run = new ScenarioRun(mesos, sharingScenario(applied))
   while (!run.toEnd(run.kernel.steps + SLICE)) if (!(await rest())) return undefined
   const rows = emptyRows()
   const starts: number[] = []

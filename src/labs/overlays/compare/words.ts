@@ -1,4 +1,4 @@
-import { key, node, type Sentence, say, wrong } from '../../../engine/kernel/role.ts'
+import { errorSegment, keySegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { titleOf } from '../../../experiments/overlays/contenders.ts'
 import { legsAt, type Race, type Trip } from './race.ts'
 
@@ -18,7 +18,7 @@ export function sentenceAt(race: Race, step: number): Sentence {
   const waiting = underWay.filter((trip) => legsAt(trip, step).some(({ isUnanswered }) => isUnanswered))
   const going = underWay.filter((trip) => !waiting.includes(trip))
   if (going.length === race.runs.length)
-    return say`At step ${`${step}`}, all five lookups from node ${node(race.from)} move toward ${key(race.key)}, each using its own distance metric.`
+    return say`At step ${`${step}`}, all five lookups from node ${nodeSegment(race.from)} move toward ${keySegment(race.key)}, each using its own distance metric.`
   const ending = race.runs.filter(({ end }) => end === step)
   const clauses = [
     ...clause(
@@ -39,10 +39,10 @@ export function sentenceAt(race: Race, step: number): Sentence {
 
 function opening({ from, key: sought, networks: { workload, live } }: Race): Sentence {
   const failed = workload.nodes - live.length
-  const asks = say`Node ${node(from)} looks up ${key(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
+  const asks = say`Node ${nodeSegment(from)} looks up ${keySegment(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
   return failed === 0
     ? say`A distributed hash table (DHT) finds the node that stores a key. ${asks}`
-    : say`${asks} ${wrong(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
+    : say`${asks} ${errorSegment(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
 }
 
 function closing({ runs, key: sought }: Race): Sentence {
@@ -51,13 +51,13 @@ function closing({ runs, key: sought }: Race): Sentence {
     'does',
     'do',
   )
-  if (missing !== undefined) return say`Without repair, ${missing} not find the correct node for ${key(sought)}.`
+  if (missing !== undefined) return say`Without repair, ${missing} not find the correct node for ${keySegment(sought)}.`
   const owners = new Set(runs.map(({ owner }) => owner)).size
   const who =
     owners === 1
       ? 'This time they all assign the key to the same node'
       : `Their rules differ, so they assign the key to ${owners} different nodes`
-  return say`All five DHTs find the node responsible for ${key(sought)}. ${who}.`
+  return say`All five DHTs find the node responsible for ${keySegment(sought)}. ${who}.`
 }
 
 /** Returns a short description of one DHT's action at a step. */

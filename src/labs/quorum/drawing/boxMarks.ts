@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { operationIn } from '../../../engine/kernel/world.ts'
+import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ClientState, Name } from '../../../protocols/quorum/messages.ts'
 import { outcomeOf } from '../../../protocols/quorum/result.ts'
@@ -40,7 +40,7 @@ export function boxMark(name: Name, place: BoxPlace, scene: Scene): BoxMark {
   const last = asked !== undefined && isOver(asked, scene) && !labelled ? undefined : asked
   const missed = last === undefined || isPut(last) ? undefined : missedBy(frame, last)
   const isStale = missed !== undefined
-  const operation = last && operationIn(frame.operations, last.id)
+  const operation = last && findOperationById(frame.operations, last.id)
   const label = (labelled && operation && outcomeOf(operation)) || undefined
   const letters = lettersIn(place)
   const most = last === undefined ? letters : Math.max(LEAST_NAME, Math.floor(letters / 2))
@@ -79,8 +79,8 @@ export function boxMark(name: Name, place: BoxPlace, scene: Scene): BoxMark {
 /** Whether a get returned before the displayed put started, which makes the get irrelevant to that put. */
 function isOver(asked: Asked, { frame, shown }: Scene): boolean {
   if (isPut(asked) || asked.id === shown.get?.id || shown.put === undefined) return false
-  const returned_us = operationIn(frame.operations, asked.id)?.returned_us
-  const begun_us = operationIn(frame.operations, shown.put.id)?.invoked_us ?? 0
+  const returned_us = findOperationById(frame.operations, asked.id)?.returned_us
+  const begun_us = findOperationById(frame.operations, shown.put.id)?.invoked_us ?? 0
   return returned_us !== undefined && returned_us <= begun_us
 }
 

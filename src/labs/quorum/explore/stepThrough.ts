@@ -1,4 +1,4 @@
-import { SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../protocols/quorum/config.ts'
 import { formatLink } from '../../../store/link.ts'
 import { namesText, replicaName, type SetPair, shared } from './pair.ts'
@@ -20,7 +20,7 @@ export function scenarioOf(n: number, pair: SetPair): Scenario {
       ? ''
       : ` ${namesText(lost)} ${lost.length === 1 ? 'loses its disk' : 'lose their disks'} before the read.`
   return {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'quorum',
     title: `N = ${n}, W = ${w}, R = ${r}`,
     summary: `The write of v2 reaches ${namesText(write)}, and the read asks ${namesText(read)}.${loss} ${overlap}`,

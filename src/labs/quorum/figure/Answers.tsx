@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactNode } from 'react'
-import { operationIn } from '../../../engine/kernel/world.ts'
+import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type Name, valueText } from '../../../protocols/quorum/messages.ts'
 import { newest } from '../../../protocols/quorum/versions.ts'
@@ -82,7 +82,7 @@ function OfPut({ frame, put, replicas }: { frame: Frame<unknown>; put: ShownPut;
 
 /** Whether the last step delivered one of an operation's messages to its client. */
 function arrivedNow(frame: Frame<unknown>, id: number): boolean {
-  const operation = operationIn(frame.operations, id)
+  const operation = findOperationById(frame.operations, id)
   return messagesOf(frame, id).some(
     ({ endStep, to, lost }) => endStep === frame.cursor && to === operation?.node && lost === undefined,
   )

@@ -1,4 +1,11 @@
-import { change, key, node, type Sentence, say, wrong } from '../../../engine/kernel/role.ts'
+import {
+  changeSegment,
+  errorSegment,
+  keySegment,
+  nodeSegment,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import type { Name } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { takeHold } from '../../../store/hand.ts'
@@ -60,7 +67,7 @@ export function readSetHold(
           ghost,
         }
       return {
-        description: say`Release to make ${node(get.client)} repeat the read of ${key(get.key)} ${change(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
+        description: say`Release to make ${nodeSegment(get.client)} repeat the read of ${keySegment(get.key)} ${changeSegment(`from ${listed(set)}`)}.${meeting(set, writeSet(put))}`,
         actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
         ghost,
       }
@@ -72,6 +79,6 @@ function meeting(read: readonly Name[], write: readonly Name[]): Sentence {
   if (write.length === 0) return []
   const both = read.filter((name) => write.includes(name))
   return both.length === 0
-    ? say` This quorum ${wrong('does not overlap the write quorum')}.`
+    ? say` This quorum ${errorSegment('does not overlap the write quorum')}.`
     : say` This quorum overlaps the write quorum in ${listed(both)}.`
 }

@@ -1,6 +1,6 @@
-import { scalarFrom } from '../../../engine/check/historyOperation.ts'
+import { parseHistoryScalar } from '../../../engine/check/historyOperation.ts'
 import { readHistory } from '../../../engine/check/readHistory.ts'
-import { faultLines } from '../../../engine/scenario/fault.ts'
+import { formatErrorLines } from '../../../engine/scenario/fault.ts'
 import { type KeyHistory, keyHistories } from './ownOperations.ts'
 
 /** The text of a history and the initial value of each key, as the user typed them. */
@@ -25,13 +25,13 @@ const MAX_FAULTS = 12
 export function judgeText({ text, initial }: HistoryText, progress: (share: number) => void): JudgedText {
   const read = readHistory(text)
   if (!read.ok) {
-    const lines = faultLines(read.faults)
+    const lines = formatErrorLines(read.faults)
     return {
       kind: 'refused',
       lines: lines.slice(0, MAX_FAULTS),
       more: Math.max(0, lines.length - MAX_FAULTS),
     }
   }
-  const histories = keyHistories(read.operations, initial === '' ? null : scalarFrom(initial), progress)
+  const histories = keyHistories(read.operations, initial === '' ? null : parseHistoryScalar(initial), progress)
   return { kind: 'judged', count: read.operations.length, histories }
 }

@@ -1,5 +1,5 @@
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
-import type { Operation } from '../../../engine/kernel/world.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
 import { registerValue, returnedOk } from '../../../protocols/quorum/judgement.ts'
 import { type Asked, type GetResult, type Name, valueText } from '../../../protocols/quorum/messages.ts'
@@ -90,7 +90,7 @@ export function operationsOf(recording: Recording<unknown>, key: string): Histor
 }
 
 /** Numbers the gets of each client that has more than one get. */
-function placesOfGets(operations: readonly Operation[]): Map<OperationId, string> {
+function placesOfGets(operations: readonly UserOperation[]): Map<OperationId, string> {
   const gets = new Map<Address, OperationId[]>()
   for (const { id, node, description } of operations) {
     if ((description as Asked).do !== 'get') continue
@@ -102,7 +102,7 @@ function placesOfGets(operations: readonly Operation[]): Map<OperationId, string
   return new Map(several.flatMap((ids) => ids.map((id, i) => [id, ordinal(i + 1)] as const)))
 }
 
-function labelOf(call: string, operation: Operation, ok: boolean, answer: string | undefined): string {
+function labelOf(call: string, operation: UserOperation, ok: boolean, answer: string | undefined): string {
   const { result } = operation
   if (result === undefined) return call
   if (!ok) return `${call} ${(result as GetResult).status}`

@@ -1,5 +1,9 @@
-import { type PlacedOperation, type Scalar, scalarFrom } from '../../../engine/check/historyOperation.ts'
-import { contentOf, judgeHistory } from '../../../engine/check/judgeHistory.ts'
+import {
+  type HistoryScalar,
+  type ParsedHistoryOperation,
+  parseHistoryScalar,
+} from '../../../engine/check/historyOperation.ts'
+import { checkRegisterHistory, serializeHistoryScalar } from '../../../engine/check/judgeHistory.ts'
 import type { LongNumber } from '../../../engine/text/longNumber.ts'
 import type { IntervalLayout } from '../../../scene/intervals.ts'
 import { cut } from '../words.ts'
@@ -10,7 +14,7 @@ import { whyText } from './words.ts'
 
 /** An operation of a user's history, in the form that the figure draws. */
 export interface OwnOperation extends HistoryOperation {
-  readonly source: PlacedOperation
+  readonly source: ParsedHistoryOperation
 }
 
 /** The operations on one key, with their verdict. */
@@ -32,13 +36,13 @@ const END = Number.MAX_SAFE_INTEGER
  * @param progress Called for each key with the fraction of operations checked so far, from 0 to 1.
  */
 export function keyHistories(
-  operations: readonly PlacedOperation[],
-  initial: Scalar | null,
+  operations: readonly ParsedHistoryOperation[],
+  initial: HistoryScalar | null,
   progress: (share: number) => void = () => {},
 ): KeyHistory[] {
   const byKey = new Map<string, OwnOperation[]>()
   operations.forEach((source, i) => {
-    const key = contentOf(source.given.key)
+    const key = serializeHistoryScalar(source.given.key)
     const own = byKey.get(key)
     const one = ownOperation(source, i + 1, initial)
     if (own === undefined) byKey.set(key, [one])
@@ -55,9 +59,9 @@ export function keyHistories(
   return histories.sort((a, b) => rank(a) - rank(b))
 }
 
-function verdictOn(operations: readonly OwnOperation[], initial: Scalar | null): KeyVerdict {
+function verdictOn(operations: readonly OwnOperation[], initial: HistoryScalar | null): KeyVerdict {
   const ids = new Map(operations.map(({ source, id }) => [source, id]))
-  const { verdict, witness } = judgeHistory([...ids.keys()], initial, BOUND)
+  const { verdict, witness } = checkRegisterHistory([...ids.keys()], initial, BOUND)
   const found = witness.map((one) => ids.get(one) as number)
   if (verdict === false) {
     // The violation occurs at the last response. Puts are ignored, because they may return later.
@@ -70,7 +74,7 @@ function verdictOn(operations: readonly OwnOperation[], initial: Scalar | null):
   return verdict || isEmpty ? { linearizable: true, order: found } : { linearizable: null, bound: BOUND }
 }
 
-function ownOperation(source: PlacedOperation, id: number, initial: Scalar | null): OwnOperation {
+function ownOperation(source: ParsedHistoryOperation, id: number, initial: HistoryScalar | null): OwnOperation {
   const { given, call, return: end, isVoid } = source
   const value = shown(given.value)
   const asked =
@@ -82,7 +86,10 @@ function ownOperation(source: PlacedOperation, id: number, initial: Scalar | nul
     client: clientName(given.client),
     key: given.key === '' ? 'the register' : shown(given.key),
     verb: given.do,
-    value: contentOf(given.value) === contentOf(initial) ? null : contentOf(given.value),
+    value:
+      serializeHistoryScalar(given.value) === serializeHistoryScalar(initial)
+        ? null
+        : serializeHistoryScalar(given.value),
     valueText: value,
     call,
     end: end ?? Number.POSITIVE_INFINITY,
@@ -93,15 +100,15 @@ function ownOperation(source: PlacedOperation, id: number, initial: Scalar | nul
 }
 
 /** Jepsen identifies its processes by number. */
-function clientName(client: Scalar | undefined): string {
+function clientName(client: HistoryScalar | undefined): string {
   if (client === undefined) return 'client'
   return typeof client === 'number' ? `p${client}` : shown(client)
 }
 
 /** Formats a value for display. A string is quoted only if it could be mistaken for another type. */
-function shown(value: Scalar | null): string {
+function shown(value: HistoryScalar | null): string {
   if (value === null) return 'NIL'
-  return typeof value === 'string' && scalarFrom(value) === value ? value : contentOf(value)
+  return typeof value === 'string' && parseHistoryScalar(value) === value ? value : serializeHistoryScalar(value)
 }
 
 /** Explains why the history of a key is not linearizable. */

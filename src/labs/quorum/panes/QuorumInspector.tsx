@@ -1,4 +1,4 @@
-import { operationIn } from '../../../engine/kernel/world.ts'
+import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
@@ -168,7 +168,7 @@ function Outcome({ one, frame }: { one: PutState | GetState; frame: Frame<unknow
   const have = isPut ? one.acks.length : one.answers.length
   const waiting = progress(Math.min(have, one.need), one.need, isPut ? 'ack' : 'answer')
   if (one.status === 'pending') return <span>{waiting}</span>
-  const result = operationIn(frame.operations, one.id)?.result as { copy?: Copy | null } | undefined
+  const result = findOperationById(frame.operations, one.id)?.result as { copy?: Copy | null } | undefined
   const text = isPut ? outcomeText(one.status) : answerText(one.status, result?.copy)
   const missed = isPut ? undefined : missedBy(frame, one)
   return (

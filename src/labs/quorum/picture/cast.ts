@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Action } from '../../../engine/scenario/scenario.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { Asked, Name, ReplicaState } from '../../../protocols/quorum/messages.ts'
 import { placementOf } from '../../../protocols/quorum/placement.ts'
@@ -16,7 +16,7 @@ const MOST_BOXES = 4
 export function castOf(
   frame: Frame<unknown>,
   config: QuorumConfig,
-  actions: readonly Action[],
+  actions: readonly ScenarioAction[],
   key: string | undefined,
 ): Cast {
   const replicas = key === undefined ? config.nodes : replicasAt(frame, config, key)
@@ -56,11 +56,11 @@ function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): r
   return [...new Set([...(last.description as Asked).replicas, ...holders])]
 }
 
-const plannedCut = (actions: readonly Action[]) =>
+const plannedCut = (actions: readonly ScenarioAction[]) =>
   actions.find((action) => action.do === 'partition')?.groups as Name[][] | undefined
 
 /** Returns the clients that write, either in the scenario or in user actions so far. */
-export function writersOf(frame: Frame<unknown>, actions: readonly Action[]): ReadonlySet<Name> {
+export function writersOf(frame: Frame<unknown>, actions: readonly ScenarioAction[]): ReadonlySet<Name> {
   const byHand = frame.operations.flatMap(({ node, description }) => (isPut(description) ? [node as Name] : []))
   return new Set([...clientsOf(actions).writers, ...byHand])
 }
@@ -76,7 +76,7 @@ function mostRecent(frame: Frame<unknown>, clients: readonly Name[]): Name[] {
 }
 
 /** Returns the key that the figure shows before the first operation. */
-export function firstKey(config: QuorumConfig, actions: readonly Action[]): string | undefined {
+export function firstKey(config: QuorumConfig, actions: readonly ScenarioAction[]): string | undefined {
   const asked = actions.find(({ key }) => typeof key === 'string')?.key as string | undefined
   return asked ?? Object.keys(config.placement)[0]
 }

@@ -1,4 +1,4 @@
-import { type Operation, operationIn } from '../../../engine/kernel/world.ts'
+import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { type Judgement, versionOf } from '../../../protocols/quorum/judgement.ts'
@@ -62,7 +62,7 @@ export function overlapOutcome(
     if (drawn === undefined || drawn.status === 'pending' || drawn.status === 'ok') return undefined
     return { kind: 'putNotOk', value: drawn.value, replies: [] }
   }
-  const operation = get && operationIn(operations, get.id)
+  const operation = get && findOperationById(operations, get.id)
   const judgement = (operation?.judgement as Judgement | undefined)?.get
   if (get === undefined || judgement === undefined || judgement.newest === null) return undefined
   const { newest } = judgement
@@ -96,7 +96,7 @@ const who = (replies: readonly Reply[]) =>
 /** A longer value would make the sentence exceed two lines. */
 const LETTERS = 8
 
-const isPut = ({ description }: Operation) => (description as Asked).do === 'put'
+const isPut = ({ description }: UserOperation) => (description as Asked).do === 'put'
 
 function leaderPromise(n: number, followers: number): SizesPromise {
   const on = `F = ${followers}`

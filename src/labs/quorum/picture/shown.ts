@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { type Operation, operationIn } from '../../../engine/kernel/world.ts'
+import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { latestPuts, versionOf } from '../../../protocols/quorum/judgement.ts'
@@ -81,11 +81,11 @@ export function shownOf(frame: Frame<unknown>): Shown {
 }
 
 /** Returns the operation that the last step belongs to. */
-function eventOperation(frame: Frame<unknown>): Operation | undefined {
+function eventOperation(frame: Frame<unknown>): UserOperation | undefined {
   const step = frame.last
   if (step === undefined) return undefined
   const id = operationOfStep(step)
-  if (id !== undefined) return operationIn(frame.operations, id)
+  if (id !== undefined) return findOperationById(frame.operations, id)
   const handed = step.kind === 'command' ? gainedKey(step as Step<QuorumState>) : undefined
   if (handed !== undefined) return frame.operations.find(({ description }) => (description as Asked).key === handed)
   const begun = step.kind === 'command' ? frame.operations.at(-1) : undefined
@@ -103,12 +103,12 @@ function operationOfStep(step: Step<unknown>): OperationId | undefined {
   return (step.input as QuorumMessage | QuorumTimer | null)?.operation
 }
 
-function clientSees(frame: Frame<unknown>, { id, node }: Operation): PutState | GetState | undefined {
+function clientSees(frame: Frame<unknown>, { id, node }: UserOperation): PutState | GetState | undefined {
   const state = frame.state(node) as QuorumState | undefined
   return state?.role === 'client' ? state.operations.find((one) => one.id === id) : undefined
 }
 
-function shownPut(frame: Frame<unknown>, operation: Operation): ShownPut {
+function shownPut(frame: Frame<unknown>, operation: UserOperation): ShownPut {
   const asked = operation.description as Asked & { do: 'put' }
   const result = operation.result as PutResult | undefined
   const state = clientSees(frame, operation) as PutState | undefined
@@ -126,7 +126,7 @@ function shownPut(frame: Frame<unknown>, operation: Operation): ShownPut {
   }
 }
 
-function shownGet(frame: Frame<unknown>, operation: Operation): ShownGet {
+function shownGet(frame: Frame<unknown>, operation: UserOperation): ShownGet {
   const asked = operation.description as Asked
   const result = operation.result as GetResult | undefined
   const state = clientSees(frame, operation) as GetState | undefined

@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import { operationIn } from '../../../engine/kernel/world.ts'
+import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Judgement } from '../../../protocols/quorum/judgement.ts'
 import { returnedOk, versionOf } from '../../../protocols/quorum/judgement.ts'
@@ -43,7 +43,7 @@ const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
  * knowledge, because each client sees only its own messages.
  */
 export function missedBy(frame: Frame<unknown>, get: Pick<ShownGet, 'id' | 'key'> | undefined): MissedPut | undefined {
-  const operation = get && operationIn(frame.operations, get.id)
+  const operation = get && findOperationById(frame.operations, get.id)
   const judgement = (operation?.judgement as Judgement | undefined)?.get
   if (get === undefined || operation === undefined) return undefined
   if (judgement === undefined || judgement.fresh) return undefined

@@ -1,4 +1,4 @@
-import type { Latency } from '../../../engine/network/latency.ts'
+import type { LatencyDistribution } from '../../../engine/network/latency.ts'
 import type { NetworkConfig } from '../../../engine/network/network.ts'
 import type { Legs } from '../../../experiments/quorum/fits.ts'
 import { delaysOf, FITS } from '../../../experiments/quorum/fits.ts'
@@ -18,7 +18,7 @@ export function legsOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: Net
 }
 
 /** Returns the mean of a delay in milliseconds. It is infinite for a Pareto distribution with alpha ≤ 1. */
-export function meanOf(latency: Latency): number {
+export function meanOf(latency: LatencyDistribution): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {
     case 'uniform':

@@ -1,6 +1,11 @@
-import { faultLines } from '../../../engine/scenario/fault.ts'
-import { checkScenario } from '../../../engine/scenario/parse.ts'
-import { type Action, type Beat, SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../../engine/scenario/fault.ts'
+import { validateScenario } from '../../../engine/scenario/parse.ts'
+import {
+  SCENARIO_SCHEMA_VERSION,
+  type Scenario,
+  type ScenarioAction,
+  type ScenarioKeyStep,
+} from '../../../engine/scenario/scenario.ts'
 import { quorumFormat } from '../../../protocols/quorum/format.ts'
 import { counted } from '../../../protocols/quorum/words.ts'
 import { namesText, replicaName } from '../explore/pair.ts'
@@ -22,7 +27,7 @@ export function sliderScenario(sizes: QuorumSizes): Scenario {
   const { n, w, r } = sizes
   const nodes = Array.from({ length: n }, (_, i) => replicaName(i))
   const document = {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'quorum',
     title: 'Quorum overlap',
     summary: 'Choose N, W and R with the sliders, and see whether a read can miss the latest write.',
@@ -31,12 +36,12 @@ export function sliderScenario(sizes: QuorumSizes): Scenario {
     actions: actionsFor(sizes),
     beats: keyStepsFor(sizes),
   }
-  const checked = checkScenario(document, { quorum: quorumFormat })
-  if (!checked.ok) throw new RangeError(faultLines(checked.faults).join('\n'))
+  const checked = validateScenario(document, { quorum: quorumFormat })
+  if (!checked.ok) throw new RangeError(formatErrorLines(checked.faults).join('\n'))
   return checked.scenario
 }
 
-function actionsFor(sizes: QuorumSizes): Action[] {
+function actionsFor(sizes: QuorumSizes): ScenarioAction[] {
   const { n, w } = sizes
   const writeStep = setupEndStep(n) + 1
   // The first put uses the ids up to 2N + 1: N writes, one timer and N acknowledgments.
@@ -53,7 +58,7 @@ function actionsFor(sizes: QuorumSizes): Action[] {
   ]
 }
 
-function keyStepsFor(sizes: QuorumSizes): Beat[] {
+function keyStepsFor(sizes: QuorumSizes): ScenarioKeyStep[] {
   const { n, w, r } = sizes
   const { write, read, overlap, isStale, result } = worstCase(sizes)
   const stores = (index: number, equals: string) => ({

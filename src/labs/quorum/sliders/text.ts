@@ -1,4 +1,4 @@
-import { change, type Sentence, say, wrong } from '../../../engine/kernel/role.ts'
+import { changeSegment, errorSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { choose } from '../../../protocols/quorum/subsets.ts'
 import { counted } from '../../../protocols/quorum/words.ts'
 import { namesText } from '../explore/pair.ts'
@@ -10,10 +10,10 @@ export function formatHeadline(sizes: QuorumSizes): Sentence {
   if (isStale) {
     const others = n - w
     const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
-    return say`${wrong('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
+    return say`${errorSegment('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
   }
   const asked = overlap.length === 1 ? `${namesText(overlap)}, which has` : `${overlap.length} replicas that have`
-  return say`${change('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
+  return say`${changeSegment('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
 }
 
 /** Formats the sizes that differ, such as "W = 2 and R = 1". */

@@ -1,5 +1,10 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { groupsByNode, hasOverlap, type NetworkPartition, separates } from '../../../engine/network/partition.ts'
+import {
+  groupsByNode,
+  hasOverlappingGroups,
+  type NetworkPartition,
+  partitionSeparates,
+} from '../../../engine/network/partition.ts'
 import type { Plan, Seat } from './plan.ts'
 
 /**
@@ -11,7 +16,7 @@ export function cutOf(
   { nodes: seats, top, rowHeight }: Plan,
 ): { lines: number[]; sides: (Seat & { side: string })[] } {
   const nodes = [...seats].sort(([, a], [, b]) => a.row - b.row)
-  if (cut !== undefined && hasOverlap(cut)) {
+  if (cut !== undefined && hasOverlappingGroups(cut)) {
     // No line can show overlapping groups, so each node shows the numbers of its groups.
     const numbersOf = (name: Address) =>
       groupsByNode(cut)
@@ -20,7 +25,7 @@ export function cutOf(
         .join(',') ?? '✕'
     return { lines: [], sides: nodes.map(([name, seat]) => ({ ...seat, side: numbersOf(name) })) }
   }
-  const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !separates(cut, name, other)))
+  const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !partitionSeparates(cut, name, other)))
   const groups = [...new Set(firsts)]
   const sides = nodes.map(([, seat], i) => ({
     ...seat,

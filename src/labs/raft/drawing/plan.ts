@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { type NetworkPartition, separates } from '../../../engine/network/partition.ts'
+import { type NetworkPartition, partitionSeparates } from '../../../engine/network/partition.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { Point } from '../../../scene/geometry.ts'
 
@@ -69,7 +69,7 @@ export function planOf(config: RaftConfig, extent: Extent, width: number, room: 
     })
   })
   const isBelow = (name: string, i: number) => {
-    const [first, last] = [0, -1].map((end) => separates(extent.cut, name, servers.at(end) as string))
+    const [first, last] = [0, -1].map((end) => partitionSeparates(extent.cut, name, servers.at(end) as string))
     return clients.length > 2 || first === last ? i % 2 === 1 : first
   }
   for (const below of [false, true])

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { separates } from '../../../engine/network/partition.ts'
+import { partitionSeparates } from '../../../engine/network/partition.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
 import { label } from '../../../protocols/raft/words.ts'
 import { CAPSULE, placeCapsules } from '../../../scene/capsules.ts'
@@ -54,7 +54,9 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
         label: words,
         width: words.length * CAPSULE.character + CAPSULE.padding,
         curve: upTo(
-          look.tone === 'lost' && !look.lostAtReceiver && separates(frame.networkPartition, from, to) ? lines : [],
+          look.tone === 'lost' && !look.lostAtReceiver && partitionSeparates(frame.networkPartition, from, to)
+            ? lines
+            : [],
           wayOf(plan, from, to),
         ),
       }

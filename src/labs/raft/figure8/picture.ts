@@ -1,4 +1,4 @@
-import type { Note } from '../../../engine/kernel/role.ts'
+import type { StepNote } from '../../../engine/kernel/role.ts'
 import { leaderOf, type Named, serversOf } from '../../../protocols/raft/cluster.ts'
 import { lastLogTerm, termAt } from '../../../protocols/raft/log.ts'
 import type { RaftMessage, Server } from '../../../protocols/raft/state.ts'
@@ -94,5 +94,5 @@ export function ballotOf({ recording }: Run): Ballot {
 }
 
 /** Returns the pseudocode notes from the leader's last replica count, up to the end of the given part. */
-export const countingIn = ({ recording }: Run, part: Part): readonly Note[] =>
+export const countingIn = ({ recording }: Run, part: Part): readonly StepNote[] =>
   countingStep(recording, part)?.notes ?? []

@@ -1,4 +1,4 @@
-import type { Operation } from '../../../engine/kernel/world.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { serversOf } from '../../../protocols/raft/cluster.ts'
 import { historyOf } from '../../../protocols/raft/history.ts'
@@ -38,7 +38,7 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
   },
 }
 
-const isAnsweredGet = ({ description, result }: Operation): boolean =>
+const isAnsweredGet = ({ description, result }: UserOperation): boolean =>
   (description as Asked).do === 'get' && (result as Outcome | undefined)?.status === 'ok'
 
 /** Describes how a frame violates a property, as a clause in the past tense. */

@@ -1,4 +1,4 @@
-import { operationIn } from '../../../engine/kernel/world.ts'
+import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { WorkerState } from '../../../protocols/mapreduce/state.ts'
 import { type Asked, type GetResult, type PutResult, valueText } from '../../../protocols/quorum/messages.ts'
@@ -69,7 +69,7 @@ export function requestOf(frame: Frame<unknown>, { parts: { quorum } }: StackCon
     need: verb === 'put' ? quorum.w : quorum.r,
   })
   const { part, body } = Object(frame.last?.input)
-  const touched = part === 'quorum' ? operationIn(frame.operations, body.operation ?? 0) : undefined
+  const touched = part === 'quorum' ? findOperationById(frame.operations, body.operation ?? 0) : undefined
   if (touched === undefined && errand !== undefined && lookupTimer !== null)
     return { ...about(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
   const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE)

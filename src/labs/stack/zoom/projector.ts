@@ -1,5 +1,5 @@
 import type { StepEvent } from '../../../engine/kernel/tap.ts'
-import { isElsewhere, Projection } from '../../../engine/parts/projection.ts'
+import { isOtherPartEvent, PartProjection } from '../../../engine/parts/projection.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
@@ -37,10 +37,10 @@ export function projector(layer: Layer): (whole: Opened) => Opened {
     ...(stack as AnyProtocol),
     label: (message) => lab.label(message),
     describeEvent: (event) =>
-      isElsewhere(event) ? 'event in another layer' : (handoverWords(event) ?? lab.describeEvent?.(event)),
+      isOtherPartEvent(event) ? 'event in another layer' : (handoverWords(event) ?? lab.describeEvent?.(event)),
     stuck: () => [],
   }
-  const projectionOf = once((whole: Recording<unknown>) => new Projection(whole, share, stack))
+  const projectionOf = once((whole: Recording<unknown>) => new PartProjection(whole, share, stack))
   const recordingOf = (whole: Recording<unknown>) => projectionOf(whole).recording()
   const frameOf = once(({ recording, cursor, revealsFuture }: Frame<unknown>) =>
     recordingOf(recording as Recording<unknown>).frame(cursor, revealsFuture),

@@ -1,4 +1,4 @@
-import type { AllOrders, Result } from '../../../engine/explore/interleavings.ts'
+import type { InterleavingGroup, InterleavingSummary } from '../../../engine/explore/interleavings.ts'
 import { formatOutcome } from '../../../protocols/threads/outcomeText.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
@@ -45,7 +45,13 @@ function Counted({ opened }: { opened: Opened }) {
   )
 }
 
-function Results({ all, opened: { scenario, recording, frame, cursor } }: { all: AllOrders; opened: Opened }) {
+function Results({
+  all,
+  opened: { scenario, recording, frame, cursor },
+}: {
+  all: InterleavingSummary
+  opened: Opened
+}) {
   const turns = turnsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
   const whole = frame.revealsFuture ? turns.map(({ name }) => name).join() : undefined
@@ -91,7 +97,7 @@ function Head({
   result: { words: code, isWrong, count, chance = 0, orders },
   isListed,
 }: {
-  result: Result
+  result: InterleavingGroup
   isListed: boolean
 }) {
   const words = formatOutcome(code)

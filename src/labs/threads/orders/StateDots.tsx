@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { AllOrders } from '../../../engine/explore/interleavings.ts'
+import type { InterleavingSummary } from '../../../engine/explore/interleavings.ts'
 import { crossPath } from '../../../scene/spaceTime.ts'
 import styles from './Orders.module.css'
 
@@ -7,7 +7,7 @@ const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
 const MOST_DOTS = 27
 
 /** Draws all reachable states as dots, in columns by the smallest number of lines needed to reach them. */
-export const StateDots = memo(function StateDots({ all: { levels, states } }: { all: AllOrders }) {
+export const StateDots = memo(function StateDots({ all: { levels, states } }: { all: InterleavingSummary }) {
   const each = Math.ceil(Math.max(...levels.map((level) => level.states)) / MOST_DOTS)
   const xOf = (level: number) => MARGIN + (level * (WIDTH - 2 * MARGIN)) / Math.max(1, levels.length - 1)
   const dots = levels.flatMap((level, i) => {

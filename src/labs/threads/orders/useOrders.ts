@@ -1,5 +1,5 @@
 import { useEffect, useReducer } from 'react'
-import type { AllOrders } from '../../../engine/explore/interleavings.ts'
+import type { InterleavingSummary } from '../../../engine/explore/interleavings.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { setupOf } from '../../../protocols/threads/code.ts'
 import { ordersOf } from '../../../protocols/threads/orders.ts'
@@ -13,7 +13,7 @@ const AT_ONCE = 150
 const SLICE_ms = 12
 
 /** The finished results, keyed by the program's setup. */
-const known = new Map<string, AllOrders>()
+const known = new Map<string, InterleavingSummary>()
 
 /** The stage and the pane on a phone share one search. */
 let latest: { readonly key: string; readonly search: ReturnType<typeof ordersOf> } | undefined
@@ -31,7 +31,7 @@ function searchOf(key: string, scenario: Scenario): ReturnType<typeof ordersOf> 
  * result is ready, `states` reports the progress.
  */
 export function useOrders(scenario: Scenario): {
-  readonly all: AllOrders | undefined
+  readonly all: InterleavingSummary | undefined
   readonly states: number
 } {
   const key = JSON.stringify(setupOf(scenario))

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { Operation } from '../../../engine/kernel/world.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
@@ -27,7 +27,7 @@ export interface Picture {
   readonly frame: Frame<TiersState>
   readonly config: TiersConfig
   readonly active: readonly Address[]
-  readonly operation: Operation | undefined
+  readonly operation: UserOperation | undefined
   readonly elapsed_ms: number
   readonly sent: readonly MessageRecord[]
   readonly waits: readonly Wait[]

@@ -1,5 +1,5 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
-import { SCHEMA, type Scenario } from '../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
 import { DATA_CENTRE } from '../../../experiments/tiers/crowd.ts'
 import { configWith, type TiersConfig } from '../../../protocols/tiers/config.ts'
 import { upTo } from '../../../protocols/tiers/names.ts'
@@ -51,7 +51,7 @@ export const exampleOf = (requests: readonly SampledRequest[]): SampledRequest =
 function scenarioOf(config: TiersConfig, number: number): Scenario {
   const servers = config.fanOut === 1 ? '1 server' : `${config.fanOut} servers`
   return {
-    schema: SCHEMA,
+    schema: SCENARIO_SCHEMA_VERSION,
     lab: 'tiers',
     title: `Request ${number} to ${servers}`,
     summary: `A user requests a page that needs ${servers}. Each server stores one shard (one part of the data).`,

@@ -1,5 +1,5 @@
-import { codeOf } from '../../../engine/scenario/bends.ts'
-import type { UserCode } from '../../../engine/scenario/parse.ts'
+import { codeVariantOf } from '../../../engine/scenario/bends.ts'
+import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINES } from '../constants.ts'
@@ -24,7 +24,7 @@ const keyOf = ({ config, without, instead }: Scenario) => JSON.stringify([config
 
 /** Calls the job's functions with the inputs that a run, its narration and its invariants will pass to them. */
 function callFunctions(scenario: Scenario, input: readonly InputFile[]): void {
-  const settings = settingsOf(configOf(scenario), codeOf(scenario))
+  const settings = settingsOf(configOf(scenario), codeVariantOf(scenario))
   const { shape, splitBytes } = settings
   const outputs = input.flatMap(({ name, data }) =>
     splitRanges(data.length, splitBytes).map((range) => {
@@ -47,7 +47,7 @@ function callFunctions(scenario: Scenario, input: readonly InputFile[]): void {
 }
 
 /** Precomputes and caches the results of a scenario's map, combine and reduce functions. */
-export const jobFunctions: UserCode = {
+export const jobFunctions: UserCodeRunner = {
   isReady(scenario) {
     if (configOf(scenario).job === 'wordcount') return true
     const key = keyOf(scenario)

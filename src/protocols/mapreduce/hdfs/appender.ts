@@ -1,4 +1,4 @@
-import { call, node, type OperationId, say } from '../../../engine/kernel/role.ts'
+import { callSegment, nodeSegment, type OperationId, say } from '../../../engine/kernel/role.ts'
 import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
@@ -67,8 +67,8 @@ export function onPrimary(
   ctx.explain?.({
     line: 'append.push',
     value: `${data.length} B`,
-    says: say`${asSubject(ctx.self)} learns that ${node(first)} is the primary replica of ${block}`,
-    sends: say`pushes the record (${call(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
+    says: say`${asSubject(ctx.self)} learns that ${nodeSegment(first)} is the primary replica of ${block}`,
+    sends: say`pushes the record (${callSegment(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
   })
 }
 
@@ -83,7 +83,7 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
   if (pushed.length < replicas.length) {
     ctx.announce?.({
       routine: true,
-      says: say`${asSubject(ctx.self)} learns that ${node(from)} has buffered the record, and waits for the other replicas`,
+      says: say`${asSubject(ctx.self)} learns that ${nodeSegment(from)} has buffered the record, and waits for the other replicas`,
     })
     return
   }
@@ -96,7 +96,7 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
     line: 'append.order',
     value: `${block}`,
     says: say`${asSubject(ctx.self)} learns that every replica has buffered the record`,
-    sends: say`asks the primary ${node(primary)} to ${call(`append it to ${block as string}`)}`,
+    sends: say`asks the primary ${nodeSegment(primary)} to ${callSegment(`append it to ${block as string}`)}`,
   })
 }
 
@@ -110,7 +110,7 @@ export function onAppended(
   const { block, offset, isFull, failed } = message
   if (append.phase !== 'append' || block !== append.block) return
   if (offset === null) {
-    const why = failed === null ? '' : say`, because ${node(failed)} did not confirm it`
+    const why = failed === null ? '' : say`, because ${nodeSegment(failed)} did not confirm it`
     ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that the append failed${why}` })
     return tryAgain(append, failed, settings, ctx)
   }
@@ -174,8 +174,8 @@ function ask(append: FileAppend, settings: Settings, ctx: MapReduceContext): voi
     line: 'append.locate',
     value: file,
     sends: isFull
-      ? say`asks the ${node(NAMENODE)} for a new block after ${block ?? ''}`
-      : say`asks the ${node(NAMENODE)} for the primary of the last block`,
+      ? say`asks the ${nodeSegment(NAMENODE)} for a new block after ${block ?? ''}`
+      : say`asks the ${nodeSegment(NAMENODE)} for the primary of the last block`,
   })
 }
 

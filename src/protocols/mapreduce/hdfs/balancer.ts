@@ -1,4 +1,4 @@
-import { type Address, change, node, say } from '../../../engine/kernel/role.ts'
+import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Described } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
@@ -49,7 +49,7 @@ export function rebalance(n: NamenodeState, ctx: MapReduceContext): void {
   const operation = ctx.begin({ do: 'rebalance' } satisfies Described)
   if (n.balancing?.phase === 'running') {
     ctx.reply(operation, { moves: [], why: 'the balancer is already running' })
-    ctx.explain?.({ says: say`The ${node(ctx.self)} ignores the request, because it is already rebalancing` })
+    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} ignores the request, because it is already rebalancing` })
     return
   }
   n.balancing = { operation, phase: 'running', round: 0, idle: 0, moves: [], outcome: null }
@@ -149,7 +149,7 @@ function nextRound(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void 
     line: 'balance.pair',
     value: `round ${b.round}`,
     ...(b.round === 1 && {
-      says: say`The ${node(ctx.self)} ${change('starts rebalancing')}, with ${counted(moves.length, 'block')} to move in the first round`,
+      says: say`The ${nodeSegment(ctx.self)} ${changeSegment('starts rebalancing')}, with ${counted(moves.length, 'block')} to move in the first round`,
     }),
   })
   orderMoves(n, b, ctx)
@@ -172,7 +172,7 @@ function orderMoves(n: NamenodeState, b: Balancing, ctx: MapReduceContext): void
     ctx.explain?.({
       line: 'balance.copy',
       value: `${block} to ${to}`,
-      sends: say`moves ${block} from ${node(from)} (${percent(move.reason.sourceUse)} full) to ${node(to)} (${percent(move.reason.targetUse)} full)`,
+      sends: say`moves ${block} from ${nodeSegment(from)} (${percent(move.reason.sourceUse)} full) to ${nodeSegment(to)} (${percent(move.reason.targetUse)} full)`,
     })
   }
   if (others > 1) ctx.explain?.({ sends: say`starts ${counted(others - 1, 'more move')}` })
@@ -200,8 +200,8 @@ export function moved(n: NamenodeState, block: BlockId, from: Address, ctx: MapR
     ctx.explain?.({
       line: 'balance.delete',
       value: move.from,
-      says: say`The ${node(ctx.self)} ${change(`has moved ${block} to ${move.to}`)}`,
-      sends: say`tells ${node(move.from)} to delete ${block}`,
+      says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`has moved ${block} to ${move.to}`)}`,
+      sends: say`tells ${nodeSegment(move.from)} to delete ${block}`,
     })
   }
   goOn(n, b, ctx)
@@ -240,7 +240,7 @@ function end(b: Balancing, outcome: BalancerOutcome, ctx: MapReduceContext): voi
   ctx.announce?.({
     line: 'balance.end',
     value: counted(moves.length, 'move'),
-    says: say`The ${node(ctx.self)} ${change('stops rebalancing')}: ${why}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('stops rebalancing')}: ${why}`,
     milestone: moves.length > 0 ? milestones.balanced() : milestones.nothingToBalance(),
   })
 }

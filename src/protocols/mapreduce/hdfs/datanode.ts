@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
 import { NAMENODE, type WorkerState } from '../state.ts'
 import type { HdfsMessage } from './messages.ts'
@@ -17,7 +17,7 @@ export function store(d: Datanode, message: Received<'write'>, settings: Setting
   if (relay?.at === at && relay.route.join() === route.join()) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${node(ctx.self)} ignores this duplicate message, because it is already forwarding ${block}`,
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores this duplicate message, because it is already forwarding ${block}`,
     })
     return
   }
@@ -25,7 +25,7 @@ export function store(d: Datanode, message: Received<'write'>, settings: Setting
   ctx.explain?.({
     line: 'store.disk',
     value: `${block}: ${data.length} B`,
-    says: say`Datanode ${node(ctx.self)} ${change(`stores a replica of ${block}`)}, which belongs to ${file}`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stores a replica of ${block}`)}, which belongs to ${file}`,
   })
   if (route[at + 1] === undefined || !settings.lines.forwards) {
     return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
@@ -45,7 +45,7 @@ function forward(d: Datanode, message: Received<'write'>, settings: Settings, ct
   ctx.explain?.({
     line: 'store.forward',
     value: `${next}`,
-    sends: say`forwards ${call(`${block}: ${data.length} B`)} to ${node(next)}, the next datanode in the pipeline`,
+    sends: say`forwards ${callSegment(`${block}: ${data.length} B`)} to ${nodeSegment(next)}, the next datanode in the pipeline`,
   })
 }
 
@@ -59,7 +59,7 @@ export function relayStored(d: Datanode, message: Received<'stored'>, ctx: MapRe
   forget(d, block, ctx)
   ctx.announce?.({
     routine: true,
-    says: say`Datanode ${node(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
+    says: say`Datanode ${nodeSegment(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
   })
   acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
 }
@@ -76,7 +76,7 @@ export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx
   const next = route[at + 1] as string
   delete d.relays[block]
   ctx.explain?.({
-    says: say`Datanode ${node(ctx.self)} times out waiting for an acknowledgment from ${node(next)}`,
+    says: say`Datanode ${nodeSegment(ctx.self)} times out waiting for an acknowledgment from ${nodeSegment(next)}`,
   })
   // The block is gone if its file was deleted meanwhile. The writer learns that when it asks for a new pipeline.
   const stored = d.blocks[block]
@@ -102,8 +102,8 @@ export function beat(d: Datanode, isBack: boolean, settings: Settings, ctx: MapR
   if (!isBack)
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${node(ctx.self)} reports that it is alive`,
-      sends: say`sends the ${node(NAMENODE)} a heartbeat with its list of blocks`,
+      says: say`Datanode ${nodeSegment(ctx.self)} reports that it is alive`,
+      sends: say`sends the ${nodeSegment(NAMENODE)} a heartbeat with its list of blocks`,
     })
 }
 
@@ -119,8 +119,8 @@ export function copy(d: Datanode, { block, to, stamp, moves }: Received<'copy'>,
   ctx.explain?.({
     line: 'copy.send',
     value: `${block}: ${stored.data.length} B`,
-    says: say`Datanode ${node(ctx.self)} reads ${block} from its disk, because the ${node(NAMENODE)} asked for a new replica`,
-    sends: say`sends ${call(`${block}: ${stored.data.length} B`)} to ${node(to)}`,
+    says: say`Datanode ${nodeSegment(ctx.self)} reads ${block} from its disk, because the ${nodeSegment(NAMENODE)} asked for a new replica`,
+    sends: say`sends ${callSegment(`${block}: ${stored.data.length} B`)} to ${nodeSegment(to)}`,
   })
 }
 
@@ -129,7 +129,7 @@ export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceCo
   const { block, file, index, data, parts, stamp } = message
   if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp) {
     ctx.explain?.({
-      says: say`Datanode ${node(ctx.self)} ignores the transfer, because it already has a newer version of ${block}`,
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores the transfer, because it already has a newer version of ${block}`,
     })
     return
   }
@@ -140,8 +140,8 @@ export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceCo
   ctx.explain?.({
     line: 'keep.tell',
     value: block,
-    says: say`Datanode ${node(ctx.self)} ${change(`stores a new replica of ${block}`)}, which belongs to ${file}`,
-    sends: say`reports the replica to the ${node(NAMENODE)}`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stores a new replica of ${block}`)}, which belongs to ${file}`,
+    sends: say`reports the replica to the ${nodeSegment(NAMENODE)}`,
   })
 }
 
@@ -153,7 +153,7 @@ export function discard(d: Datanode, { blocks: all, stamps = {} }: Received<'dis
   ctx.explain?.({
     line: 'discard.disk',
     value: blocks.join(', '),
-    says: say`Datanode ${node(ctx.self)} ${change(`deletes ${blocks.join(', ')}`)} from its disk`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`deletes ${blocks.join(', ')}`)} from its disk`,
   })
 }
 
@@ -168,12 +168,12 @@ export function serve(d: Datanode, message: Received<'read'>, from: string | num
     value: block,
     says:
       data === null
-        ? say`Datanode ${node(ctx.self)} has no replica of ${block}`
-        : say`Datanode ${node(ctx.self)} reads ${block} from its disk`,
+        ? say`Datanode ${nodeSegment(ctx.self)} has no replica of ${block}`
+        : say`Datanode ${nodeSegment(ctx.self)} reads ${block} from its disk`,
     sends:
       data === null
         ? say`returns an error to ${asObject(from)}`
-        : say`sends the data (${call(`${data.length} B`)}) directly to ${asObject(from)}`,
+        : say`sends the data (${callSegment(`${data.length} B`)}) directly to ${asObject(from)}`,
   })
 }
 

@@ -1,4 +1,4 @@
-import { type Address, call, change, node, say } from '../../../engine/kernel/role.ts'
+import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
 import { listed } from '../words.ts'
@@ -46,14 +46,14 @@ export function findPrimary(
       leaseHolder,
     })
     ctx.explain?.({
-      says: say`The ${node(ctx.self)} refuses the append, because ${asObject(leaseHolder)} holds the lease on ${file}`,
+      says: say`The ${nodeSegment(ctx.self)} refuses the append, because ${asObject(leaseHolder)} holds the lease on ${file}`,
       sends: say`returns an error to ${asObject(from)}`,
     })
     return
   }
   if (!Object.hasOwn(n.files, file)) {
     ctx.explain?.({
-      says: say`The ${node(ctx.self)} cannot find ${file} in its namespace`,
+      says: say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
       sends: say`returns an error to ${asObject(from)}`,
     })
     return answer({}, [], null)
@@ -63,7 +63,7 @@ export function findPrimary(
   const isNew = (isEmpty || lastOf(n, file).id === full) && addBlock(n, file, from, settings, ctx)
   if (isEmpty && !isNew) {
     ctx.explain?.({
-      says: say`The ${node(ctx.self)} finds no datanode that can store the first block of ${file}`,
+      says: say`The ${nodeSegment(ctx.self)} finds no datanode that can store the first block of ${file}`,
       sends: say`returns an error to ${asObject(from)}`,
     })
     return answer({}, [], null)
@@ -78,7 +78,7 @@ export function findPrimary(
       line: 'findPrimary.wait',
       value: `${holder} is unavailable`,
       outcome: true,
-      says: say`The ${node(ctx.self)} must wait until the lease on ${info.id}, held by ${node(holder)}, expires`,
+      says: say`The ${nodeSegment(ctx.self)} must wait until the lease on ${info.id}, held by ${nodeSegment(holder)}, expires`,
       sends: say`tells ${asObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
     })
     return answer(info, [], left_us)
@@ -86,7 +86,7 @@ export function findPrimary(
   const primary = holder ?? live[0]
   if (primary === undefined) {
     ctx.explain?.({
-      says: say`The ${node(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
+      says: say`The ${nodeSegment(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
       sends: say`returns an error to ${asObject(from)}`,
     })
     return answer(info, [], null)
@@ -99,10 +99,10 @@ export function findPrimary(
     ...(!isNew && {
       says:
         holder === undefined
-          ? say`The ${node(ctx.self)} chooses ${node(primary)} as the primary of ${info.id}`
-          : say`The ${node(ctx.self)} finds that ${node(primary)} holds the lease on ${info.id}`,
+          ? say`The ${nodeSegment(ctx.self)} chooses ${nodeSegment(primary)} as the primary of ${info.id}`
+          : say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(primary)} holds the lease on ${info.id}`,
     }),
-    sends: say`replies with the block ID and its primary: ${call(`${info.id}, primary ${primary}`)}`,
+    sends: say`replies with the block ID and its primary: ${callSegment(`${info.id}, primary ${primary}`)}`,
   })
 }
 
@@ -127,7 +127,7 @@ function addBlock(n: NamenodeState, file: string, from: Address, settings: Setti
   ctx.explain?.({
     line: 'findPrimary.add',
     value: id,
-    says: say`The ${node(ctx.self)} ${change(`adds ${id} to ${file}`)} and places its replicas on ${listed(replicas)}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`adds ${id} to ${file}`)} and places its replicas on ${listed(replicas)}`,
   })
   return true
 }
@@ -147,7 +147,7 @@ function leaveOut(n: NamenodeState, file: string, failed: string, stamp: number,
     line: 'findPrimary.leave',
     value: failed,
     outcome: true,
-    says: say`Datanode ${failed} missed a record, so ${change(`its replica of ${id} is stale`)}`,
+    says: say`Datanode ${failed} missed a record, so ${changeSegment(`its replica of ${id} is stale`)}`,
   })
 }
 
@@ -166,7 +166,9 @@ export function grantLease(
   const { replicas = [], stamp: before = 0 } = infos[index] ?? {}
   const holder = holderOf(n, block)
   if (!replicas.includes(from) || (holder !== undefined && holder !== from)) {
-    ctx.explain?.({ says: say`The ${node(ctx.self)} refuses to grant ${node(from)} the lease on ${block}` })
+    ctx.explain?.({
+      says: say`The ${nodeSegment(ctx.self)} refuses to grant ${nodeSegment(from)} the lease on ${block}`,
+    })
     return
   }
   const secondaries = liveOf(n, { replicas }).filter((datanode) => datanode !== from)
@@ -185,7 +187,7 @@ export function grantLease(
   ctx.explain?.({
     line: 'lease.grant',
     value: from,
-    says: say`The ${node(ctx.self)} ${change(`grants ${from} the lease on ${block}`)} for ${LEASE_s} s`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`grants ${from} the lease on ${block}`)} for ${LEASE_s} s`,
     sends: say`${secondaries.length > 0 ? `replies with the list of secondary replicas: ${listed(secondaries)}` : 'replies that there are no secondary replicas'}`,
   })
 }
@@ -203,6 +205,6 @@ export function returned(
   ctx.explain?.({
     line: 'lease.back',
     value: block,
-    says: say`The ${node(ctx.self)} ${change(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
   })
 }

@@ -1,11 +1,11 @@
-import { node, type Sentence, say } from '../../../engine/kernel/role.ts'
-import type { Stuck } from '../../../engine/run/protocol.ts'
+import { nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { StuckWork } from '../../../engine/run/protocol.ts'
 import { counted, listed } from '../words.ts'
 import type { Cluster } from '../world.ts'
 import { nthBlock } from './nthBlock.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
-export function lostBlocks({ namenode, workers }: Cluster): Stuck[] {
+export function lostBlocks({ namenode, workers }: Cluster): StuckWork[] {
   const up = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [name] : [])))
   const lost = Object.entries(namenode.files).flatMap(([file, blocks]) =>
     blocks.flatMap(({ id, replicas }, index) =>
@@ -31,4 +31,4 @@ export function lostBlocks({ namenode, workers }: Cluster): Stuck[] {
 }
 
 const nodes = (names: readonly string[]): Sentence =>
-  names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), node(name)])
+  names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeSegment(name)])

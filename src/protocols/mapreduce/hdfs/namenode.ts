@@ -1,5 +1,5 @@
 import type { Address, Role } from '../../../engine/kernel/role.ts'
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
@@ -107,7 +107,7 @@ function allocate(
   const placement =
     pipeline.length === 0
       ? say`finds no datanode that can store ${block}`
-      : say`${change(`places ${block}`)} on ${listed(targets)}`
+      : say`${changeSegment(`places ${block}`)} on ${listed(targets)}`
   ctx.send(from, { kind: 'allocated', writer, file, index, block, pipeline })
   ctx.explain?.({ line: 'allocate.choose', value: pipeline.join(', ') || 'none' })
   ctx.explain?.({
@@ -116,7 +116,7 @@ function allocate(
     // `grantWriteLease` has already made the namenode the subject of the sentence.
     ...(isCreated
       ? { sends: placement }
-      : { says: say`The ${node(ctx.self)} ${placement}`, sends: say`replies to ${asObject(from)}` }),
+      : { says: say`The ${nodeSegment(ctx.self)} ${placement}`, sends: say`replies to ${asObject(from)}` }),
   })
 }
 
@@ -125,7 +125,7 @@ function refuse(writer: string, why: HdfsFailure, line: string, to: Address, ctx
   ctx.explain?.({
     line,
     outcome: true,
-    says: say`The ${node(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
+    says: say`The ${nodeSegment(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
     sends: say`returns an error to ${asObject(to)}`,
   })
 }
@@ -140,7 +140,7 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
     ctx.send(from, { kind: 'completed', writer, file, late: true })
     ctx.explain?.({
       line: 'complete.keep',
-      says: say`The ${node(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
+      says: say`The ${nodeSegment(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
       sends: say`returns an error to ${asObject(from)}`,
     })
     return
@@ -155,8 +155,8 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
     line: 'complete.keep',
     value: isFirst ? file : `${file} exists`,
     says: isFirst
-      ? say`The ${node(ctx.self)} ${change(`closes ${file}`)} and records its blocks in the metadata`
-      : say`The ${node(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
+      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`closes ${file}`)} and records its blocks in the metadata`
+      : say`The ${nodeSegment(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
     sends: say`replies to ${asObject(from)}`,
   })
 }
@@ -190,12 +190,12 @@ function locate(
     value: block === null ? 'no such block' : `${block} on ${locations.join(', ') || 'none'}`,
     says:
       block === null
-        ? say`The ${node(ctx.self)} finds no ${isGone ? 'file named' : `${nthBlock(index)} in`} ${file}`
-        : say`The ${node(ctx.self)} looks up the ${nthBlock(index)} of ${file} in its metadata`,
+        ? say`The ${nodeSegment(ctx.self)} finds no ${isGone ? 'file named' : `${nthBlock(index)} in`} ${file}`
+        : say`The ${nodeSegment(ctx.self)} looks up the ${nthBlock(index)} of ${file} in its metadata`,
     sends:
       block === null
         ? say`tells ${asObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
-        : say`replies with the block ID and locations: ${call(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
+        : say`replies with the block ID and locations: ${callSegment(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
   })
 }
 
@@ -218,7 +218,7 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
   ctx.explain?.({
     line: 'locate.return',
     value: known ? `${count} blocks` : 'no such file',
-    says: say`The ${node(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
+    says: say`The ${nodeSegment(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
     sends: say`sends the block locations to ${asObject(from)}`,
   })
 }
@@ -233,8 +233,8 @@ function remove(n: NamenodeState, message: Received<'delete'>, from: Address, ct
     line: 'delete.name',
     value: isKnown ? file : 'no such file',
     says: isKnown
-      ? say`The ${node(ctx.self)} ${change(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
-      : say`The ${node(ctx.self)} cannot find ${file} in its namespace`,
+      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
+      : say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
     sends: say`replies to ${asObject(from)}`,
   })
 }
@@ -259,7 +259,7 @@ function startMaintenance(n: NamenodeState, settings: Settings, ctx: MapReduceCo
   }
   startClock(n, settings, ctx)
   ctx.explain?.({
-    says: say`The ${node(ctx.self)} ${change('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
   })
 }
 
@@ -282,7 +282,7 @@ function heard(
       ...(isMaintaining(n) ? { milestone: milestones.markAlive(from) } : {}),
       line: 'watch.back',
       value: from,
-      says: say`The ${node(ctx.self)} ${change(`marks datanode ${from} alive`)} again`,
+      says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks datanode ${from} alive`)} again`,
     })
   }
   const isUntidy = blocks !== undefined && reported(n, from, { blocks, grown }, wantedIn(n), ctx)
@@ -290,7 +290,7 @@ function heard(
   if (isUntidy) return
   ctx.announce?.({
     routine: true,
-    says: say`The ${node(ctx.self)} receives a heartbeat from datanode ${node(from)}`,
+    says: say`The ${nodeSegment(ctx.self)} receives a heartbeat from datanode ${nodeSegment(from)}`,
   })
 }
 
@@ -305,7 +305,7 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
     n.ticking = false
     ctx.announce?.({
       routine: true,
-      says: say`The ${node(ctx.self)} receives no heartbeats at all, so it stops checking the datanodes for now`,
+      says: say`The ${nodeSegment(ctx.self)} receives no heartbeats at all, so it stops checking the datanodes for now`,
     })
     return
   }
@@ -316,11 +316,11 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
   watchMoves(n, settings, ctx)
   const abandoned = isMaintaining(n) ? expireWriters(n, ctx) : 0
   if (silent.length === 0) {
-    if (orders > 0) ctx.explain?.({ says: say`The ${node(ctx.self)} finds that replicas are missing` })
+    if (orders > 0) ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} finds that replicas are missing` })
     if (orders + abandoned > 0) return
     ctx.announce?.({
       routine: true,
-      says: say`The ${node(ctx.self)} checks the heartbeats and detects no new failure`,
+      says: say`The ${nodeSegment(ctx.self)} checks the heartbeats and detects no new failure`,
     })
     return
   }
@@ -329,6 +329,6 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
     line: 'watch.lost',
     value: silent.join(', '),
     outcome: true,
-    says: say`The ${node(ctx.self)} ${change(`marks ${listed(silent)} dead`)} after missed heartbeats`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks ${listed(silent)} dead`)} after missed heartbeats`,
   })
 }

@@ -1,9 +1,9 @@
 // In a scenario with a job, block reports and re-replication start only when they are needed. Until then they would
 // change nothing and bury the job's steps. Once started, they continue as in a scenario without a job.
-import type { Instruction } from '../../../engine/kernel/instruction.ts'
+import type { KernelInstruction } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import { separates } from '../../../engine/network/partition.ts'
-import { codeOf } from '../../../engine/scenario/bends.ts'
+import { partitionSeparates } from '../../../engine/network/partition.ts'
+import { codeVariantOf } from '../../../engine/scenario/bends.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { MapReduceCommand } from '../messages.ts'
@@ -21,7 +21,9 @@ const MAX_BLOCKED = { heartbeats: 1000, timeouts: 100 } as const
 const hasLeasedFile = (n: NamenodeState) => Object.values(n.open).some(({ lease }) => lease !== undefined)
 
 function reachableDatanodes(world: World<MapReduceState>, { workers }: Cluster): string[] {
-  return workers.flatMap(({ name, isUp }) => (isUp && !separates(world.networkPartition, name, NAMENODE) ? [name] : []))
+  return workers.flatMap(({ name, isUp }) =>
+    isUp && !partitionSeparates(world.networkPartition, name, NAMENODE) ? [name] : [],
+  )
 }
 
 /** Whether the namenode could recover a lease or re-create a replica. */
@@ -46,7 +48,7 @@ function shouldStart(world: World<MapReduceState>, cluster: Cluster, scenario: S
     if (!hasStaleDatanode) return false
   }
   // Without a failure, re-replication would only hide the effect of the disabled line.
-  if (!codeOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
+  if (!codeVariantOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
   return needsMaintenance(world, cluster)
 }
 
@@ -54,7 +56,7 @@ function shouldStart(world: World<MapReduceState>, cluster: Cluster, scenario: S
 export function startMaintenanceOnDemand(
   world: World<MapReduceState>,
   scenario: Scenario,
-): Instruction<MapReduceCommand> | undefined {
+): KernelInstruction<MapReduceCommand> | undefined {
   if ((scenario.config as MapReduceConfig).input === undefined) return undefined
   const cluster = clusterOf(world)
   const node = cluster.namenode.isOnDemand
@@ -81,7 +83,7 @@ export function isRepairBlocked(world: World<MapReduceState>, waited_us: number,
   if (waited_us / 1e6 <= MAX_BLOCKED.heartbeats * heartbeat_s + MAX_BLOCKED.timeouts * timeout_s) return false
   const cluster = clusterOf(world)
   const isCopying = cluster.namenode.lacking?.some(
-    ({ copy }) => copy !== null && separates(world.networkPartition, copy.from, copy.to),
+    ({ copy }) => copy !== null && partitionSeparates(world.networkPartition, copy.from, copy.to),
   )
   return isCopying === true && !isRunning(cluster) && world.messagesInFlight().length === 0
 }

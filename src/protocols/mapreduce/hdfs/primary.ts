@@ -1,4 +1,4 @@
-import { type Address, call, change, node, say } from '../../../engine/kernel/role.ts'
+import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
 import { NAMENODE, type WorkerState } from '../state.ts'
@@ -28,11 +28,11 @@ export function buffer(d: Datanode, message: Received<'push'>, ctx: MapReduceCon
   ctx.explain?.({
     line: next === undefined ? 'push.tell' : 'push.forward',
     value: `${data.length} B`,
-    says: say`Datanode ${node(ctx.self)} ${change('buffers the record')} (${data.length} B) in memory`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('buffers the record')} (${data.length} B) in memory`,
     sends:
       next === undefined
         ? say`sends an acknowledgment to ${user}`
-        : say`forwards the record to ${node(next)} and sends an acknowledgment to ${user}`,
+        : say`forwards the record to ${nodeSegment(next)} and sends an acknowledgment to ${user}`,
   })
 }
 
@@ -52,7 +52,7 @@ export function append(
   if (known !== undefined && known.offset !== null) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${node(ctx.self)} ignores the duplicate request, because it is already appending this record`,
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores the duplicate request, because it is already appending this record`,
     })
     return
   }
@@ -68,7 +68,7 @@ export function append(
     timer: null,
   }
   if (d.buffers?.[writer] === undefined) {
-    ctx.explain?.({ says: say`Datanode ${node(ctx.self)} no longer has the record in its buffer` })
+    ctx.explain?.({ says: say`Datanode ${nodeSegment(ctx.self)} no longer has the record in its buffer` })
     return answer(d, d.ordered[writer], null, ctx)
   }
   const lease = d.primaryOf?.[block]
@@ -94,9 +94,9 @@ function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
     line: 'order.lease',
     value: block,
     says: isOld
-      ? say`Datanode ${node(ctx.self)} cannot use its old lease on ${block}, because the set of replicas has changed`
-      : say`Datanode ${node(ctx.self)} needs a lease on ${block} to act as its primary`,
-    sends: say`asks the ${node(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
+      ? say`Datanode ${nodeSegment(ctx.self)} cannot use its old lease on ${block}, because the set of replicas has changed`
+      : say`Datanode ${nodeSegment(ctx.self)} needs a lease on ${block} to act as its primary`,
+    sends: say`asks the ${nodeSegment(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
   })
 }
 
@@ -106,14 +106,14 @@ export function leased(d: Datanode, message: Received<'lease'>, settings: Settin
   const lease = d.primaryOf?.[block]
   if (lease?.timer !== asked || lease.stamp !== null) {
     ctx.explain?.({
-      says: say`Datanode ${node(ctx.self)} ignores the lease, because its request has already timed out`,
+      says: say`Datanode ${nodeSegment(ctx.self)} ignores the lease, because its request has already timed out`,
     })
     return
   }
   const stored = d.blocks[block] ?? (isFirst ? { file, index, data: '', parts: [] } : undefined)
   if (stored === undefined) {
     ctx.explain?.({
-      says: say`Datanode ${node(ctx.self)} cannot use the lease, because it has no replica of ${block}`,
+      says: say`Datanode ${nodeSegment(ctx.self)} cannot use the lease, because it has no replica of ${block}`,
     })
     return dropLease(d, block, false, ctx)
   }
@@ -122,7 +122,7 @@ export function leased(d: Datanode, message: Received<'lease'>, settings: Settin
   lease.secondaries = [...secondaries]
   lease.base = stored.data.length
   ctx.explain?.({
-    says: say`Datanode ${node(ctx.self)} ${change('gets the lease')} for ${LEASE_s} s`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('gets the lease')} for ${LEASE_s} s`,
   })
   for (const { writer, block: other, offset } of Object.values(d.ordered ?? {})) {
     if (other === block && offset === null) order(d, writer, lease, settings, ctx)
@@ -156,8 +156,8 @@ function order(
     line: isFull ? 'order.pad' : 'order.offset',
     value: `${offset}`,
     says: isFull
-      ? say`The record does not fit, so the primary ${node(ctx.self)} ${change(`pads ${block}`)} from offset ${offset} to its end`
-      : say`The primary ${node(ctx.self)} ${change(`writes the record at offset ${offset}`)} of ${block}`,
+      ? say`The record does not fit, so the primary ${nodeSegment(ctx.self)} ${changeSegment(`pads ${block}`)} from offset ${offset} to its end`
+      : say`The primary ${nodeSegment(ctx.self)} ${changeSegment(`writes the record at offset ${offset}`)} of ${block}`,
     ...(secondaries.length > 0 ? { sends: say`tells ${listed(secondaries)} to do the same` } : {}),
   })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
@@ -216,9 +216,9 @@ export function apply(
     line: 'apply.put',
     value: `${offset}`,
     says: ok
-      ? say`The secondary ${node(ctx.self)} ${change(done)}`
-      : say`The secondary ${node(ctx.self)} cannot apply the write to its replica of ${block}`,
-    sends: say`replies to the primary ${node(from)}`,
+      ? say`The secondary ${nodeSegment(ctx.self)} ${changeSegment(done)}`
+      : say`The secondary ${nodeSegment(ctx.self)} cannot apply the write to its replica of ${block}`,
+    sends: say`replies to the primary ${nodeSegment(from)}`,
   })
 }
 
@@ -227,18 +227,20 @@ export function applied(d: Datanode, message: Received<'applied'>, from: string,
   const ordered = d.ordered?.[message.writer]
   if (ordered?.waitsFor.includes(from) !== true) return
   if (!message.ok) {
-    ctx.explain?.({ says: say`The primary ${node(ctx.self)} learns that the write failed on ${node(from)}` })
+    ctx.explain?.({
+      says: say`The primary ${nodeSegment(ctx.self)} learns that the write failed on ${nodeSegment(from)}`,
+    })
     return answer(d, ordered, from, ctx)
   }
   ordered.waitsFor = ordered.waitsFor.filter((datanode) => datanode !== from)
   const left = ordered.waitsFor.join(', ')
   if (left === '') {
-    ctx.explain?.({ says: say`The primary ${node(ctx.self)} has an acknowledgment from every secondary` })
+    ctx.explain?.({ says: say`The primary ${nodeSegment(ctx.self)} has an acknowledgment from every secondary` })
     return answer(d, ordered, null, ctx)
   }
   ctx.announce?.({
     routine: true,
-    says: say`The primary ${node(ctx.self)} receives an acknowledgment from ${node(from)} and still waits for ${left}`,
+    says: say`The primary ${nodeSegment(ctx.self)} receives an acknowledgment from ${nodeSegment(from)} and still waits for ${left}`,
   })
 }
 
@@ -247,7 +249,7 @@ export function notApplied(d: Datanode, writer: string, ctx: MapReduceContext): 
   const ordered = d.ordered?.[writer]
   if (ordered === undefined) return
   const silent = ordered.waitsFor[0] as string
-  ctx.explain?.({ says: say`The primary ${node(ctx.self)} times out waiting for ${node(silent)}` })
+  ctx.explain?.({ says: say`The primary ${nodeSegment(ctx.self)} times out waiting for ${nodeSegment(silent)}` })
   answer(d, ordered, silent, ctx)
 }
 
@@ -257,21 +259,21 @@ export function giveBack(d: Datanode, { block }: Received<'revoke'>, ctx: MapRed
   if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${node(ctx.self)} cannot return the lease on ${block}, because ${stamp === null ? 'it does not hold the lease' : 'an append is still in progress'}`,
+      says: say`Datanode ${nodeSegment(ctx.self)} cannot return the lease on ${block}, because ${stamp === null ? 'it does not hold the lease' : 'an append is still in progress'}`,
     })
     return
   }
   dropLease(d, block, false, ctx)
   ctx.send(NAMENODE, { kind: 'returned', block, stamp })
   ctx.explain?.({
-    says: say`Datanode ${node(ctx.self)} ${change(`stops being the primary of ${block}`)}`,
-    sends: say`returns the lease to the ${node(NAMENODE)}`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stops being the primary of ${block}`)}`,
+    sends: say`returns the lease to the ${nodeSegment(NAMENODE)}`,
   })
 }
 
 export function leaseEnds(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   ctx.explain?.({
-    says: say`Datanode ${node(ctx.self)} ${change(`is no longer the primary of ${block}`)}, because its lease has expired`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`is no longer the primary of ${block}`)}, because its lease has expired`,
   })
   dropLease(d, block, false, ctx)
 }
@@ -314,7 +316,7 @@ function answer(
     line: 'order.return',
     value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',
     sends: isDone
-      ? say`tells ${asObject(user)} that ${isFull ? '' : 'the record was '}${call(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
+      ? say`tells ${asObject(user)} that ${isFull ? '' : 'the record was '}${callSegment(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
       : say`tells ${asObject(user)} that the append failed`,
   })
   delete d.ordered?.[writer]

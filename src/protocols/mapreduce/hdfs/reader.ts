@@ -1,4 +1,4 @@
-import { node, say } from '../../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
@@ -158,7 +158,7 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
     ctx.explain?.({
       line: 'read.locate',
       value: `${nthBlock(index)}`,
-      sends: say`asks the ${node(NAMENODE)} to locate the ${nthBlock(index)} of ${file}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} to locate the ${nthBlock(index)} of ${file}`,
     })
     return
   }
@@ -169,7 +169,7 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
   ctx.explain?.({
     line: 'read.remote',
     value: `bytes ${from}–${to - 1}`,
-    sends: say`asks datanode ${node(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
+    sends: say`asks datanode ${nodeSegment(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
   })
 }
 

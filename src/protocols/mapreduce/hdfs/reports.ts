@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext } from '../settings.ts'
 import type { WorkerState } from '../state.ts'
 import { listed } from '../words.ts'
@@ -55,14 +55,14 @@ export function reported(
     ctx.explain?.({
       line: 'report.garbage',
       value: garbage.join(', '),
-      says: say`The ${node(ctx.self)} finds that ${listed(garbage)} on ${node(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
+      says: say`The ${nodeSegment(ctx.self)} finds that ${listed(garbage)} on ${nodeSegment(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
     })
   }
   if (stale.length > 0) {
     ctx.explain?.({
       line: 'report.stale',
       value: stale.join(', '),
-      says: say`The ${node(ctx.self)} finds that ${node(from)} has an outdated replica of ${listed(stale)}`,
+      says: say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(from)} has an outdated replica of ${listed(stale)}`,
     })
   }
   for (const [block, reason] of surplus) {
@@ -71,12 +71,12 @@ export function reported(
       line: 'report.surplus',
       value: block,
       ...(block === alike[0] && {
-        says: say`The ${node(ctx.self)} finds a surplus replica of ${listed(alike)} on ${node(from)}, ${SURPLUS_TEXTS[reason]}`,
+        says: say`The ${nodeSegment(ctx.self)} finds a surplus replica of ${listed(alike)} on ${nodeSegment(from)}, ${SURPLUS_TEXTS[reason]}`,
       }),
     })
   }
   ctx.explain?.({
-    sends: say`tells ${node(from)} to ${change(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
+    sends: say`tells ${nodeSegment(from)} to ${changeSegment(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
   })
   return true
 }

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { milestones } from '../milestones.ts'
 import type { MapReduceContext, Settings } from '../settings.ts'
 import { listed } from '../words.ts'
@@ -125,7 +125,7 @@ export function repair(n: NamenodeState, settings: Settings, ctx: MapReduceConte
     ctx.explain?.({
       sends:
         orders === 1
-          ? say`re-replicates ${block} from ${node(from)} to ${node(to)}`
+          ? say`re-replicates ${block} from ${nodeSegment(from)} to ${nodeSegment(to)}`
           : say`re-replicates ${orders} blocks, starting with ${block}`,
     })
   }
@@ -154,7 +154,7 @@ export function received(
     .find(({ id }) => id === block)
   if (stamp < (info?.stamp ?? 0)) {
     ctx.explain?.({
-      says: say`The ${node(ctx.self)} ignores the new replica on ${node(from)}, because a record was appended to ${block} during the transfer`,
+      says: say`The ${nodeSegment(ctx.self)} ignores the new replica on ${nodeSegment(from)}, because a record was appended to ${block} during the transfer`,
     })
     return
   }
@@ -162,7 +162,7 @@ export function received(
   if (moved(n, block, from, ctx)) return
   findLacking(n, settings)
   const lack = n.lacking?.find((one) => one.block === block)
-  const says = say`The ${node(ctx.self)} records ${change(`the new replica of ${block} on ${from}`)}`
+  const says = say`The ${nodeSegment(ctx.self)} records ${changeSegment(`the new replica of ${block} on ${from}`)}`
   if (n.lacking?.length === 0)
     ctx.announce?.({
       line: 'received.note',

@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Described, MapReduceMessage, MapReduceTimer, UserCommand } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
@@ -169,7 +169,7 @@ function readGoesOn(read: FileRead, ctx: MapReduceContext): void {
   ctx.explain?.({
     says:
       phase === 'done'
-        ? say`${change('The read is complete')}: it returned ${counted(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
+        ? say`${changeSegment('The read is complete')}: it returned ${counted(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
         : say`${asSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
   })
 }
@@ -189,7 +189,7 @@ function writeGoesOn(write: FileWrite, ctx: MapReduceContext): void {
   const refusal = why?.kind === 'fileExists' || why?.kind === 'fileLeased' ? { outcome: 'refused' } : {}
   ctx.reply(operationOf(writer), phase === 'done' ? { bytes: data.length } : { ...failedReply(why), ...refusal })
   if (phase === 'done') {
-    const says = say`${asSubject(ctx.self)} has ${change(`finished writing ${file}`)}`
+    const says = say`${asSubject(ctx.self)} has ${changeSegment(`finished writing ${file}`)}`
     ctx.announce?.({ says, milestone: milestones.fileWritten(file) })
   } else
     ctx.explain?.({
@@ -212,7 +212,7 @@ function appendGoesOn(append: FileAppend, ctx: MapReduceContext): void {
   ctx.reply(record, phase === 'done' ? { block, from: append.from, offset } : failedReply(why))
   if (phase === 'done') {
     const again = tries > 0 ? '. Because of the retry, the file may contain it twice' : ''
-    const says = say`${asSubject(ctx.self)} learns that ${change('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
+    const says = say`${asSubject(ctx.self)} learns that ${changeSegment('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
     ctx.announce?.({
       line: 'append.done',
       value: `${offset}`,
@@ -237,7 +237,7 @@ function askToDelete(
   const timer = ctx.setTimer({ kind: 'noDelete', user }, settings.replyTimeout(0), 'foreground')
   u.deletes ??= {}
   u.deletes[user] = { file, tries, timer }
-  ctx.explain?.({ sends: say`asks the ${node(NAMENODE)} to ${call(`delete ${file}`)}` })
+  ctx.explain?.({ sends: say`asks the ${nodeSegment(NAMENODE)} to ${callSegment(`delete ${file}`)}` })
 }
 
 function deleted(u: User, user: string, ctx: MapReduceContext): boolean {
@@ -247,7 +247,7 @@ function deleted(u: User, user: string, ctx: MapReduceContext): boolean {
   delete u.deletes[user]
   ctx.reply(operationOf(user), {})
   ctx.explain?.({
-    says: say`${asSubject(ctx.self)} learns that ${change(`${deletion.file} has been deleted`)}`,
+    says: say`${asSubject(ctx.self)} learns that ${changeSegment(`${deletion.file} has been deleted`)}`,
   })
   return true
 }
@@ -256,7 +256,7 @@ function notDeleted(u: User, user: string, settings: Settings, ctx: MapReduceCon
   const deletion = u.deletes?.[user]
   if (u.deletes === undefined || deletion === undefined) return false
   const { file, tries } = deletion
-  ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for the ${node(NAMENODE)}` })
+  ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for the ${nodeSegment(NAMENODE)}` })
   if (tries + 1 < MAX_TRIES) askToDelete(u, user, file, tries + 1, settings, ctx)
   else {
     delete u.deletes[user]

@@ -1,5 +1,11 @@
-import { HOLDS, holdsUnless, undecided, type Verdict, vacuous } from '../../../engine/explore/property.ts'
-import type { Operation, World } from '../../../engine/kernel/world.ts'
+import {
+  holdsUnless,
+  type PropertyVerdict,
+  undecidedVerdict,
+  VERDICT_HOLDS,
+  vacuousVerdict,
+} from '../../../engine/explore/property.ts'
+import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import type { Described, MapReduceMessage } from '../messages.ts'
 import { dataIn } from '../settings.ts'
 import { type MapReduceState, NAMENODE } from '../state.ts'
@@ -45,11 +51,11 @@ function isRepairComing(world: World<MapReduceState>, cluster: Cluster): boolean
 }
 
 /** Checks that every block is fully replicated. The verdict is undecided while re-replication is pending. */
-export function replicated(world: World<MapReduceState>, cluster: Cluster): Verdict {
-  if (Object.keys(cluster.namenode.files).length === 0) return vacuous('no complete file yet')
+export function replicated(world: World<MapReduceState>, cluster: Cluster): PropertyVerdict {
+  if (Object.keys(cluster.namenode.files).length === 0) return vacuousVerdict('no complete file yet')
   const where = underReplicated(cluster)
   if (where.length > 0 && isRepairComing(world, cluster)) {
-    return { ...undecided('awaiting re-replication'), where }
+    return { ...undecidedVerdict('awaiting re-replication'), where }
   }
   return holdsUnless(where)
 }
@@ -81,7 +87,7 @@ export function misread(world: World<MapReduceState>, cluster: Cluster): readonl
 }
 
 function isWhatWasWritten(
-  read: Operation,
+  read: UserOperation,
   text: string,
   { operations }: World<MapReduceState>,
   { client: { input }, namenode }: Cluster,
@@ -130,8 +136,8 @@ function placesIn(parts: readonly BlockPart[]): ReadonlySet<string> {
 }
 
 /** Checks that every acknowledged append is at the same offset on every replica. */
-export function notAppended({ operations }: World<MapReduceState>, { namenode, workers }: Cluster): Verdict {
-  if (namenode.leases === undefined) return HOLDS
+export function notAppended({ operations }: World<MapReduceState>, { namenode, workers }: Cluster): PropertyVerdict {
+  if (namenode.leases === undefined) return VERDICT_HOLDS
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
   const infos = new Map(Object.values(namenode.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
   const lost = operations.flatMap(({ id, description, result }) => {

@@ -1,6 +1,6 @@
 // A file exists from its first block request on, and its writer holds a lease on it (Shvachko et al., MSST 2010, section
 // III.A). Only users' writes have leases. A job writes temporary files, which get their names when they are complete.
-import { type Address, change, node, say } from '../../../engine/kernel/role.ts'
+import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { milestones } from '../milestones.ts'
 import type { MapReduceContext } from '../settings.ts'
 import { counted } from '../words.ts'
@@ -53,7 +53,7 @@ export function grantWriteLease(open: OpenFile, holder: Address, ctx: MapReduceC
   ctx.explain?.({
     line: 'allocate.lease',
     value: `${holder}`,
-    says: say`The ${node(ctx.self)} creates ${open.file} and ${change('grants the writer a lease')}`,
+    says: say`The ${nodeSegment(ctx.self)} creates ${open.file} and ${changeSegment('grants the writer a lease')}`,
   })
 }
 
@@ -115,7 +115,7 @@ export function expireWriters(n: NamenodeState, ctx: MapReduceContext): number {
         line: 'expire.writer',
         value: writer,
         outcome: true,
-        says: say`The ${node(ctx.self)} ${change(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
+        says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
       })
     }
     delete n.open[writer]
@@ -134,7 +134,7 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   ctx.announce?.({
     line: 'expire.close',
     value: counted(blocks.length, 'block'),
-    says: say`The lease of ${asObject(open.lease.holder)} on ${open.file} has expired, so the ${node(ctx.self)} ${change(`closes the file with its ${stored}`)} (${counted(bytes, 'byte')})`,
+    says: say`The lease of ${asObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeSegment(ctx.self)} ${changeSegment(`closes the file with its ${stored}`)} (${counted(bytes, 'byte')})`,
     milestone: milestones.leaseRecovered(open.file),
   })
 }

@@ -1,4 +1,4 @@
-import type { Operation } from '../../../engine/kernel/world.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { NamenodeState } from './state.ts'
 import { acknowledgedBlocks, userWriter } from './writeLeases.ts'
 
@@ -16,7 +16,7 @@ export interface WriteResult {
 }
 
 /** The outcome of a user's write. A crashed writer reports nothing, so the namenode's state decides then. */
-export function writeResultOf({ id, result }: Operation, n: NamenodeState): WriteResult {
+export function writeResultOf({ id, result }: UserOperation, n: NamenodeState): WriteResult {
   const reply = result as { bytes?: number; outcome?: WriteOutcome } | undefined
   if (reply?.bytes !== undefined) return { outcome: 'written', stored_bytes: reply.bytes }
   const revoked = n.revokedLeases?.[userWriter(id)]
@@ -31,7 +31,7 @@ export function writeResultOf({ id, result }: Operation, n: NamenodeState): Writ
 }
 
 /** The lengths of the files that a write of `bytes` has created. A late duplicate of its first request may create a second file. */
-export function fileLengthsOf(write: Operation, bytes: number, n: NamenodeState): number[] {
+export function fileLengthsOf(write: UserOperation, bytes: number, n: NamenodeState): number[] {
   const { outcome } = writeResultOf(write, n)
   const revoked = n.revokedLeases?.[userWriter(write.id)]
   return [

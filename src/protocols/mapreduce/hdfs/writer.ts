@@ -1,4 +1,4 @@
-import { call, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
@@ -73,7 +73,7 @@ export function onStored(
   const { block, replicas, failed } = message
   if (write.phase !== 'send' || block !== write.block) return
   if (failed !== null) {
-    ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that datanode ${node(failed)} does not respond` })
+    ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that datanode ${nodeSegment(failed)} does not respond` })
     return exclude(write, failed, settings, ctx)
   }
   write.stored.push({ id: block, bytes: blockData(write, settings).length, replicas: [...replicas] })
@@ -144,8 +144,8 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     const route = [ctx.self, ...pipeline]
     ctx.send(first, { kind: 'write', writer, file, index, block: block as string, data, route, at: 1 })
     write.timer = ctx.setTimer(timer, settings.replyTimeout(data.length, pipeline.length), 'foreground')
-    const words = call(`${block}: ${data.length} B`)
-    const target = first === ctx.self ? say`its local datanode` : node(first)
+    const words = callSegment(`${block}: ${data.length} B`)
+    const target = first === ctx.self ? say`its local datanode` : nodeSegment(first)
     ctx.explain?.({
       line: 'write.send',
       value: `${data.length} B`,
@@ -163,7 +163,7 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     ctx.explain?.({
       line: 'write.allocate',
       value: `${nthBlock(index)}`,
-      sends: say`asks the ${node(NAMENODE)} where to store the ${nthBlock(index)} of ${file}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} where to store the ${nthBlock(index)} of ${file}`,
     })
   } else {
     const blocks = write.stored.map((info) => ({ ...info, replicas: [...info.replicas] }))
@@ -171,7 +171,7 @@ function ask(write: FileWrite, settings: Settings, ctx: MapReduceContext): void 
     ctx.explain?.({
       line: 'write.complete',
       value: file,
-      sends: say`asks the ${node(NAMENODE)} to close ${file}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} to close ${file}`,
     })
   }
 }

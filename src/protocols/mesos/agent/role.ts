@@ -1,4 +1,4 @@
-import { call, change, node, type Role, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import {
   formatTask,
   type MesosCommand,
@@ -40,7 +40,7 @@ export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand>
     if (message.kind === 'newMaster') return follow(a, String(from), message.epoch, ctx)
     if (from !== a.master) {
       ctx.announce?.({
-        says: say`Agent ${node(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${node(a.master)}`,
+        says: say`Agent ${nodeSegment(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeSegment(a.master)}`,
         routine: true,
       })
       return
@@ -106,7 +106,7 @@ function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   ctx.announce?.({
     line: 'register.send',
     value: words(a.total),
-    says: say`Agent ${node(ctx.self)} has ${words(a.total)} and is running ${countOf(a.tasks)}`,
+    says: say`Agent ${nodeSegment(ctx.self)} has ${words(a.total)} and is running ${countOf(a.tasks)}`,
     sends: say`registers with the master`,
     ...(isRoutine ? { routine: true as const } : {}),
   })
@@ -128,7 +128,7 @@ function registered(a: AgentState, session: number, ctx: MesosContext): void {
     scheduleReport(a, ctx)
   }
   ctx.announce?.({
-    says: say`Agent ${node(ctx.self)} receives the master’s confirmation that it is registered`,
+    says: say`Agent ${nodeSegment(ctx.self)} receives the master’s confirmation that it is registered`,
     routine: true,
   })
 }
@@ -152,7 +152,7 @@ function report(a: AgentState, ctx: MesosContext): void {
   ctx.announce?.({
     line: 'report.send',
     value: countOf(a.tasks),
-    says: say`Agent ${node(ctx.self)} is running ${countOf(a.tasks)}`,
+    says: say`Agent ${nodeSegment(ctx.self)} is running ${countOf(a.tasks)}`,
     sends: say`sends its periodic report to the master`,
     routine: true,
   })
@@ -170,7 +170,7 @@ function runTask(
   const { framework, task, job, attempt, duration_us } = launch
   if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt) {
     ctx.explain?.({
-      says: say`Agent ${node(ctx.self)} ignores a duplicate or outdated request to run ${node(framework)}’s ${call(task)}`,
+      says: say`Agent ${nodeSegment(ctx.self)} ignores a duplicate or outdated request to run ${nodeSegment(framework)}’s ${callSegment(task)}`,
     })
     return
   }
@@ -202,8 +202,8 @@ function runTask(
     line: 'run.start',
     value: `${framework}, ${task}`,
     says: isFirst
-      ? say`Agent ${node(ctx.self)} starts an executor for ${node(framework)}, which ${change(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)}`
-      : say`Agent ${node(ctx.self)} ${change(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)} in ${node(framework)}’s existing executor`,
+      ? say`Agent ${nodeSegment(ctx.self)} starts an executor for ${nodeSegment(framework)}, which ${changeSegment(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)}`
+      : say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)} in ${nodeSegment(framework)}’s existing executor`,
     sends: say`sends a status update to the master`,
   })
 }
@@ -217,7 +217,7 @@ function taskEnds(a: AgentState, task: RunningTask, ctx: MesosContext): void {
   ctx.announce?.({
     line: 'ends.send',
     value: `${task.task} finished`,
-    says: say`Agent ${node(ctx.self)} ${change(`finishes ${name}`)}, which used ${words(task)}`,
+    says: say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`finishes ${name}`)}, which used ${words(task)}`,
     sends: say`sends a status update to the master`,
     milestone: milestones.finishTask(task.framework, task.task),
   })
@@ -240,7 +240,7 @@ function acknowledged(a: AgentState, update: Update, session: number, ctx: Mesos
   if (session === a.session) a.updates = a.updates.filter((one) => !sameAttempt(one, update))
   ctx.announce?.({
     line: 'report.send',
-    says: say`Agent ${node(ctx.self)} learns that ${node(update.framework)} received the status update for ${formatTask(update.task)} (${update.state}), so the agent need not resend it`,
+    says: say`Agent ${nodeSegment(ctx.self)} learns that ${nodeSegment(update.framework)} received the status update for ${formatTask(update.task)} (${update.state}), so the agent need not resend it`,
     routine: true,
   })
 }
@@ -253,7 +253,7 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
   ctx.announce?.({
     line: 'shutdown.kill',
     value: shortList(tasks.map(({ task }) => task)),
-    says: say`Agent ${node(ctx.self)} stops ${node(framework)}’s executor and ${change(`kills ${countOf(tasks)}`)}`,
+    says: say`Agent ${nodeSegment(ctx.self)} stops ${nodeSegment(framework)}’s executor and ${changeSegment(`kills ${countOf(tasks)}`)}`,
     ...(tasks.length === 0 ? { routine: true as const } : { sends: say`sends status updates to the master` }),
   })
 }
@@ -269,14 +269,14 @@ function shutdown(
 ): void {
   if (session !== a.session) {
     ctx.announce?.({
-      says: say`Agent ${node(ctx.self)} ignores an outdated shutdown message, because it has registered again since then`,
+      says: say`Agent ${nodeSegment(ctx.self)} ignores an outdated shutdown message, because it has registered again since then`,
       routine: true,
     })
     return
   }
   ctx.explain?.({
     line: 'shutdown.kill',
-    says: say`Agent ${node(ctx.self)} was removed from the cluster by the master, so it ${change(`kills ${countOf(a.tasks)}`)}`,
+    says: say`Agent ${nodeSegment(ctx.self)} was removed from the cluster by the master, so it ${changeSegment(`kills ${countOf(a.tasks)}`)}`,
   })
   if (!stop && a.session < MAX_SESSIONS) return beginSession(a, ctx, false)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })

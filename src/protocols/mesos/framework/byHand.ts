@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type ManualLaunch, type MesosCommand, type MesosContext, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { demandOf, type Part } from '../resources.ts'
@@ -24,7 +24,7 @@ export function answerByHand(
   if (sent.length > 0) return explainLaunches(sent, false, ctx)
   ctx.explain?.({
     line: 'offer.reply',
-    says: say`You chose no tasks, so framework ${node(ctx.self)} launches nothing`,
+    says: say`You chose no tasks, so framework ${nodeSegment(ctx.self)} launches nothing`,
     sends: say`declines the offer`,
   })
 }
@@ -74,12 +74,12 @@ export function declineByHand(
   const what = agents === null ? 'decline' : `decline(${shortList(agents)})`
   ctx.announce?.({
     line: 'offer.reply',
-    says: say`Framework ${node(ctx.self)} declines ${change(agents === null ? 'the offer' : `the resources on ${shortList(agents)}`)} at your request`,
-    sends: say`sends ${call(what)} to the master`,
+    says: say`Framework ${nodeSegment(ctx.self)} declines ${changeSegment(agents === null ? 'the offer' : `the resources on ${shortList(agents)}`)} at your request`,
+    sends: say`sends ${callSegment(what)} to the master`,
     milestone: milestones.decline(ctx.self),
   })
 }
 
 function nothingToAnswer(ctx: MesosContext): void {
-  ctx.explain?.({ says: say`Framework ${node(ctx.self)} has no open offer to answer` })
+  ctx.explain?.({ says: say`Framework ${nodeSegment(ctx.self)} has no open offer to answer` })
 }

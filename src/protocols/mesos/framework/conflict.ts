@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type MesosContext, type MesosMessage, shortList } from '../messages.ts'
 import type { FrameworkState, Task } from '../state.ts'
 import { askAgain } from './queue.ts'
@@ -19,10 +19,10 @@ export function conflicted(
     task.attempt--
   }
   f.queue.unshift(...back)
-  const says = say`Framework ${node(ctx.self)} chose resources that were already taken, so it ${change(`puts ${shortList(back)} back in its queue`)}`
+  const says = say`Framework ${nodeSegment(ctx.self)} chose resources that were already taken, so it ${changeSegment(`puts ${shortList(back)} back in its queue`)}`
   if (back.length > 0) return askAgain(f, says, ctx)
   ctx.announce?.({
-    says: say`Framework ${node(ctx.self)} has already handled this conflict and ignores the message`,
+    says: say`Framework ${nodeSegment(ctx.self)} has already handled this conflict and ignores the message`,
     routine: true,
   })
 }

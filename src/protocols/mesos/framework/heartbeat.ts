@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Believed, MesosContext, MesosMessage, Offered } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
 import { copyOf } from './answers.ts'
@@ -26,15 +26,15 @@ export function heartbeat(
   if (lost.length > 0) {
     ctx.explain?.({
       line: 'offer.reply',
-      says: say`Framework ${node(ctx.self)} learns from a heartbeat that the master has not received its reply to an offer`,
-      sends: say`${change('resends the reply')}`,
+      says: say`Framework ${nodeSegment(ctx.self)} learns from a heartbeat that the master has not received its reply to an offer`,
+      sends: say`${changeSegment('resends the reply')}`,
     })
   } else if (missed.length === 0) {
-    ctx.announce?.({ says: say`Framework ${node(ctx.self)} answers the master’s heartbeat`, routine: true })
+    ctx.announce?.({ says: say`Framework ${nodeSegment(ctx.self)} answers the master’s heartbeat`, routine: true })
   }
   if (missed.length > 0)
     ctx.explain?.({
-      says: say`Framework ${node(ctx.self)} learns from a heartbeat about ${change('an offer that it had missed')}`,
+      says: say`Framework ${nodeSegment(ctx.self)} learns from a heartbeat about ${changeSegment('an offer that it had missed')}`,
     })
   for (const offer of missed) resourceOffer(f, copyOffer(offer), ctx)
   if (f.queue.length > 0) handOver(f, ctx)

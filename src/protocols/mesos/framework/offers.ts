@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type MesosContext, type Offered, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { type Part, sum, words } from '../resources.ts'
@@ -16,7 +16,7 @@ export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosCon
   const { offer, parts, tasks } = offered
   if (f.seen.includes(offer)) {
     ctx.announce?.({
-      says: say`Framework ${node(ctx.self)} ignores a duplicate of an earlier offer`,
+      says: say`Framework ${nodeSegment(ctx.self)} ignores a duplicate of an earlier offer`,
       routine: true,
     })
     return
@@ -28,7 +28,7 @@ export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosCon
     ctx.announce?.({
       line: 'offer.pick',
       value: 'you decide',
-      says: say`Framework ${node(ctx.self)} is offered ${change(words(sum(parts)))} on ${agentsInWords(parts)}. You are its scheduler, so you decide how to answer`,
+      says: say`Framework ${nodeSegment(ctx.self)} is offered ${changeSegment(words(sum(parts)))} on ${agentsInWords(parts)}. You are its scheduler, so you decide how to answer`,
       milestone: milestones.awaitUser(ctx.self),
     })
     return
@@ -39,7 +39,7 @@ export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosCon
   ctx.explain?.({
     line: 'offer.think',
     value: `${think_us / 1e6} s`,
-    says: say`Framework ${node(ctx.self)} sees ${words(sum(parts))} available on ${agentsInWords(parts)} and ${change(`needs ${think_us / 1e6} s to decide`)}`,
+    says: say`Framework ${nodeSegment(ctx.self)} sees ${words(sum(parts))} available on ${agentsInWords(parts)} and ${changeSegment(`needs ${think_us / 1e6} s to decide`)}`,
   })
   if (f.offers.length === 1) think(f, ctx)
 }
@@ -86,17 +86,17 @@ function explainDecline(
   ctx: MesosContext,
 ): void {
   if (ctx.announce === undefined) return
-  const refused = say`${call(`decline(${agentsInWords(parts)})`)}`
+  const refused = say`${callSegment(`decline(${agentsInWords(parts)})`)}`
   const first = f.tasks[waiting[0] ?? '']
   ctx.announce({
     line: 'offer.pick',
     value: waiting.length > 0 ? 'no preferred agent' : 'no task fits',
     says:
       first !== undefined
-        ? say`Framework ${node(ctx.self)} waits for agent ${first.prefers.join(' or ')}, where the input of ${waiting[0] as string} is stored`
+        ? say`Framework ${nodeSegment(ctx.self)} waits for agent ${first.prefers.join(' or ')}, where the input of ${waiting[0] as string} is stored`
         : f.queue.length === 0
-          ? say`Framework ${node(ctx.self)} has no waiting tasks`
-          : say`Framework ${node(ctx.self)} has no task that fits the offer of ${words(sum(parts))} on ${agentsInWords(parts)}`,
+          ? say`Framework ${nodeSegment(ctx.self)} has no waiting tasks`
+          : say`Framework ${nodeSegment(ctx.self)} has no task that fits the offer of ${words(sum(parts))} on ${agentsInWords(parts)}`,
     sends: say`replies with ${refused}`,
     milestone: milestones.decline(ctx.self),
   })

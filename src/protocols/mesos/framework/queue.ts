@@ -1,4 +1,4 @@
-import { change, node, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { besideLine, formatTask, type MesosContext, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { amounts } from '../resources.ts'
@@ -32,7 +32,7 @@ export function explainLaunches(
   ctx.announce?.({
     line: 'offer.reply',
     value,
-    says: say`Framework ${node(ctx.self)} places ${change(list)}`,
+    says: say`Framework ${nodeSegment(ctx.self)} places ${changeSegment(list)}`,
     sends: sendsWords(launches.length === 1 ? 'the task' : 'the tasks', isLast, scheduler),
     milestone: milestones.accept(ctx.self),
   })

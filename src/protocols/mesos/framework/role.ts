@@ -1,4 +1,4 @@
-import { change, node, type Role, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { Lines } from '../bends.ts'
 import { type MesosCommand, type MesosContext, type MesosMessage, type MesosTimer, shortList } from '../messages.ts'
@@ -37,12 +37,12 @@ export const frameworkRole = ({
         if (!f.registered) return registerAgain(f, ctx)
         return askAgain(
           f,
-          say`Framework ${node(ctx.self)} wants offers again, including resources that it declined earlier`,
+          say`Framework ${nodeSegment(ctx.self)} wants offers again, including resources that it declined earlier`,
           ctx,
         )
       case 'suppress':
         suppress(f, ctx)
-        ctx.explain?.({ says: say`Framework ${node(ctx.self)} does not need resources for now` })
+        ctx.explain?.({ says: say`Framework ${nodeSegment(ctx.self)} does not need resources for now` })
         return
       case 'configure':
         return configure(f, command, ctx)
@@ -54,7 +54,7 @@ export const frameworkRole = ({
     if (message.kind === 'teardown' && message.epoch >= f.epoch) return teardown(f, String(from), ctx)
     if (from !== f.master) {
       ctx.announce?.({
-        says: say`Framework ${node(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${node(f.master)}`,
+        says: say`Framework ${nodeSegment(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeSegment(f.master)}`,
         routine: true,
       })
       return
@@ -107,7 +107,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
   f.retry = f.tries < MAX_TRIES ? ctx.setTimer({ kind: 'register' }, RETRY_us, 'background') : null
   ctx.announce?.({
     line: 'register.framework',
-    says: say`Framework ${node(ctx.self)} has ${tasksInWords(f.queue)} waiting to run`,
+    says: say`Framework ${nodeSegment(ctx.self)} has ${tasksInWords(f.queue)} waiting to run`,
     sends: say`registers with the master`,
     routine: true,
   })
@@ -142,7 +142,7 @@ function registered(f: FrameworkState, scheduler: FrameworkState['scheduler'], c
   if (f.retry !== null) ctx.cancelTimer(f.retry)
   f.retry = null
   ctx.announce?.({
-    says: say`Framework ${node(ctx.self)} receives the master’s confirmation that it is registered`,
+    says: say`Framework ${nodeSegment(ctx.self)} receives the master’s confirmation that it is registered`,
     routine: true,
   })
 }
@@ -157,7 +157,7 @@ function configure(
   f.suppresses = suppresses ?? f.suppresses
   const idle = f.suppresses ? 'wants no offers while idle' : 'receives offers even while idle'
   ctx.explain?.({
-    says: say`Framework ${node(ctx.self)} now ${change(`blocks new offers of declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
+    says: say`Framework ${nodeSegment(ctx.self)} now ${changeSegment(`blocks new offers of declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
   })
   if (isIdle(f)) suppress(f, ctx)
 }
@@ -172,7 +172,7 @@ function submit(f: FrameworkState, tasks: readonly TaskSpec[], ctx: MesosContext
   ctx.explain?.({
     line: 'submit.queue',
     value: shortList(names),
-    says: say`Framework ${node(ctx.self)} adds ${change(names.length === 0 ? 'no new tasks' : shortList(names))} to its queue`,
+    says: say`Framework ${nodeSegment(ctx.self)} adds ${changeSegment(names.length === 0 ? 'no new tasks' : shortList(names))} to its queue`,
   })
   if (names.length > 0) wantOffers(f, ctx)
 }
@@ -190,12 +190,12 @@ function rescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
     line: 'offer.rescinded',
     says:
       back.length === 0
-        ? say`Framework ${node(ctx.self)} discards the offer, because the master has withdrawn it`
-        : say`Framework ${node(ctx.self)} discards the withdrawn offer and ${change(`puts ${shortList(back)} back in its queue`)}`,
+        ? say`Framework ${nodeSegment(ctx.self)} discards the offer, because the master has withdrawn it`
+        : say`Framework ${nodeSegment(ctx.self)} discards the withdrawn offer and ${changeSegment(`puts ${shortList(back)} back in its queue`)}`,
   })
   if (failed.length > 0) {
     ctx.explain?.({
-      says: say`It abandons ${change(shortList(failed))}, because ${MAX_ATTEMPTS} attempts to launch used offers that were no longer open`,
+      says: say`It abandons ${changeSegment(shortList(failed))}, because ${MAX_ATTEMPTS} attempts to launch used offers that were no longer open`,
     })
   }
   if (back.length > 0 || f.scheduler === 'global') wantOffers(f, ctx)
@@ -209,7 +209,7 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   f.offers = []
   ctx.send(master, { kind: 'stopped' })
   ctx.explain?.({
-    says: say`Framework ${node(ctx.self)} has been removed from the cluster, so its scheduler stops`,
+    says: say`Framework ${nodeSegment(ctx.self)} has been removed from the cluster, so its scheduler stops`,
   })
   ctx.stop()
 }

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { formatTask, type MesosContext, type MesosMessage, taskWords } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { type FrameworkState, MAX_ATTEMPTS, type Task } from '../state.ts'
@@ -14,7 +14,7 @@ export function updated(f: FrameworkState, message: StatusUpdate, requeues: bool
   if (isNews) apply(f, task, update, requeues, ctx)
   else {
     ctx.announce?.({
-      says: say`Framework ${node(ctx.self)} ignores a duplicate or outdated status update for ${formatTask(update.task)} on agent ${node(agent)} (${update.state})`,
+      says: say`Framework ${nodeSegment(ctx.self)} ignores a duplicate or outdated status update for ${formatTask(update.task)} on agent ${nodeSegment(agent)} (${update.state})`,
       routine: true,
     })
   }
@@ -39,13 +39,13 @@ function apply(
   ctx: MesosContext,
 ): void {
   const name = update.task
-  const where = node(task.agent as string)
+  const where = nodeSegment(task.agent as string)
   if (update.state === 'running') {
     task.state = 'running'
     ctx.announce?.({
       line: 'update.state',
       value: 'running',
-      says: say`Framework ${node(ctx.self)} learns that ${change(`${formatTask(name)} is running`)} on agent ${where}`,
+      says: say`Framework ${nodeSegment(ctx.self)} learns that ${changeSegment(`${formatTask(name)} is running`)} on agent ${where}`,
       routine: true,
     })
     return
@@ -56,7 +56,7 @@ function apply(
     ctx.explain?.({
       line: 'update.state',
       value: update.state,
-      says: say`Framework ${node(ctx.self)} learns that ${taskWords({ task: formatTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${change(update.state)}`,
+      says: say`Framework ${nodeSegment(ctx.self)} learns that ${taskWords({ task: formatTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${changeSegment(update.state)}`,
       sends: say`acknowledges the status update`,
     })
     return
@@ -68,14 +68,14 @@ function apply(
   if (!requeue(f, name)) {
     ctx.explain?.({
       line: 'update.requeue',
-      says: say`Framework ${node(ctx.self)} abandons ${change(formatTask(name))} after ${MAX_ATTEMPTS} failed attempts`,
+      says: say`Framework ${nodeSegment(ctx.self)} abandons ${changeSegment(formatTask(name))} after ${MAX_ATTEMPTS} failed attempts`,
     })
     return
   }
   ctx.announce?.({
     line: 'update.requeue',
     value: name,
-    says: say`Framework ${node(ctx.self)} learns that ${formatTask(name)} was lost on agent ${where}, so it ${change('queues the task again')}`,
+    says: say`Framework ${nodeSegment(ctx.self)} learns that ${formatTask(name)} was lost on agent ${where}, so it ${changeSegment('queues the task again')}`,
     milestone: milestones.loseTask(ctx.self, name),
   })
   wantOffers(f, ctx)

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type MesosContext, shortList } from '../messages.ts'
 import type { FrameworkState, Task } from '../state.ts'
 import { jobOf, type Plan } from './placement.ts'
@@ -30,12 +30,12 @@ export function patienceEnds(f: FrameworkState, job: string, ctx: MesosContext):
   if (late.length === 0) {
     delete f.waits[job]
     ctx.announce?.({
-      says: say`Framework ${node(ctx.self)} stops waiting for data locality, because all tasks of the job are already placed`,
+      says: say`Framework ${nodeSegment(ctx.self)} stops waiting for data locality, because all tasks of the job are already placed`,
       routine: true,
     })
     return
   }
   f.waits[job] = { timer: null }
-  const says = say`Framework ${node(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${shortList(late)} run ${change('on any agent')}`
+  const says = say`Framework ${nodeSegment(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${shortList(late)} run ${changeSegment('on any agent')}`
   askAgain(f, says, ctx)
 }

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { Lines } from '../bends.ts'
 import { type MesosContext, type MesosMessage, taskWords, type Update } from '../messages.ts'
@@ -42,7 +42,7 @@ export function registerAgent(
   ctx.send(agent, { kind: 'agentRegistered', session })
   if (known?.session === session && known.state === 'active') {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} has already registered agent ${node(agent)}`,
+      says: say`${theMaster(ctx.self)} has already registered agent ${nodeSegment(agent)}`,
       sends: say`confirms the registration again`,
       routine: true,
     })
@@ -68,9 +68,9 @@ export function registerAgent(
     line: 'register.agent',
     value: words(total),
     says: isBack
-      ? say`${theMaster(ctx.self)} re-registers agent ${node(agent)}, which has ${change(words((m.agents[agent] as AgentEntry).free))} free`
-      : say`${theMaster(ctx.self)} registers agent ${node(agent)}, which has ${change(words(total))} free`,
-    sends: say`sends ${node(agent)} a confirmation`,
+      ? say`${theMaster(ctx.self)} re-registers agent ${nodeSegment(agent)}, which has ${changeSegment(words((m.agents[agent] as AgentEntry).free))} free`
+      : say`${theMaster(ctx.self)} registers agent ${nodeSegment(agent)}, which has ${changeSegment(words(total))} free`,
+    sends: say`sends ${nodeSegment(agent)} a confirmation`,
     ...(isLarge ? { routine: true as const } : {}),
   })
   somethingChanged(m, ctx)
@@ -82,8 +82,8 @@ function turnAway(m: MasterState, agent: string, session: number, ctx: MesosCont
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} has already removed agent ${node(agent)} from the cluster`,
-    sends: stop ? say`tells ${node(agent)} to shut down` : say`tells ${node(agent)} to register again`,
+    says: say`${theMaster(ctx.self)} has already removed agent ${nodeSegment(agent)} from the cluster`,
+    sends: stop ? say`tells ${nodeSegment(agent)} to shut down` : say`tells ${nodeSegment(agent)} to register again`,
   })
 }
 
@@ -102,14 +102,14 @@ export function reported(
   if (entry === undefined || entry.state === 'recovering') {
     ctx.send(agent, { kind: 'newMaster', epoch: m.epoch, again: true })
     ctx.explain?.({
-      says: say`${theMaster(ctx.self)} receives a report from agent ${node(agent)}, which has not registered with it yet`,
-      sends: say`asks ${node(agent)} to register`,
+      says: say`${theMaster(ctx.self)} receives a report from agent ${nodeSegment(agent)}, which has not registered with it yet`,
+      sends: say`asks ${nodeSegment(agent)} to register`,
     })
     return
   }
   if (message.session < entry.session) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores an outdated report, because agent ${node(agent)} has registered again since then`,
+      says: say`${theMaster(ctx.self)} ignores an outdated report, because agent ${nodeSegment(agent)} has registered again since then`,
       routine: true,
     })
     return
@@ -123,13 +123,13 @@ export function reported(
   )
   for (const framework of gone) {
     ctx.send(agent, { kind: 'shutdownFramework', framework })
-    ctx.explain?.({ sends: say`again tells agent ${node(agent)} to stop ${framework}’s executor` })
+    ctx.explain?.({ sends: say`again tells agent ${nodeSegment(agent)} to stop ${framework}’s executor` })
   }
   if (message.updates.length > 0 || hasRepeated || gone.size > 0) return
   ctx.announce?.({
     line: 'report.note',
     value: agent,
-    says: say`${theMaster(ctx.self)} receives a report from agent ${node(agent)}, so it knows that the agent is alive`,
+    says: say`${theMaster(ctx.self)} receives a report from agent ${nodeSegment(agent)}, so it knows that the agent is alive`,
     routine: true,
   })
 }
@@ -162,7 +162,7 @@ function repeatLaunches(m: MasterState, agent: string, message: From<'report'>, 
     hasRepeated = true
     ctx.explain?.({
       line: 'accept.run',
-      sends: say`resends ${node(framework)}’s ${name} to agent ${node(agent)}`,
+      sends: say`resends ${nodeSegment(framework)}’s ${name} to agent ${nodeSegment(agent)}`,
     })
   }
   return hasRepeated
@@ -184,7 +184,7 @@ export function statusUpdate(
   const entry = m.agents[agent]
   if (entry?.state !== 'active' || entry.session !== session) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores the status update, because the earlier registration of agent ${node(agent)} is no longer valid`,
+      says: say`${theMaster(ctx.self)} ignores the status update, because the earlier registration of agent ${nodeSegment(agent)} is no longer valid`,
       routine: true,
     })
     return
@@ -195,8 +195,8 @@ export function statusUpdate(
   // The master itself acknowledges updates for a removed framework. A framework that has yet to re-register gets the
   // update when the agent repeats it.
   const passesOn = isGone
-    ? say`acknowledges the update to agent ${node(agent)}`
-    : say`forwards the status update to ${node(framework)}`
+    ? say`acknowledges the update to agent ${nodeSegment(agent)}`
+    : say`forwards the status update to ${nodeSegment(framework)}`
   if (isGone) ctx.send(agent, { kind: 'acknowledge', session, agent, update })
   else if (isActive(m, framework)) ctx.send(framework, { kind: 'statusUpdate', session, agent, update })
   if (booked === undefined || state === 'running') {
@@ -204,7 +204,7 @@ export function statusUpdate(
     ctx.announce?.({
       line: 'status.forward',
       value: `${task} ${state}`,
-      says: say`${theMaster(ctx.self)} learns that ${node(framework)}’s ${task} on agent ${node(agent)} is ${state}`,
+      says: say`${theMaster(ctx.self)} learns that ${nodeSegment(framework)}’s ${task} on agent ${nodeSegment(agent)} is ${state}`,
       sends: passesOn,
       ...(isRepeated ? {} : { routine: true as const }),
     })
@@ -216,7 +216,7 @@ export function statusUpdate(
   ctx.explain?.({
     line: 'status.free',
     value: words(booked),
-    says: say`${theMaster(ctx.self)} frees ${change(words(booked))} on agent ${node(agent)}, because ${node(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
+    says: say`${theMaster(ctx.self)} frees ${changeSegment(words(booked))} on agent ${nodeSegment(agent)}, because ${nodeSegment(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
     sends: passesOn,
   })
   somethingChanged(m, ctx)
@@ -247,7 +247,7 @@ export function watch(m: MasterState, ctx: MesosContext): void {
   for (const agent of silent) {
     ctx.announce?.({
       line: 'watch.drop',
-      says: say`${theMaster(ctx.self)} ${change('marks')} agent ${node(agent)} ${change('dead')} after ${MISSING_REPORTS} missed reports`,
+      says: say`${theMaster(ctx.self)} ${changeSegment('marks')} agent ${nodeSegment(agent)} ${changeSegment('dead')} after ${MISSING_REPORTS} missed reports`,
       milestone: milestones.markDead(agent),
     })
     dropAgent(m, agent, 'lost', ctx)
@@ -265,7 +265,7 @@ export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'remove
     if (!isActive(m, framework)) continue
     const update = { framework, task, attempt, state: 'lost' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
-    ctx.explain?.({ sends: say`tells ${node(framework)} that ${task} was lost` })
+    ctx.explain?.({ sends: say`tells ${nodeSegment(framework)} that ${task} was lost` })
   }
   ctx.reply(entry.operation, { state })
   m.registry.agents[agent] = { session: entry.session, state, operation: entry.operation }
@@ -287,8 +287,8 @@ export function removeAgent(m: MasterState, agent: string, ctx: MesosContext): v
     return
   }
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} ${change('removes')} agent ${node(agent)} from the cluster`,
-    sends: say`tells ${node(agent)} to shut down`,
+    says: say`${theMaster(ctx.self)} ${changeSegment('removes')} agent ${nodeSegment(agent)} from the cluster`,
+    sends: say`tells ${nodeSegment(agent)} to shut down`,
     milestone: milestones.remove(agent),
   })
   ctx.send(agent, { kind: 'shutdownAgent', session: entry.session, stop: true })

@@ -1,4 +1,4 @@
-import { change, node, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { type AllocationModule, allocators, type Standing } from '../allocator/modules.ts'
 import { allocationRound, type Grant, type PassedOver } from '../allocator/round.ts'
 import { type Claim, type Precedence, Sorter } from '../allocator/sorter.ts'
@@ -67,7 +67,7 @@ export function holdWords(m: MasterState, ctx: MesosContext): Sentence | undefin
   const agents = missing === 1 ? '1 more agent has' : `${missing} more agents have`
   return missing === 0
     ? undefined
-    : say`${theMaster(ctx.self)} makes no offers until ${change(`${agents} re-registered`)}, so that it does not violate a quota`
+    : say`${theMaster(ctx.self)} makes no offers until ${changeSegment(`${agents} re-registered`)}, so that it does not violate a quota`
 }
 
 /**
@@ -185,13 +185,13 @@ function explainOffer(
     ctx.explain?.({
       line: 'allocate.offer',
       value: all,
-      says: say`${theMaster(ctx.self)} picks ${node(framework)}${passed.length > 0 ? whyOthersNot(passed) : whyNext(module, precedence)}`,
+      says: say`${theMaster(ctx.self)} picks ${nodeSegment(framework)}${passed.length > 0 ? whyOthersNot(passed) : whyNext(module, precedence)}`,
     })
   }
   ctx.announce({
     line: 'allocate.send',
     value: `to ${framework}`,
-    sends: say`offers ${node(framework)} ${change(all)} on ${agentList(parts)}`,
+    sends: say`offers ${nodeSegment(framework)} ${changeSegment(all)} on ${agentList(parts)}`,
     milestone: milestones.offer(framework),
   })
 }
@@ -272,7 +272,7 @@ export function withdraw(m: MasterState, offer: OpenOffer, ctx: MesosContext): v
 export function rescind(m: MasterState, offer: OpenOffer, ctx: MesosContext): void {
   withdraw(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
-  ctx.explain?.({ sends: say`withdraws its offer to ${node(offer.framework)}` })
+  ctx.explain?.({ sends: say`withdraws its offer to ${nodeSegment(offer.framework)}` })
 }
 
 /** Stops offering these resources to the framework for `refuse_us`. Each decline creates its own filter. */
@@ -314,8 +314,8 @@ export function filterEnds(m: MasterState, framework: string, filter: number, ct
     value: framework,
     says:
       open.length === 0
-        ? say`${theMaster(ctx.self)} stops blocking offers of resources that ${node(framework)} declined, but has nothing new to offer ${framework}`
-        : say`${theMaster(ctx.self)} has waited long enough and may again offer ${node(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
+        ? say`${theMaster(ctx.self)} stops blocking offers of resources that ${nodeSegment(framework)} declined, but has nothing new to offer ${framework}`
+        : say`${theMaster(ctx.self)} has waited long enough and may again offer ${nodeSegment(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
     ...(isIdle ? { routine: true as const } : {}),
   })
 }

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Lines } from '../bends.ts'
 import { besideLine, formatTask, type MesosContext, type MesosMessage, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
@@ -46,9 +46,9 @@ export function accept(
     says:
       launched.length === 0
         ? refused.length > 0 && !isLocking(m)
-          ? say`${theMaster(ctx.self)} rejects ${node(framework)}’s tasks, because the chosen resources are no longer free`
-          : say`${theMaster(ctx.self)} frees the offered resources, because ${node(framework)} launched no tasks`
-        : say`${theMaster(ctx.self)} allocates ${change(words(sum(launched)))} to ${node(framework)}${aside(m, framework, launched, rest)}`,
+          ? say`${theMaster(ctx.self)} rejects ${nodeSegment(framework)}’s tasks, because the chosen resources are no longer free`
+          : say`${theMaster(ctx.self)} frees the offered resources, because ${nodeSegment(framework)} launched no tasks`
+        : say`${theMaster(ctx.self)} allocates ${changeSegment(words(sum(launched)))} to ${nodeSegment(framework)}${aside(m, framework, launched, rest)}`,
     ...(launched.length > 0
       ? {
           sends:
@@ -125,7 +125,7 @@ function launchOn(m: MasterState, pool: Map<string, Part>, launch: Launch, books
 function tooLate(m: MasterState, framework: string, { offers, launches }: Answer<'accept'>, ctx: MesosContext): void {
   if (!isActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores a duplicate or outdated reply from ${node(framework)}`,
+      says: say`${theMaster(ctx.self)} ignores a duplicate or outdated reply from ${nodeSegment(framework)}`,
       routine: true,
     })
     return
@@ -134,7 +134,7 @@ function tooLate(m: MasterState, framework: string, { offers, launches }: Answer
     line: 'accept.book',
     value: 'offer still open',
     outcome: false,
-    says: say`${theMaster(ctx.self)} rejects ${node(framework)}’s reply, because the offer is no longer open`,
+    says: say`${theMaster(ctx.self)} rejects ${nodeSegment(framework)}’s reply, because the offer is no longer open`,
   })
   refuseLaunches(m, launches, ctx)
 }
@@ -148,7 +148,7 @@ function refuseLaunches(m: MasterState, launches: readonly Launch[], ctx: MesosC
   const [first] = launches
   if (first === undefined || !isActive(m, first.framework)) return
   ctx.explain?.({
-    sends: say`tells ${node(first.framework)} that ${shortList(launches.map(({ task }) => task))} cannot run`,
+    sends: say`tells ${nodeSegment(first.framework)} that ${shortList(launches.map(({ task }) => task))} cannot run`,
   })
 }
 
@@ -193,8 +193,8 @@ export function decline(
     value: answer.refuse_us === 0 ? 'none' : `${answer.refuse_us / 1e6} s`,
     says:
       answer.refuse_us === 0
-        ? say`${theMaster(ctx.self)} ${change('frees the resources')} that ${node(framework)} declined on ${where}`
-        : say`${theMaster(ctx.self)} ${change('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${node(framework)} for ${answer.refuse_us / 1e6} s`,
+        ? say`${theMaster(ctx.self)} ${changeSegment('frees the resources')} that ${nodeSegment(framework)} declined on ${where}`
+        : say`${theMaster(ctx.self)} ${changeSegment('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${nodeSegment(framework)} for ${answer.refuse_us / 1e6} s`,
   })
 }
 
@@ -213,8 +213,8 @@ export function offerTimesOut(m: MasterState, id: number, ctx: MesosContext): vo
   ctx.announce?.({
     line: 'rescind.back',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${change('withdraws the offer')}, because ${node(framework)} did not answer in time`,
-    sends: say`notifies ${node(framework)}`,
+    says: say`${theMaster(ctx.self)} ${changeSegment('withdraws the offer')}, because ${nodeSegment(framework)} did not answer in time`,
+    sends: say`notifies ${nodeSegment(framework)}`,
     milestone: milestones.rescindOffer(framework),
   })
 }
@@ -227,7 +227,7 @@ export function suppressed(m: MasterState, framework: string, wishes: number, ct
   ctx.announce?.({
     line: 'suppress.note',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${change('stops making offers')} to ${node(framework)}, because ${node(framework)} asked it to stop`,
+    says: say`${theMaster(ctx.self)} ${changeSegment('stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} asked it to stop`,
     routine: true,
   })
 }
@@ -242,7 +242,7 @@ export function revived(m: MasterState, framework: string, wishes: number, ctx: 
   ctx.explain?.({
     line: 'revive.note',
     value: framework,
-    says: say`Offers to ${node(framework)} ${change('resume')}`,
+    says: say`Offers to ${nodeSegment(framework)} ${changeSegment('resume')}`,
   })
   somethingChanged(m, ctx)
   allocate(m, ctx)
@@ -250,7 +250,7 @@ export function revived(m: MasterState, framework: string, wishes: number, ctx: 
 
 function knowsWish(framework: string, ctx: MesosContext): void {
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} ignores an outdated request from ${node(framework)}, because it already has newer information from that framework`,
+    says: say`${theMaster(ctx.self)} ignores an outdated request from ${nodeSegment(framework)}, because it already has newer information from that framework`,
     routine: true,
   })
 }

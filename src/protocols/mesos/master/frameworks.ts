@@ -1,4 +1,4 @@
-import { change, node, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { type Believed, type MesosContext, type MesosMessage, shortList } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import { NOTHING, sum } from '../resources.ts'
@@ -17,15 +17,15 @@ export function turnFrameworkAway(m: MasterState, framework: string, { kind }: M
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} learns that framework ${node(framework)} has stopped`,
+      says: say`${theMaster(ctx.self)} learns that framework ${nodeSegment(framework)} has stopped`,
       routine: true,
     })
     return
   }
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} has already removed framework ${node(framework)}`,
-    sends: say`tells ${node(framework)} to stop`,
+    says: say`${theMaster(ctx.self)} has already removed framework ${nodeSegment(framework)}`,
+    sends: say`tells ${nodeSegment(framework)} to stop`,
   })
 }
 
@@ -44,7 +44,7 @@ export function registerFramework(
   if (known?.connected && !message.failover) {
     if (hearWish(known, message)) somethingChanged(m, ctx)
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} has already registered framework ${node(framework)}`,
+      says: say`${theMaster(ctx.self)} has already registered framework ${nodeSegment(framework)}`,
       routine: true,
     })
     return
@@ -66,8 +66,8 @@ export function registerFramework(
     value: framework,
     says:
       known === undefined
-        ? say`${theMaster(ctx.self)} registers framework ${change(framework)}`
-        : say`${theMaster(ctx.self)} ${change('re-registers')} framework ${node(framework)}`,
+        ? say`${theMaster(ctx.self)} registers framework ${changeSegment(framework)}`
+        : say`${theMaster(ctx.self)} ${changeSegment('re-registers')} framework ${nodeSegment(framework)}`,
   })
   somethingChanged(m, ctx)
   allocate(m, ctx)
@@ -160,7 +160,7 @@ function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ct
   ctx.announce?.({
     line: 'watch.away',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${change(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${node(framework)}, because ${node(framework)} no longer answers heartbeats`,
+    says: say`${theMaster(ctx.self)} ${changeSegment(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} no longer answers heartbeats`,
     milestone: milestones.disconnect(framework),
   })
   somethingChanged(m, ctx)
@@ -181,8 +181,8 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
   if (entry?.state !== 'active') {
     ctx.send(framework, { kind: 'newMaster', epoch: m.epoch, again: true })
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} has no registration for framework ${node(framework)}`,
-      sends: say`asks ${node(framework)} to register`,
+      says: say`${theMaster(ctx.self)} has no registration for framework ${nodeSegment(framework)}`,
+      sends: say`asks ${nodeSegment(framework)} to register`,
       routine: true,
     })
     return
@@ -202,8 +202,8 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
   if (lost.length > 0)
     ctx.explain?.({
       line: 'status.forward',
-      says: say`${theMaster(ctx.self)} finds that no agent is running ${node(framework)}’s ${shortList(lost.map(({ task }) => task))}`,
-      sends: say`tells ${node(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${change('lost')}`,
+      says: say`${theMaster(ctx.self)} finds that no agent is running ${nodeSegment(framework)}’s ${shortList(lost.map(({ task }) => task))}`,
+      sends: say`tells ${nodeSegment(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${changeSegment('lost')}`,
     })
   for (const { agent, task, attempt } of message.tasks.filter((one) => hasNotHeard(m, one))) {
     const update = { framework, task, attempt, state: 'running' } as const
@@ -217,13 +217,13 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
     ctx.explain?.({
       line: 'revive.note',
       value: framework,
-      says: say`${theMaster(ctx.self)} learns that ${node(framework)} ${change(returns ? 'has reconnected' : 'wants offers')}`,
+      says: say`${theMaster(ctx.self)} learns that ${nodeSegment(framework)} ${changeSegment(returns ? 'has reconnected' : 'wants offers')}`,
     })
     somethingChanged(m, ctx)
     allocate(m, ctx)
   } else if (lost.length === 0)
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} receives a heartbeat reply, so it knows that framework ${node(framework)} is alive`,
+      says: say`${theMaster(ctx.self)} receives a heartbeat reply, so it knows that framework ${nodeSegment(framework)} is alive`,
       routine: true,
     })
 }
@@ -264,11 +264,11 @@ export function removeFramework(m: MasterState, framework: string, why: Sentence
   for (const [agent] of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })
   const agents = shortList(hosts.map(([agent]) => agent))
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} ${change(`removes framework ${framework}`)} ${why}`,
+    says: say`${theMaster(ctx.self)} ${changeSegment(`removes framework ${framework}`)} ${why}`,
     sends:
       hosts.length === 0
-        ? say`tells ${node(framework)} to stop`
-        : say`tells ${node(framework)} to stop and tells ${agents} to kill ${node(framework)}’s tasks`,
+        ? say`tells ${nodeSegment(framework)} to stop`
+        : say`tells ${nodeSegment(framework)} to stop and tells ${agents} to kill ${nodeSegment(framework)}’s tasks`,
     milestone: milestones.remove(framework),
   })
   somethingChanged(m, ctx)

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MesosContext, MesosMessage } from '../messages.ts'
 import { milestones } from '../milestones.ts'
@@ -72,7 +72,7 @@ export function lead(m: MasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   ctx.announce?.({
     line: 'lead.ask',
-    says: say`${theMaster(ctx.self)} ${change('becomes the leader')}. It has a list of the agents, but not of their tasks`,
+    says: say`${theMaster(ctx.self)} ${changeSegment('becomes the leader')}. It has a list of the agents, but not of their tasks`,
     sends: say`asks all agents and frameworks to register again`,
     milestone: milestones.becomeLeader(ctx.self),
   })
@@ -138,7 +138,7 @@ export function hearLeader(
     ctx.send(from, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
     ctx.announce?.({
       says: say`${theMaster(ctx.self)} receives a message from an outdated leader`,
-      sends: say`tells ${node(from)} that there is a newer leader`,
+      sends: say`tells ${nodeSegment(from)} that there is a newer leader`,
       routine: true,
     })
     return
@@ -151,7 +151,7 @@ export function hearLeader(
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
   ctx.announce?.(
     stepsDown
-      ? { says: say`${theMaster(ctx.self)} learns of a newer leader and ${change('becomes a standby')}` }
+      ? { says: say`${theMaster(ctx.self)} learns of a newer leader and ${changeSegment('becomes a standby')}` }
       : {
           says: say`${theMaster(ctx.self)} receives the list of agents from the leader, so it knows that the leader is alive`,
           routine: true,

@@ -1,4 +1,4 @@
-import { change, node, type Role, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import type { Quota } from '../allocator/quota.ts'
 import type { Lines } from '../bends.ts'
 import type { MesosCommand, MesosContext, MesosMessage, MesosTimer } from '../messages.ts'
@@ -58,7 +58,7 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
         ctx.send(message.agent, message)
         ctx.announce?.({
           line: 'status.forward',
-          says: say`${theMaster(ctx.self)} forwards ${node(message.update.framework)}’s acknowledgment to agent ${node(message.agent)}`,
+          says: say`${theMaster(ctx.self)} forwards ${nodeSegment(message.update.framework)}’s acknowledgment to agent ${nodeSegment(message.agent)}`,
           routine: true,
         })
         return
@@ -117,7 +117,7 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
 function setWeight(m: MasterState, role: string, weight: number, ctx: MesosContext): void {
   m.registry.weights[role] = weight
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} gives role ${role} ${change(`a weight of ${weight}`)}, starting with the next allocation round`,
+    says: say`${theMaster(ctx.self)} gives role ${role} ${changeSegment(`a weight of ${weight}`)}, starting with the next allocation round`,
   })
   somethingChanged(m, ctx)
 }
@@ -133,13 +133,13 @@ function setQuota(m: MasterState, role: string, quota: Quota, ctx: MesosContext)
   const held = sum(members.map(([, { allocated }]) => allocated))
   if (isBeyond(held)) {
     ctx.explain?.({
-      says: say`${theMaster(ctx.self)} ${change('rejects the quota')}, because role ${role} already holds ${words(held)}, which exceeds the limit`,
+      says: say`${theMaster(ctx.self)} ${changeSegment('rejects the quota')}, because role ${role} already holds ${words(held)}, which exceeds the limit`,
     })
     return
   }
   m.registry.quotas[role] = { guarantee: { ...quota.guarantee }, limit: { ...quota.limit } }
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} gives role ${role} ${change(quotaWords(quota))} for future allocations`,
+    says: say`${theMaster(ctx.self)} gives role ${role} ${changeSegment(quotaWords(quota))} for future allocations`,
   })
   for (const offer of m.offers.filter((one) => members.some(([name]) => name === one.framework)))
     if (isBeyond(sum(members.flatMap(([, { allocated, offered }]) => [allocated, offered])))) rescind(m, offer, ctx)

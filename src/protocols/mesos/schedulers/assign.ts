@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { activeAgents, candidates } from '../master/book.ts'
 import { openOffer } from '../master/offering.ts'
 import { besideLine, type MesosContext } from '../messages.ts'
@@ -46,7 +46,7 @@ export function assignTasks(m: MasterState, scheduler: GlobalScheduler, ctx: Mes
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      says: say`${theMaster(ctx.self)} tells ${node(framework)} to launch ${change(besideLine(tasks))}, following its own plan`,
+      says: say`${theMaster(ctx.self)} tells ${nodeSegment(framework)} to launch ${changeSegment(besideLine(tasks))}, following its own plan`,
       milestone: milestones.assignTasks(framework),
     })
   }

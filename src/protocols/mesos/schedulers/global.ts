@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { somethingChanged } from '../master/allocation.ts'
 import { isActive } from '../master/book.ts'
 import type { MesosContext } from '../messages.ts'
@@ -22,7 +22,7 @@ export function handedOver(
 ): void {
   if (!isActive(m, framework)) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores the tasks, because framework ${node(framework)} has not registered yet`,
+      says: say`${theMaster(ctx.self)} ignores the tasks, because framework ${nodeSegment(framework)} has not registered yet`,
       routine: true,
     })
     return
@@ -45,7 +45,7 @@ export function handedOver(
   ctx.announce?.({
     line: 'handOver.queue',
     value: `${fresh.length} from ${framework}`,
-    says: say`${theMaster(ctx.self)} adds ${change(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${node(framework)} to the global queue`,
+    says: say`${theMaster(ctx.self)} adds ${changeSegment(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${nodeSegment(framework)} to the global queue`,
     ...(fresh.length === 0 ? { routine: true as const } : {}),
   })
   if (fresh.length === 0) return
@@ -89,7 +89,7 @@ export function decided(m: MasterState, scheduler: GlobalScheduler, tasks: reado
   ctx.explain?.({
     line: 'handOver.decide',
     value: tasks.length === 1 ? '1 task' : `${tasks.length} tasks`,
-    says: say`${theMaster(ctx.self)} has ${change(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
+    says: say`${theMaster(ctx.self)} has ${changeSegment(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
   })
   thinkOfNext(scheduler, ctx)
   somethingChanged(m, ctx)

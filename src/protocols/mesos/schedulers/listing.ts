@@ -1,9 +1,9 @@
-import type { ListingLine, Procedure } from '../../../engine/run/protocol.ts'
+import type { ListingLine, ListingProcedure } from '../../../engine/run/protocol.ts'
 import { allocators } from '../allocator/modules.ts'
 import type { MesosConfig } from '../config.ts'
 
 /** Returns the procedures of the listing that differ between the scheduler architectures. */
-export function schedulingListing(config: MesosConfig): readonly Procedure[] {
+export function schedulingListing(config: MesosConfig): readonly ListingProcedure[] {
   const think = thinks(config) ? [line('offer.think', 'plan the jobs (takes time)')] : []
   switch (config.scheduler) {
     case 'mesos':
@@ -75,7 +75,7 @@ export function schedulingListing(config: MesosConfig): readonly Procedure[] {
   }
 }
 
-const procedure = (name: string, signature: string, lines: readonly ListingLine[]): Procedure => ({
+const procedure = (name: string, signature: string, lines: readonly ListingLine[]): ListingProcedure => ({
   name,
   signature,
   lines,

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { candidates } from '../master/book.ts'
 import { freeFor, openOffer } from '../master/offering.ts'
 import type { MesosContext } from '../messages.ts'
@@ -42,7 +42,7 @@ export function offerOwnAgents(m: MasterState, partition: StaticPartition, ctx: 
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      says: say`${theMaster(ctx.self)} gives ${node(framework)} ${change(words(sum(parts)))} from ${framework}’s own partition`,
+      says: say`${theMaster(ctx.self)} gives ${nodeSegment(framework)} ${changeSegment(words(sum(parts)))} from ${framework}’s own partition`,
       milestone: milestones.offerPartition(framework),
     })
     hasOffered = true

@@ -1,4 +1,4 @@
-import { change, node, say, wrong } from '../../../engine/kernel/role.ts'
+import { changeSegment, errorSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { candidates } from '../master/book.ts'
 import { freeFor, openOffer } from '../master/offering.ts'
 import { type MesosContext, shortList } from '../messages.ts'
@@ -35,7 +35,7 @@ export function showState(m: MasterState, ctx: MesosContext): boolean {
   ctx.announce?.({
     line: 'allocate.send',
     value: `to ${shortList(shown)}`,
-    says: say`${theMaster(ctx.self)} shows ${change('all free resources')} to ${shortList(shown)} without locking them`,
+    says: say`${theMaster(ctx.self)} shows ${changeSegment('all free resources')} to ${shortList(shown)} without locking them`,
     milestone: milestones.shareState(shown.length, ...shown.slice(0, FRAMEWORKS_IN_MILESTONE)),
   })
   return true
@@ -55,7 +55,7 @@ export function tellConflicts(framework: string, offer: number, refused: readonl
     line: 'accept.conflict',
     value: shortList(refused.map(({ task }) => task)),
     outcome: true,
-    sends: say`reports ${wrong(conflictWords(refused))} to ${node(framework)}`,
+    sends: say`reports ${errorSegment(conflictWords(refused))} to ${nodeSegment(framework)}`,
     milestone: milestones.conflict(framework),
   })
 }

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import { type Forwarder, moveKeys, serve } from '../forwarding.ts'
@@ -37,8 +37,8 @@ function split(n: CanState, { origin, request }: Query, ctx: PeerContext): void 
   ctx.announce?.({
     line: 'split.give',
     value: `${origin}`,
-    says: say`It ${change(deed)}`,
-    sends: say`gives ${zone === whole ? 'that zone' : 'one half'} to node ${node(origin)}`,
+    says: say`It ${changeSegment(deed)}`,
+    sends: say`gives ${zone === whole ? 'that zone' : 'one half'} to node ${nodeSegment(origin)}`,
     milestone: zone === whole ? milestones.handOverZone(idOf(ctx)) : milestones.splitZone(idOf(ctx)),
   })
   if (runs(n.rules, 'split.update'))
@@ -62,7 +62,7 @@ export function zoneGiven(
   setZones(n, [zone], neighbours)
   ctx.announce?.({
     line: 'join.zone',
-    says: say`${me(ctx)} ${change('now owns the zone')} ${zoneText(zone)}`,
+    says: say`${me(ctx)} ${changeSegment('now owns the zone')} ${zoneText(zone)}`,
     milestone: milestones.receiveZone(idOf(ctx)),
   })
   if (runs(n.rules, 'join.announce')) sendUpdate(n, [...neighbourIds(n), from], 'join.announce', ctx)

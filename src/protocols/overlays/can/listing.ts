@@ -1,9 +1,9 @@
-import type { Procedure } from '../../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../../engine/run/protocol.ts'
 import { procedure } from '../../listing.ts'
 import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
 
 /** Based on Ratnasamy et al. 2001, sections 2.1 to 2.3, which describe the algorithm in prose only. */
-export const canListing: readonly Procedure[] = [
+export const canListing: readonly ListingProcedure[] = [
   procedure('route', 'n.route(key, msg)', {
     if: 'if point(key) ∈ n.zone',
     deliver: '  return n.deliver(key, msg)',

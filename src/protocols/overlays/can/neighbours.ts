@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { idOf } from '../../dht/requests.ts'
 import type { Message, OverlayMessage, PeerContext } from '../messages.ts'
@@ -38,7 +38,7 @@ export function sendUpdate(
   if (others.length === 0) return
   const message: OverlayMessage = { kind: 'update', view: viewOf(n), ...more }
   for (const id of others) ctx.send(id, message)
-  ctx.explain?.({ line, sends: say`sends an ${call('update')} to ${nodesInWords(others)}` })
+  ctx.explain?.({ line, sends: say`sends an ${callSegment('update')} to ${nodesInWords(others)}` })
 }
 
 /** Removes the dead neighbors whose zones overlap `zones`, which now have a live owner. */
@@ -60,7 +60,7 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
     const told = neighbourIds(n)
     setZones(n, kept)
     ctx.announce?.({
-      says: say`${me(ctx)} ${change('gives up')} the area that node ${node(from)} also owns`,
+      says: say`${me(ctx)} ${changeSegment('gives up')} the area that node ${nodeSegment(from)} also owns`,
       milestone: milestones.yieldZone(idOf(ctx), from),
     })
     sendUpdate(n, told, 'update.yield', ctx)
@@ -74,8 +74,8 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
     value: `${from}`,
     outcome: abuts,
     says: isNews
-      ? say`${me(ctx)} ${change(news)} node ${node(from)}`
-      : say`${me(ctx)} checks the zones of node ${node(from)}: no change`,
+      ? say`${me(ctx)} ${changeSegment(news)} node ${nodeSegment(from)}`
+      : say`${me(ctx)} checks the zones of node ${nodeSegment(from)}: no change`,
   })
   return isNews
 }

@@ -1,4 +1,4 @@
-import { call, change, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import type { Message, PeerContext } from '../messages.ts'
@@ -54,7 +54,7 @@ function probe(n: CanState, ids: readonly Id[], line: string, ctx: PeerContext):
   ctx.explain?.({
     line,
     value: nodesInShort(ring),
-    sends: say`sends a ${call('probe')} to ${nodesInWords(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
+    sends: say`sends a ${callSegment('probe')} to ${nodesInWords(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
   })
 }
 
@@ -168,7 +168,7 @@ export function takeOver(n: CanState, { vacancy, request }: Message<'takeover'>,
     forgetReplaced(n, dead, [zone])
     ctx.announce?.({
       line: 'takeover.take',
-      says: say`${me(ctx)} ${change('takes over')} the zone ${zoneText(zone)}`,
+      says: say`${me(ctx)} ${changeSegment('takes over')} the zone ${zoneText(zone)}`,
       milestone: milestones.takeOverZone(idOf(ctx)),
     })
     sendUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover.update', ctx, { dead })
@@ -189,7 +189,7 @@ function end(n: CanState, ctx: PeerContext): void {
     ctx.explain?.({
       line: 'repair.forget',
       value: nodesInShort(gone),
-      says: say`It ${change('removes')} ${nodesInWords(gone)} from its neighbors`,
+      says: say`It ${changeSegment('removes')} ${nodesInWords(gone)} from its neighbors`,
     })
   }
   handOnKeys(n, ctx)

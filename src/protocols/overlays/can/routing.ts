@@ -1,4 +1,4 @@
-import { node, say } from '../../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { idOf } from '../../dht/requests.ts'
 import type { Hop } from '../../dht/walk.ts'
@@ -45,7 +45,7 @@ export function towardsPoint(n: CanState, { errand, dead, path }: Query, ctx: Pe
     ctx.explain({
       line: 'route.nearest',
       value: `${hop.next}`,
-      says: say`${me(ctx)} picks its neighbor ${node(hop.next)}, whose zone is closest to ${target}`,
+      says: say`${me(ctx)} picks its neighbor ${nodeSegment(hop.next)}, whose zone is closest to ${target}`,
     })
   return hop
 }

@@ -1,4 +1,4 @@
-import { call, say } from '../../../engine/kernel/role.ts'
+import { callSegment, say } from '../../../engine/kernel/role.ts'
 import { ascending, type Id } from '../../dht/identifiers.ts'
 import { errandLabel } from '../messages.ts'
 import type { Overlay } from '../overlay.ts'
@@ -45,7 +45,7 @@ export const kademlia: Overlay<KademliaState> = {
     }
   },
   startTask(n, errand, ctx) {
-    ctx.explain?.({ says: say`${me(ctx)} runs ${call(errandLabel(errand))}` })
+    ctx.explain?.({ says: say`${me(ctx)} runs ${callSegment(errandLabel(errand))}` })
     beginSearch(n, errand, undefined, ctx)
   },
   join: kademliaJoins,

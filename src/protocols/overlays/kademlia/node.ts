@@ -1,4 +1,4 @@
-import { call, change, key, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import type { Message, OverlayMessage, PeerContext } from '../messages.ts'
@@ -25,7 +25,7 @@ export function kademliaReceives(n: KademliaState, message: OverlayMessage, from
 function explainNewContact(n: KademliaState, contact: Id, before: KademliaState['buckets'], ctx: PeerContext): void {
   const i = bucketOf(idOf(ctx), contact)
   const bucket = `bucket ${i}`
-  const takes = say`${me(ctx)} ${change('adds')} node ${node(contact)} to ${bucket}`
+  const takes = say`${me(ctx)} ${changeSegment('adds')} node ${nodeSegment(contact)} to ${bucket}`
   const exceedsK = (n.buckets[i] as readonly Id[]).length > n.rules.k
   ctx.explain?.({
     line: 'seen.append',
@@ -50,7 +50,7 @@ function handle(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerCo
       ctx.explain?.({
         line: 'put.store',
         value: message.item.value,
-        says: say`${me(ctx)} ${isNews ? change('stores') : 'already has'} a replica of ${key(message.key)}`,
+        says: say`${me(ctx)} ${isNews ? changeSegment('stores') : 'already has'} a replica of ${keySegment(message.key)}`,
       })
       return false
     }
@@ -58,14 +58,14 @@ function handle(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerCo
       ctx.send(from, { kind: 'pong', request: message.request })
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${me(ctx)} receives ${call('PING')}`,
-        sends: say`sends ${call('PONG')} to node ${node(from)} to show that it is alive`,
+        says: say`${me(ctx)} receives ${callSegment('PING')}`,
+        sends: say`sends ${callSegment('PONG')} to node ${nodeSegment(from)} to show that it is alive`,
       })
       return false
     case 'pong':
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${me(ctx)} receives ${call('PONG')}, so node ${node(from)} is alive`,
+        says: say`${me(ctx)} receives ${callSegment('PONG')}, so node ${nodeSegment(from)} is alive`,
       })
       if (endWait(n, message.request, ctx) !== undefined) doChores(n, ctx)
       return false
@@ -90,8 +90,8 @@ function find(
     return ctx.explain?.({
       line: 'find.value',
       value,
-      says: say`${me(ctx)} has a replica of ${key(target)}`,
-      sends: say`returns the value to node ${node(from)}`,
+      says: say`${me(ctx)} has a replica of ${keySegment(target)}`,
+      sends: say`returns the value to node ${nodeSegment(from)}`,
     })
   }
   const nodes = nearestKnown(n, idOf(ctx), target, [from])
@@ -118,7 +118,7 @@ function answered(
         : 'the reply is no longer needed'
     ctx.explain?.({
       line: 'lookup.return',
-      says: say`${me(ctx)} ignores the reply from node ${node(from)}, because ${why}`,
+      says: say`${me(ctx)} ignores the reply from node ${nodeSegment(from)}, because ${why}`,
     })
     return false
   }
@@ -126,7 +126,7 @@ function answered(
   if (message.kind === 'stored')
     ctx.explain?.({
       line: 'put.store',
-      says: say`${me(ctx)} learns that node ${node(from)} has stored ${key(search.errand.key)}`,
+      says: say`${me(ctx)} learns that node ${nodeSegment(from)} has stored ${keySegment(search.errand.key)}`,
     })
   afterSearch(
     n,
@@ -157,7 +157,7 @@ function shareKeys(n: KademliaState, newcomer: Id, ctx: PeerContext): void {
   if (shared.length > 0)
     ctx.explain?.({
       line: 'seen.keys',
-      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${keysInWords(shared)} to node ${node(newcomer)}`,
+      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${keysInWords(shared)} to node ${nodeSegment(newcomer)}`,
     })
 }
 
@@ -172,8 +172,8 @@ export function kademliaTimedOut(n: KademliaState, waiting: Waiting, ctx: PeerCo
   if (evicts) evict(n, idOf(ctx), to)
   const deed =
     spare === undefined
-      ? say`${change(`removes that node from bucket ${i}`)}`
-      : say`${change('replaces that node')} with node ${node(spare)}`
+      ? say`${changeSegment(`removes that node from bucket ${i}`)}`
+      : say`${changeSegment('replaces that node')} with node ${nodeSegment(spare)}`
   ctx.explain?.({
     line: waiting.for === 'probe' ? 'repair.forget' : 'lookup.silent',
     value: `${to}`,

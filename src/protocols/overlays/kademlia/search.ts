@@ -1,4 +1,12 @@
-import { call, change, key, node, type Sentence, say, wrong } from '../../../engine/kernel/role.ts'
+import {
+  callSegment,
+  changeSegment,
+  errorSegment,
+  keySegment,
+  nodeSegment,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { type Answer, NO_ANSWER } from '../../dht/answers.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { idOf } from '../../dht/requests.ts'
@@ -93,7 +101,7 @@ function advance(n: KademliaState, search: Search, ctx: PeerContext): Search | u
     ctx.explain?.({
       line: 'lookup.ask',
       value: nodesInShort(next),
-      sends: say`sends ${call(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${nodesInWords(next)}`,
+      sends: say`sends ${callSegment(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${nodesInWords(next)}`,
     })
   return keep(n, number, marked(search, next, 'asked'))
 }
@@ -121,8 +129,8 @@ export function findAnswered(
       value: nodesInShort(idsOf(best)),
       says:
         nearer.length === 0
-          ? say`${me(ctx)} finds no closer nodes in the reply from node ${node(from)}`
-          : say`${me(ctx)} learns about ${nodesInWords(nearer)} from node ${node(from)}`,
+          ? say`${me(ctx)} finds no closer nodes in the reply from node ${nodeSegment(from)}`
+          : say`${me(ctx)} learns about ${nodesInWords(nearer)} from node ${nodeSegment(from)}`,
     })
   }
   return advance(n, merged, ctx)
@@ -147,7 +155,7 @@ function storeAt(
   const others = nearest.filter((id) => id !== ctx.self)
   const keepsOne = others.length < nearest.length
   if ((keepsOne || errand.key in n.keys) && store(n, errand.key, item))
-    ctx.explain?.({ says: say`${me(ctx)} ${change('stores')} a replica of ${key(errand.key)}` })
+    ctx.explain?.({ says: say`${me(ctx)} ${changeSegment('stores')} a replica of ${keySegment(errand.key)}` })
   for (const id of others)
     ctx.send(id, {
       kind: 'store',
@@ -159,7 +167,7 @@ function storeAt(
     ctx.explain?.({
       line: 'put.send',
       value: nodesInShort(nearest),
-      sends: say`sends ${call(`STORE(${errand.key})`)} to ${nodesInWords(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
+      sends: say`sends ${callSegment(`STORE(${errand.key})`)} to ${nodesInWords(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
     })
   return storeEnded(n, search, keepsOne ? [idOf(ctx)] : NONE, ctx)
 }
@@ -177,7 +185,7 @@ export function storeEnded(
     return keep(n, number, { ...search, stored })
   // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
   const isSurplus = stored.length === n.rules.k && !stored.includes(idOf(ctx))
-  if (isSurplus && release(n, errand)) ctx.explain?.({ says: say`It ${change('deletes its own replica')}` })
+  if (isSurplus && release(n, errand)) ctx.explain?.({ says: say`It ${changeSegment('deletes its own replica')}` })
   return end(n, search, nearestOf(stored, errand.key, 1)[0], null, ctx)
 }
 
@@ -200,9 +208,10 @@ function end(n: KademliaState, search: Search, owner: Id | undefined, value: str
 }
 
 function outcome(errand: Errand, { owner, value }: Answer, ctx: PeerContext): Sentence {
-  if (owner === null) return say`${me(ctx)} reports that ${call(errandLabel(errand))} ${wrong('failed')}`
-  if (value !== null) return say`${me(ctx)} receives the value ${value} for ${key(errand.key)} from node ${node(owner)}`
-  return say`${errand.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${node(owner)} is closest to ${key(errand.key)}`
+  if (owner === null) return say`${me(ctx)} reports that ${callSegment(errandLabel(errand))} ${errorSegment('failed')}`
+  if (value !== null)
+    return say`${me(ctx)} receives the value ${value} for ${keySegment(errand.key)} from node ${nodeSegment(owner)}`
+  return say`${errand.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeSegment(owner)} is closest to ${keySegment(errand.key)}`
 }
 
 /** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */

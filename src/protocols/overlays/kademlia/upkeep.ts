@@ -1,4 +1,4 @@
-import { call, key, say } from '../../../engine/kernel/role.ts'
+import { callSegment, keySegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { idOf } from '../../dht/requests.ts'
 import type { PeerContext } from '../messages.ts'
@@ -43,7 +43,7 @@ export function kademliaRepairs(n: KademliaState, besides: readonly Id[], ctx: P
 
 export function ping(n: KademliaState, ids: readonly Id[], ctx: PeerContext): void {
   for (const id of ids) ctx.send(id, { kind: 'ping', request: expect(n, id, { for: 'probe' }, ctx) })
-  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${call('PING')} to ${nodesInWords(ids)}` })
+  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${callSegment('PING')} to ${nodesInWords(ids)}` })
 }
 
 /**
@@ -84,7 +84,7 @@ function errandOf(n: KademliaState, chore: Chore, ctx: PeerContext): Errand {
       return { do: 'refresh', key: id }
     }
     case 'republish':
-      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`republishes ${key(chore.key)}` })
+      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`republishes ${keySegment(chore.key)}` })
       return { do: 'republish', key: chore.key, item: n.keys[chore.key] }
   }
 }

@@ -1,10 +1,10 @@
-import type { Procedure } from '../../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../../engine/run/protocol.ts'
 import { procedure } from '../../listing.ts'
 import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
 import { repairListing } from '../prefix/repair.ts'
 
 /** Based on Rowstron and Druschel 2001: routing follows table 1, and node arrival and departure follow section 2.4. */
-export const pastryListing: readonly Procedure[] = [
+export const pastryListing: readonly ListingProcedure[] = [
   procedure('route', 'n.route(key, msg)', {
     inLeaves: 'if key in range of leaf set L',
     leaves: '  next = closest to key among L and n',

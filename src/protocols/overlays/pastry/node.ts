@@ -1,4 +1,4 @@
-import { node, say } from '../../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type Id, inOpen } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import { type Forwarder, forward, moveKeys, serve } from '../forwarding.ts'
@@ -18,14 +18,14 @@ export const pastryForwarder: Forwarder<PastryState> = {
       // This node's rows are valid for the joining node up to the length of their shared prefix.
       const rows = n.table.slice(0, sharedDigits(idOf(ctx), origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
-      ctx.explain?.({ sends: say`sends table rows to node ${node(origin)}` })
+      ctx.explain?.({ sends: say`sends table rows to node ${nodeSegment(origin)}` })
     }
     return hop
   },
   deliver(n, query, ctx) {
     if (query.errand.do !== 'join') return serve(n, query, ctx)
     ctx.send(query.origin, { kind: 'welcome', nodes: pastryContacts(n), request: query.request })
-    ctx.explain?.({ sends: say`sends its leaf set and routing table to node ${node(query.origin)}` })
+    ctx.explain?.({ sends: say`sends its leaf set and routing table to node ${nodeSegment(query.origin)}` })
   },
 }
 
@@ -47,9 +47,9 @@ function explainHop(n: PastryState, errand: Errand, { next, owner, by }: PastryH
       says: say`${me(ctx)} knows no node that is numerically closer to ${target}`,
     })
   const says = {
-    leaves: say`${me(ctx)} finds ${target} in the range of its leaf set, where node ${node(next)} is closest`,
-    table: say`${me(ctx)} picks node ${node(next)} from routing table row ${l} to match the prefix “${prefix}” of ${target}`,
-    rare: say`${me(ctx)} has no usable entry for prefix “${prefix}”, but node ${node(next)} is closer to ${target}`,
+    leaves: say`${me(ctx)} finds ${target} in the range of its leaf set, where node ${nodeSegment(next)} is closest`,
+    table: say`${me(ctx)} picks node ${nodeSegment(next)} from routing table row ${l} to match the prefix “${prefix}” of ${target}`,
+    rare: say`${me(ctx)} has no usable entry for prefix “${prefix}”, but node ${nodeSegment(next)} is closer to ${target}`,
   }[by]
   ctx.explain?.({ says })
 }

@@ -1,5 +1,5 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
-import type { Procedure } from '../../../engine/run/protocol.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { ListingProcedure } from '../../../engine/run/protocol.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import { procedure } from '../../listing.ts'
@@ -39,7 +39,7 @@ export interface Keeper<S> {
 }
 
 /** @param keys The pseudocode of the last line of `repair`, which handles the stored keys. */
-export const repairListing = (keys: string): Procedure[] => [
+export const repairListing = (keys: string): ListingProcedure[] => [
   procedure('repair', 'n.repair()', {
     probe: 'probe every known node',
     forget: 'remove nodes that time out',
@@ -81,7 +81,7 @@ function probe(n: PrefixPeer, ids: readonly Id[], line: string, ctx: PeerContext
   ctx.explain?.({
     line,
     value: nodesInShort(fresh),
-    sends: say`sends a ${call('probe')} to ${nodesInWords(fresh)}`,
+    sends: say`sends a ${callSegment('probe')} to ${nodesInWords(fresh)}`,
   })
 }
 
@@ -127,7 +127,9 @@ export function probeTimedOut<S extends PrefixPeer>(by: Keeper<S>, n: S, silent:
   ctx.explain?.({
     line: 'repair.forget',
     value: `${silent}`,
-    says: forgets ? say`${silence(silent, ctx)} and ${change('removes it')} from its tables` : silence(silent, ctx),
+    says: forgets
+      ? say`${silence(silent, ctx)} and ${changeSegment('removes it')} from its tables`
+      : silence(silent, ctx),
   })
   goOn(by, n, ctx)
 }
@@ -154,8 +156,8 @@ export function meet<S extends PrefixPeer>(by: Keeper<S>, n: S, other: Id, line:
     line,
     value: `${other}`,
     says: isNews
-      ? say`${me(ctx)} ${change('adds')} node ${node(other)} to ${place}`
-      : say`${me(ctx)} learns that node ${node(other)} is alive; its tables do not change`,
+      ? say`${me(ctx)} ${changeSegment('adds')} node ${nodeSegment(other)} to ${place}`
+      : say`${me(ctx)} learns that node ${nodeSegment(other)} is alive; its tables do not change`,
   })
   return isNews
 }
@@ -175,8 +177,8 @@ export function copyFrom<S extends PrefixPeer>(
     value: nodesInShort(taken),
     says:
       taken.length === 0
-        ? say`${me(ctx)} finds no new entries in the list from node ${node(from)}`
-        : say`${me(ctx)} receives a list from node ${node(from)} and ${change('adds')} ${nodesInWords(taken)} to its tables`,
+        ? say`${me(ctx)} finds no new entries in the list from node ${nodeSegment(from)}`
+        : say`${me(ctx)} receives a list from node ${nodeSegment(from)} and ${changeSegment('adds')} ${nodesInWords(taken)} to its tables`,
   })
 }
 

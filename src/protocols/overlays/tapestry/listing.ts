@@ -1,10 +1,10 @@
-import type { Procedure } from '../../../engine/run/protocol.ts'
+import type { ListingProcedure } from '../../../engine/run/protocol.ts'
 import { procedure } from '../../listing.ts'
 import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
 import { repairListing } from '../prefix/repair.ts'
 
 /** Based on Zhao et al. 2004, section III: NextHop, object publication and location, and node insertion. */
-export const tapestryListing: readonly Procedure[] = [
+export const tapestryListing: readonly ListingProcedure[] = [
   procedure('route', 'n.route(key, msg)', {
     level: 'for each remaining row l',
     digit: '  d = digit l of key',

@@ -1,4 +1,4 @@
-import { node, say } from '../../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import type { Message, PeerContext } from '../messages.ts'
@@ -61,7 +61,7 @@ export function multicastAnswered(
   setPart(n, part.newcomer, { ...part, reached: [...part.reached, ...nodes] })
   ctx.explain?.({
     line: 'insert.ack',
-    says: say`${me(ctx)} learns that the multicast about node ${node(part.newcomer)} has reached ${nodesInWords(nodes)}`,
+    says: say`${me(ctx)} learns that the multicast about node ${nodeSegment(part.newcomer)} has reached ${nodesInWords(nodes)}`,
   })
   endIfAnswered(n, part.newcomer, ctx)
 }
@@ -81,12 +81,12 @@ function endIfAnswered(n: TapestryState, newcomer: Id, ctx: PeerContext): void {
   setPart(n, newcomer)
   if (parent !== null) {
     ctx.send(parent.id, { kind: 'reached', nodes: reached, request: parent.request })
-    ctx.explain?.({ line: 'insert.ack', sends: say`acknowledges the multicast to node ${node(parent.id)}` })
+    ctx.explain?.({ line: 'insert.ack', sends: say`acknowledges the multicast to node ${nodeSegment(parent.id)}` })
   } else if (reached.length > 1) {
     ctx.send(newcomer, { kind: 'state', nodes: reached })
     ctx.explain?.({
       line: 'insert.ack',
-      sends: say`tells node ${node(newcomer)} which nodes the multicast reached`,
+      sends: say`tells node ${nodeSegment(newcomer)} which nodes the multicast reached`,
     })
   }
 }

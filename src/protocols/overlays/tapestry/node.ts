@@ -1,4 +1,4 @@
-import { change, key, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, keySegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { endWait, idOf } from '../../dht/requests.ts'
 import { type Forwarder, forward, serve, setOut } from '../forwarding.ts'
@@ -55,7 +55,7 @@ export function tapestryIsAsked(n: TapestryState, { item, ...errand }: Errand, c
     ctx.explain?.({
       line: 'publish.keep',
       value: item.value,
-      says: say`${me(ctx)} ${change('stores')} ${key(errand.key)} and publishes it`,
+      says: say`${me(ctx)} ${changeSegment('stores')} ${keySegment(errand.key)} and publishes it`,
     })
   }
   setOut(tapestryForwarder, n, errand, ctx)

@@ -1,4 +1,4 @@
-import { change, key, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Id } from '../../dht/identifiers.ts'
 import { idOf } from '../../dht/requests.ts'
 import type { Hop } from '../../dht/walk.ts'
@@ -20,7 +20,7 @@ export function towardsObject(n: TapestryState, { errand, origin, dead, path }: 
     if (n.keys[errand.key] !== undefined) {
       ctx.explain?.({
         line: 'locate.here',
-        says: say`${me(ctx)} is a server for ${key(errand.key)}: it stores the object`,
+        says: say`${me(ctx)} is a server for ${keySegment(errand.key)}: it stores the object`,
       })
       return { next: self, owner: true }
     }
@@ -29,7 +29,7 @@ export function towardsObject(n: TapestryState, { errand, origin, dead, path }: 
       ctx.announce?.({
         line: 'locate.pointer',
         value: `${server}`,
-        says: say`${me(ctx)} has a pointer to node ${node(server)}, the server of ${key(errand.key)}`,
+        says: say`${me(ctx)} has a pointer to node ${nodeSegment(server)}, the server of ${keySegment(errand.key)}`,
         milestone: milestones.findPointer(self),
       })
       return { next: server, owner: false }
@@ -43,7 +43,7 @@ export function towardsObject(n: TapestryState, { errand, origin, dead, path }: 
     ctx.explain?.({
       line: 'publish.pointer',
       value: `${errand.key} → ${origin}`,
-      says: say`It ${change('stores a pointer')} to node ${node(origin)}`,
+      says: say`It ${changeSegment('stores a pointer')} to node ${nodeSegment(origin)}`,
     })
   }
   return hop
@@ -69,7 +69,7 @@ function explainHop({ rules }: TapestryState, errand: Errand, { next, owner }: H
     value: `${next}`,
     says:
       found === wanted
-        ? say`${me(ctx)} picks node ${node(next)}, its entry for digit ${wanted} in routing table row ${row}`
+        ? say`${me(ctx)} picks node ${nodeSegment(next)}, its entry for digit ${wanted} in routing table row ${row}`
         : say`${me(ctx)} has no usable entry for digit ${wanted} in row ${row}, so it takes the next digit, ${found}`,
   })
 }
@@ -99,6 +99,6 @@ export function takePointers(n: TapestryState, { pointers }: Message<'pointers'>
   for (const [object, servers] of Object.entries(pointers)) point(n, Number(object), servers)
   ctx.explain?.({
     line: 'insert.pointers',
-    says: say`${me(ctx)} ${change('stores the pointers')} for ${keysInWords(Object.keys(pointers).map(Number))}, received from node ${node(from)}`,
+    says: say`${me(ctx)} ${changeSegment('stores the pointers')} for ${keysInWords(Object.keys(pointers).map(Number))}, received from node ${nodeSegment(from)}`,
   })
 }

@@ -1,5 +1,5 @@
-import { type Context, change, key, node, say } from '../../../engine/kernel/role.ts'
-import type { Procedure } from '../../../engine/run/protocol.ts'
+import { changeSegment, type HandlerContext, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import type { ListingProcedure } from '../../../engine/run/protocol.ts'
 import { type QuorumMessage, type QuorumTimer, type ReplicaState, valueText } from '../messages.ts'
 import { type Copy, duplicate, isSameCopy } from '../versions.ts'
 
@@ -8,19 +8,24 @@ import { type Copy, duplicate, isSameCopy } from '../versions.ts'
  * each replica keeps the update that arrives last (CS162, lecture on key-value stores: "are all replicas applying
  * updates in the same order?").
  */
-export function applyUpdate(n: ReplicaState, k: string, copy: Copy, ctx: Context<QuorumMessage, QuorumTimer>): void {
+export function applyUpdate(
+  n: ReplicaState,
+  k: string,
+  copy: Copy,
+  ctx: HandlerContext<QuorumMessage, QuorumTimer>,
+): void {
   const old = n.copies[k]
   n.copies[k] = duplicate(copy)
   ctx.explain?.({
     line: 'apply.store',
     says: isSameCopy(old, copy)
-      ? say`Replica ${node(ctx.self)} applies the same update to ${key(k)} again, so the value stays ${valueText(copy)}`
-      : say`Replica ${node(ctx.self)} applies updates in arrival order, so it changes ${key(k)} ${change(`from ${valueText(old)} to ${valueText(copy)}`)}`,
+      ? say`Replica ${nodeSegment(ctx.self)} applies the same update to ${keySegment(k)} again, so the value stays ${valueText(copy)}`
+      : say`Replica ${nodeSegment(ctx.self)} applies updates in arrival order, so it changes ${keySegment(k)} ${changeSegment(`from ${valueText(old)} to ${valueText(copy)}`)}`,
   })
 }
 
 /** The pseudocode of the scheme `everyone`. */
-export const EVERYONE_LISTING: readonly Procedure[] = [
+export const EVERYONE_LISTING: readonly ListingProcedure[] = [
   {
     name: 'put',
     signature: 'client.put(k, v)',

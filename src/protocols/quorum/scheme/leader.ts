@@ -1,4 +1,4 @@
-import { call, change, key, node, type Role, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, keySegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import {
   type Name,
   type QuorumCommand,
@@ -63,7 +63,7 @@ function requested(n: ReplicaState, message: Request, from: Name, quorum: Quorum
   if (isOld) {
     ctx.send(from, { kind: 'deposed', operation, key: k, term: order.term })
     ctx.explain?.({
-      says: say`Replica ${node(ctx.self)} rejects the request, because term ${term} is over`,
+      says: say`Replica ${nodeSegment(ctx.self)} rejects the request, because term ${term} is over`,
       sends: say`tells ${clientName(from)} that the current term is ${order.term}`,
     })
     return
@@ -95,8 +95,8 @@ function serve(
       value: valueText(copy),
       ...(wasQueued
         ? {}
-        : { says: say`The leader ${node(ctx.self)} reads the value ${valueText(copy)} for ${key(k)}` }),
-      sends: say`responds to ${clientName(from)} with ${call(valueText(copy))}`,
+        : { says: say`The leader ${nodeSegment(ctx.self)} reads the value ${valueText(copy)} for ${keySegment(k)}` }),
+      sends: say`responds to ${clientName(from)} with ${callSegment(valueText(copy))}`,
     })
     return
   }
@@ -104,7 +104,7 @@ function serve(
   if (order.seen.includes(name)) {
     ctx.explain?.({
       line: 'lead.if',
-      says: say`The leader ${node(ctx.self)} ignores a duplicate request to write the value ${put.value}`,
+      says: say`The leader ${nodeSegment(ctx.self)} ignores a duplicate request to write the value ${put.value}`,
     })
     return
   }
@@ -114,7 +114,7 @@ function serve(
   const copy: Copy = { value: put.value, version }
   if (refuses(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${call('refusal')} to ${clientName(from)}` })
+    ctx.explain?.({ sends: say`sends a ${callSegment('refusal')} to ${clientName(from)}` })
     return
   }
   const entry: Entry = {
@@ -129,7 +129,7 @@ function serve(
     forward(order, entry, k, followersOf(k, ctx.self as Name, quorum), ctx)
     order.entries.push(entry)
     ctx.explain?.({
-      says: say`The leader ${node(ctx.self)} assigns sequence number ${order.index} to the write of ${key(k)} = ${put.value}`,
+      says: say`The leader ${nodeSegment(ctx.self)} assigns sequence number ${order.index} to the write of ${keySegment(k)} = ${put.value}`,
     })
     return
   }
@@ -148,12 +148,12 @@ function answer(n: ReplicaState, order: KeyOrder, entry: Entry, k: string, ctx: 
     n.copies[k] = duplicate(entry.copy)
     ctx.explain?.({
       line: 'lead.apply',
-      says: say`The leader ${node(ctx.self)} updates ${key(k)} ${change(`from ${valueText(old)} to ${valueText(entry.copy)}`)}`,
+      says: say`The leader ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${valueText(old)} to ${valueText(entry.copy)}`)}`,
     })
   } else
     ctx.explain?.({
       line: 'lead.apply',
-      says: say`Replica ${node(ctx.self)} now knows that enough followers store the value ${valueText(entry.copy)}`,
+      says: say`Replica ${nodeSegment(ctx.self)} now knows that enough followers store the value ${valueText(entry.copy)}`,
     })
   const { operation } = entry
   if (operation === null) return
@@ -162,7 +162,7 @@ function answer(n: ReplicaState, order: KeyOrder, entry: Entry, k: string, ctx: 
   ctx.announce?.({
     line: 'lead.reply',
     value: 'ok',
-    sends: say`replies ${call('ok')} to ${clientName(entry.client)}`,
+    sends: say`replies ${callSegment('ok')} to ${clientName(entry.client)}`,
     milestone: milestones.ackPut(ctx.self),
   })
 }
@@ -173,7 +173,7 @@ function forwardAll(n: ReplicaState, k: string, quorum: Quorum, ctx: ReplicaCont
   if (order === undefined) return
   const followers = followersOf(k, ctx.self as Name, quorum)
   ctx.explain?.({
-    says: say`Replica ${node(ctx.self)} starts to replicate the writes that it acknowledged as the leader`,
+    says: say`Replica ${nodeSegment(ctx.self)} starts to replicate the writes that it acknowledged as the leader`,
   })
   for (const entry of order.entries.filter((one) => !one.forwarded)) forward(order, entry, k, followers, ctx)
 }
@@ -192,8 +192,8 @@ function follow(
   if (isOld) {
     ctx.send(from, { kind: 'deposed', key: k, term: order.term })
     ctx.explain?.({
-      says: say`Replica ${node(ctx.self)} rejects the value ${valueText(copy)}, because it comes from the leader of an old term`,
-      sends: say`tells ${node(from)} that the current term is ${order.term}`,
+      says: say`Replica ${nodeSegment(ctx.self)} rejects the value ${valueText(copy)}, because it comes from the leader of an old term`,
+      sends: say`tells ${nodeSegment(from)} that the current term is ${order.term}`,
     })
     return
   }
@@ -209,9 +209,9 @@ function follow(
     value: `${valueText(copy)} newer than ${valueText(old)}`,
     outcome: isNews,
     says: isNews
-      ? say`Follower ${node(ctx.self)} updates ${key(k)} ${change(`from ${valueText(old)} to ${valueText(copy)}`)}`
-      : say`Follower ${node(ctx.self)} keeps the value ${valueText(old)} for ${key(k)}, which is already up to date`,
-    sends: say`sends an ${call('ack')} to the leader ${node(from)}`,
+      ? say`Follower ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${valueText(old)} to ${valueText(copy)}`)}`
+      : say`Follower ${nodeSegment(ctx.self)} keeps the value ${valueText(old)} for ${keySegment(k)}, which is already up to date`,
+    sends: say`sends an ${callSegment('ack')} to the leader ${nodeSegment(from)}`,
   })
 }
 
@@ -227,7 +227,7 @@ function stored(
   const entry = order.entries.find(({ copy: { version } }) => version.writer === writer && version.seq === seq)
   if (entry === undefined || term !== order.term || entry.acks.includes(from)) {
     ctx.explain?.({
-      says: say`Replica ${node(ctx.self)} ignores a late or duplicate acknowledgment from replica ${node(from)}`,
+      says: say`Replica ${nodeSegment(ctx.self)} ignores a late or duplicate acknowledgment from replica ${nodeSegment(from)}`,
     })
     return
   }
@@ -241,17 +241,17 @@ function stored(
       outcome: isEnough,
     })
     if (isEnough) {
-      if (entry.operation !== null) ctx.explain?.({ says: say`Follower ${node(from)} has confirmed the write` })
+      if (entry.operation !== null) ctx.explain?.({ says: say`Follower ${nodeSegment(from)} has confirmed the write` })
       answer(n, order, entry, k, ctx)
       if (entry.operation === null) beginToLead(n, order, quorum, ctx)
     } else
       ctx.explain?.({
-        says: say`The leader ${node(ctx.self)} learns that follower ${node(from)} stored the value ${valueText(entry.copy)}. It waits for more followers`,
+        says: say`The leader ${nodeSegment(ctx.self)} learns that follower ${nodeSegment(from)} stored the value ${valueText(entry.copy)}. It waits for more followers`,
       })
   } else {
     ctx.explain?.({
       line: 'lead.forward',
-      says: say`The leader ${node(ctx.self)} learns that follower ${node(from)} also stored the value ${valueText(entry.copy)}. The write is already complete`,
+      says: say`The leader ${nodeSegment(ctx.self)} learns that follower ${nodeSegment(from)} also stored the value ${valueText(entry.copy)}. The write is already complete`,
     })
   }
   if (entry.acks.length === quorum.n) order.entries = order.entries.filter((one) => one !== entry)
@@ -266,7 +266,7 @@ function beginToLead(n: ReplicaState, order: KeyOrder, quorum: Quorum, ctx: Repl
   ctx.announce?.({
     line: 'take.lead',
     value: `term ${order.term}`,
-    says: say`It ${change(`becomes the leader of term ${order.term}`)}`,
+    says: say`It ${changeSegment(`becomes the leader of term ${order.term}`)}`,
     milestone: milestones.becomeLeader(ctx.self),
   })
   for (const { from, request } of waiting) serve(n, order, request, from, quorum, ctx, true)
@@ -282,10 +282,10 @@ function stepDown(n: ReplicaState, k: string, term: number, from: Name, quorum: 
     line: 'follow.if',
     value: `term ${order.term}`,
     says: led
-      ? say`Replica ${node(ctx.self)} learns from ${node(from)} that term ${term} has begun with a new leader, so it ${change('steps down')}`
+      ? say`Replica ${nodeSegment(ctx.self)} learns from ${nodeSegment(from)} that term ${term} has begun with a new leader, so it ${changeSegment('steps down')}`
       : isNewTerm
-        ? say`Replica ${node(ctx.self)} learns from ${node(from)} that term ${term} has begun`
-        : say`Replica ${node(ctx.self)} ignores the rejection from ${node(from)}, because it already knows that term ${term} has begun`,
+        ? say`Replica ${nodeSegment(ctx.self)} learns from ${nodeSegment(from)} that term ${term} has begun`
+        : say`Replica ${nodeSegment(ctx.self)} ignores the rejection from ${nodeSegment(from)}, because it already knows that term ${term} has begun`,
     ...(led ? { milestone: milestones.stepDown(ctx.self) } : {}),
   })
 }

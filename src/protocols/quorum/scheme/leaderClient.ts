@@ -1,4 +1,12 @@
-import { type Context, call, change, node, type Role, say, wrong } from '../../../engine/kernel/role.ts'
+import {
+  callSegment,
+  changeSegment,
+  errorSegment,
+  type HandlerContext,
+  nodeSegment,
+  type Role,
+  say,
+} from '../../../engine/kernel/role.ts'
 import type {
   Asked,
   ClientState,
@@ -20,10 +28,11 @@ import { replicaNames, theClient } from '../words.ts'
 import type { Request } from './messages.ts'
 import { leaderOf } from './terms.ts'
 
-type ClientContext = Context<QuorumMessage, QuorumTimer>
+type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 type Reply = Extract<QuorumMessage, { kind: 'reply' }>
 
-const words = (op: PutState | GetState) => call(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
+const words = (op: PutState | GetState) =>
+  callSegment(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
 
 const termOf = (client: ClientState, key: string): number => client.terms[key] ?? 1
 
@@ -44,7 +53,7 @@ export function invoke(
     line: 'ask.send',
     value: `${leader}, term ${termOf(client, key)}`,
     says: say`${theClient(ctx.self)} calls ${words(op)}`,
-    sends: say`sends the request to the leader ${node(leader)}`,
+    sends: say`sends the request to the leader ${nodeSegment(leader)}`,
     milestone: op.do === 'put' ? milestones.putSent(op.value) : milestones.getSent(ctx.self),
   })
 }
@@ -103,7 +112,7 @@ export function leaderClientOf(
       if (op?.status !== 'pending') {
         ctx.explain?.({
           line: 'ask.return',
-          says: say`${theClient(ctx.self)} ignores the message ${call(label(message))} from ${node(from)}, because the operation has already ended`,
+          says: say`${theClient(ctx.self)} ignores the message ${callSegment(label(message))} from ${nodeSegment(from)}, because the operation has already ended`,
         })
       } else if (message.kind === 'reply') replied(client, op, message, from as Name, ctx)
       else if (message.kind === 'refused') failed(client, op, from as Name, ctx)
@@ -132,7 +141,7 @@ function replied(
   ctx.announce?.({
     line: 'ask.return',
     value: op.do === 'put' ? 'ok' : valueText(copy),
-    says: say`${theClient(ctx.self)} receives the reply of the leader ${node(from)}, so ${words(op)} ${change(outcome)}${where}`,
+    says: say`${theClient(ctx.self)} receives the reply of the leader ${nodeSegment(from)}, so ${words(op)} ${changeSegment(outcome)}${where}`,
     milestone:
       op.do === 'put' ? milestones.putOkViaLeader(op.value, acks.length) : leaderMilestones.getOk(...valuesIn(copy)),
   })
@@ -143,7 +152,7 @@ function failed(client: ClientState, op: PutState | GetState, from: Name, ctx: C
   ctx.announce?.({
     line: 'ask.return',
     value: 'refused',
-    says: say`${theClient(ctx.self)} learns that the leader ${node(from)} refused the write, so ${words(op)} ${wrong('fails')}`,
+    says: say`${theClient(ctx.self)} learns that the leader ${nodeSegment(from)} refused the write, so ${words(op)} ${errorSegment('fails')}`,
     milestone: op.do === 'put' ? milestones.putFailed(op.value) : milestones.getFailed(op.key),
   })
 }
@@ -153,8 +162,8 @@ function askAgain(client: ClientState, op: PutState | GetState, from: Name, quor
   ctx.explain?.({
     line: 'ask.deposed',
     value: `term ${termOf(client, op.key)}`,
-    says: say`${theClient(ctx.self)} learns from ${node(from)} that ${change(`${leader} is the leader`)} of term ${termOf(client, op.key)}`,
-    sends: say`resends ${words(op)} to ${node(leader)}`,
+    says: say`${theClient(ctx.self)} learns from ${nodeSegment(from)} that ${changeSegment(`${leader} is the leader`)} of term ${termOf(client, op.key)}`,
+    sends: say`resends ${words(op)} to ${nodeSegment(leader)}`,
   })
 }
 
@@ -175,8 +184,8 @@ function timedOut(client: ClientState, op: PutState | GetState, quorum: Quorum, 
     ctx.announce?.({
       line: 'ask.timeout',
       value: `term ${term}`,
-      says: say`${theClient(ctx.self)} times out waiting for the leader ${node(silent)}`,
-      sends: say`asks replica ${node(next)} to become the leader of ${change(`term ${term}`)} and to handle ${words(op)}`,
+      says: say`${theClient(ctx.self)} times out waiting for the leader ${nodeSegment(silent)}`,
+      sends: say`asks replica ${nodeSegment(next)} to become the leader of ${changeSegment(`term ${term}`)} and to handle ${words(op)}`,
       milestone: milestones.requestFailover(next),
     })
     return
@@ -185,7 +194,7 @@ function timedOut(client: ClientState, op: PutState | GetState, quorum: Quorum, 
   ctx.announce?.({
     line: 'ask.timeout',
     value: `term ${term}`,
-    says: say`${theClient(ctx.self)} times out waiting for the leader ${node(silent)}, so ${words(op)} ${wrong('is unavailable')}. Its next request will go to ${node(next)}`,
+    says: say`${theClient(ctx.self)} times out waiting for the leader ${nodeSegment(silent)}, so ${words(op)} ${errorSegment('is unavailable')}. Its next request will go to ${nodeSegment(next)}`,
     milestone: op.do === 'put' ? milestones.putUnavailable(op.value) : milestones.getUnavailable(op.key),
   })
 }

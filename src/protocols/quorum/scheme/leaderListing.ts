@@ -1,4 +1,4 @@
-import type { ListingLine, Procedure } from '../../../engine/run/protocol.ts'
+import type { ListingLine, ListingProcedure } from '../../../engine/run/protocol.ts'
 
 const line = (id: string, text: string, indent = 1): ListingLine => ({ id, indent, text })
 
@@ -6,7 +6,7 @@ const line = (id: string, text: string, indent = 1): ListingLine => ({ id, inden
  * Returns the pseudocode of the leader scheme, in which `ackAfter` followers store a put before the leader acknowledges
  * it.
  */
-export function leaderListing(ackAfter: number): readonly Procedure[] {
+export function leaderListing(ackAfter: number): readonly ListingProcedure[] {
   const followers = `${ackAfter} ${ackAfter === 1 ? 'follower' : 'followers'}`
   return [
     {

@@ -1,4 +1,4 @@
-import { type Context, call, say } from '../../../engine/kernel/role.ts'
+import { callSegment, type HandlerContext, say } from '../../../engine/kernel/role.ts'
 import { type Name, type QuorumMessage, type QuorumTimer, type ReplicaState, valueText } from '../messages.ts'
 import type { Quorum } from '../quorum.ts'
 import { duplicate } from '../versions.ts'
@@ -6,7 +6,7 @@ import { replicaNames } from '../words.ts'
 import type { Entry, KeyOrder } from './messages.ts'
 import { leaderOf } from './terms.ts'
 
-export type ReplicaContext = Context<QuorumMessage, QuorumTimer>
+export type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /** Returns a replica's leader state for a key, creating it on first use. The key's first replica leads term 1. */
 export function orderOf(n: ReplicaState, k: string, self: Name, quorum: Quorum): KeyOrder {
@@ -56,6 +56,6 @@ export function forward(
   ctx.explain?.({
     line: 'lead.forward',
     value: valueText(entry.copy),
-    sends: say`forwards the value ${call(valueText(entry.copy))} to ${replicaNames(followers)}`,
+    sends: say`forwards the value ${callSegment(valueText(entry.copy))} to ${replicaNames(followers)}`,
   })
 }

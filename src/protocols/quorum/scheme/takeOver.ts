@@ -1,4 +1,4 @@
-import { call, change, node, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type Name, type QuorumMessage, type ReplicaState, valueText } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import type { Quorum } from '../quorum.ts'
@@ -39,7 +39,7 @@ export function takeOver(
   if (!isNew) {
     ctx.explain?.({
       line: 'take.adopt',
-      says: say`Replica ${node(ctx.self)} queues the request from ${clientName(from)} until the failover is complete`,
+      says: say`Replica ${nodeSegment(ctx.self)} queues the request from ${clientName(from)} until the failover is complete`,
     })
     askOn(order, k, quorum, ctx)
     return false
@@ -50,7 +50,7 @@ export function takeOver(
   ctx.announce?.({
     line: 'take.collect',
     value: `term ${term}`,
-    says: say`Replica ${node(ctx.self)} ${change(`starts the failover`)} to become the leader of term ${term}`,
+    says: say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`starts the failover`)} to become the leader of term ${term}`,
     ...(others.length > 0 ? { sends: say`asks ${replicaNames(others)} for the latest value` } : {}),
     milestone: milestones.startFailover(self),
   })
@@ -91,7 +91,7 @@ export function collect(
     ctx.send(from, { kind: 'deposed', key: k, term: order.term })
     ctx.explain?.({
       line: 'follow.if',
-      says: say`Replica ${node(ctx.self)} rejects the request from ${node(from)}, because term ${term} is over`,
+      says: say`Replica ${nodeSegment(ctx.self)} rejects the request from ${nodeSegment(from)}, because term ${term} is over`,
       sends: say`replies that the current term is ${order.term}`,
     })
     return
@@ -102,8 +102,8 @@ export function collect(
   ctx.explain?.({
     line: 'take.collect',
     value: valueText(copy),
-    says: say`Replica ${node(ctx.self)} accepts ${node(from)} as the leader of term ${term}`,
-    sends: say`replies with its latest value, ${call(valueText(copy))}`,
+    says: say`Replica ${nodeSegment(ctx.self)} accepts ${nodeSegment(from)} as the leader of term ${term}`,
+    sends: say`replies with its latest value, ${callSegment(valueText(copy))}`,
   })
 }
 
@@ -121,7 +121,7 @@ export function collected(
   const order = orderOf(n, k, ctx.self as Name, quorum)
   if (order.heard === null || term !== order.term || order.heard.includes(from)) {
     ctx.explain?.({
-      says: say`Replica ${node(ctx.self)} ignores the value from ${node(from)}, because the failover no longer needs that value`,
+      says: say`Replica ${nodeSegment(ctx.self)} ignores the value from ${nodeSegment(from)}, because the failover no longer needs that value`,
     })
     return undefined
   }
@@ -131,7 +131,7 @@ export function collected(
   ctx.explain?.({
     line: 'take.adopt',
     value: `${order.heard.length + 1} of ${counted(enough(quorum), 'replica')}`,
-    says: say`Replica ${node(ctx.self)} receives the value ${valueText(copy)} from ${node(from)} and keeps the newest, ${valueText(best)}`,
+    says: say`Replica ${nodeSegment(ctx.self)} receives the value ${valueText(copy)} from ${nodeSegment(from)} and keeps the newest, ${valueText(best)}`,
   })
   return isReady(n, order, k, quorum, ctx) ? order : undefined
 }

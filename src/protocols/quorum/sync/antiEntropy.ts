@@ -1,4 +1,4 @@
-import { call, change, node, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { type Name, type ReplicaState, valueText } from '../messages.ts'
 import { milestones } from '../milestones.ts'
 import type { Quorum } from '../quorum.ts'
@@ -33,8 +33,8 @@ export function compare(n: ReplicaState, other: Name, periodic: boolean, quorum:
   ctx.announce?.({
     line: 'sync.start',
     value: comparison.tree[ROOT] as string,
-    says: say`Replica ${node(ctx.self)} starts anti-entropy with ${node(other)} for ${counted(comparison.keys, 'key')}`,
-    sends: say`sends the ${call('root hash')} of its Merkle tree`,
+    says: say`Replica ${nodeSegment(ctx.self)} starts anti-entropy with ${nodeSegment(other)} for ${counted(comparison.keys, 'key')}`,
+    sends: say`sends the ${callSegment('root hash')} of its Merkle tree`,
     ...(periodic ? {} : { milestone: milestones.startSync(ctx.self, other) }),
   })
 }
@@ -63,7 +63,7 @@ export function hashesArrive(n: ReplicaState, message: Tree, from: Name, quorum:
   })
   if (different.length === 0) return agree(comparison, message, from, ctx)
   const where = message.level === 0 ? 'the root hash' : `${different.length} of ${paths.length} hashes`
-  const says = say`Replica ${node(ctx.self)} compares Merkle trees with ${node(from)} and finds that ${change(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
+  const says = say`Replica ${nodeSegment(ctx.self)} compares Merkle trees with ${nodeSegment(from)} and finds that ${changeSegment(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
   if (message.level < comparison.depth) {
     const children = different.flatMap(childrenOf)
     sendHashes(comparison, children, message, ctx)
@@ -71,7 +71,7 @@ export function hashesArrive(n: ReplicaState, message: Tree, from: Name, quorum:
       line: 'sync.down',
       value: `${children.length} hashes`,
       says,
-      sends: say`sends the ${call(`${children.length} hashes`)} of the next tree level`,
+      sends: say`sends the ${callSegment(`${children.length} hashes`)} of the next tree level`,
     })
     return
   }
@@ -84,7 +84,7 @@ export function hashesArrive(n: ReplicaState, message: Tree, from: Name, quorum:
     says,
     sends:
       copies.length === 0
-        ? say`replies that it has ${call('no values')} in ${leaves}`
+        ? say`replies that it has ${callSegment('no values')} in ${leaves}`
         : say`sends its ${counted(copies.length, 'value')} in ${leaves}`,
   })
 }
@@ -100,8 +100,8 @@ function agree(comparison: Comparison, { by, round, periodic }: Session, to: Nam
   ctx.send(to, { kind: 'inSync', by, round, periodic, spent: spend(comparison, 0, 0) })
   ctx.announce?.({
     line: 'sync.same',
-    says: say`Replica ${node(ctx.self)} finds that its hash matches the hash from ${node(to)}, so their data is the same`,
-    sends: say`replies ${call('“in sync”')}`,
+    says: say`Replica ${nodeSegment(ctx.self)} finds that its hash matches the hash from ${nodeSegment(to)}, so their data is the same`,
+    sends: say`replies ${callSegment('“in sync”')}`,
     ...(periodic ? { routine: true as const } : { milestone: milestones.inSync(ctx.self, to) }),
   })
 }
@@ -123,7 +123,7 @@ export function inSync(
   comparison.done = true
   ctx.announce?.({
     line: 'sync.same',
-    says: say`Replica ${node(ctx.self)} learns that ${node(from)} has ${isRoot ? 'the same data' : 'nothing newer'}. ${spentText(comparison)}`,
+    says: say`Replica ${nodeSegment(ctx.self)} learns that ${nodeSegment(from)} has ${isRoot ? 'the same data' : 'nothing newer'}. ${spentText(comparison)}`,
     ...(message.periodic ? { routine: true as const } : {}),
   })
 }
@@ -170,15 +170,15 @@ export function copiesArrive(n: ReplicaState, message: Copies, from: Name, quoru
     says,
     sends:
       missing.length > 0
-        ? say`sends ${call(counted(missing.length, 'newer value'))} back to ${node(from)}`
-        : say`has no newer values for ${node(from)}, so it replies ${call('“in sync”')}`,
+        ? say`sends ${callSegment(counted(missing.length, 'newer value'))} back to ${nodeSegment(from)}`
+        : say`has no newer values for ${nodeSegment(from)}, so it replies ${callSegment('“in sync”')}`,
   })
 }
 
 function copied(self: Name, changes: readonly string[]): Sentence {
-  if (changes.length === 0) return say`Replica ${node(self)} finds no newer values to store`
-  if (changes.length === 1) return say`Replica ${node(self)} updates ${change(changes[0] as string)}`
-  return say`Replica ${node(self)} updates ${change(`${changes.length} keys`)}`
+  if (changes.length === 0) return say`Replica ${nodeSegment(self)} finds no newer values to store`
+  if (changes.length === 1) return say`Replica ${nodeSegment(self)} updates ${changeSegment(changes[0] as string)}`
+  return say`Replica ${nodeSegment(self)} updates ${changeSegment(`${changes.length} keys`)}`
 }
 
 function copiesIn(

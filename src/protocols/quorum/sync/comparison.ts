@@ -1,11 +1,11 @@
-import { type Context, node, say } from '../../../engine/kernel/role.ts'
+import { type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { Name, QuorumMessage, QuorumTimer, ReplicaState } from '../messages.ts'
 import type { Quorum } from '../quorum.ts'
 import type { Copy } from '../versions.ts'
 import { levelOf, merkleTree } from './merkle.ts'
 import type { Comparison, Spent, SyncMessage } from './messages.ts'
 
-export type ReplicaContext = Context<QuorumMessage, QuorumTimer>
+export type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /** The initial number of rounds without a reply after which a comparison is restarted. */
 const PATIENCE = 4
@@ -95,7 +95,7 @@ export function comparisonOf(
   const found = n.comparisons.find((one) => isOf(one, message, from))
   if (found === undefined || found.done || !isNext(found, message)) {
     ctx.explain?.({
-      says: say`Replica ${node(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${node(from)}`,
+      says: say`Replica ${nodeSegment(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${nodeSegment(from)}`,
     })
     return undefined
   }

@@ -1,4 +1,4 @@
-import { node, say } from '../../../engine/kernel/role.ts'
+import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { QUORUM_LIMITS } from '../config.ts'
 import type { Name, ReplicaState } from '../messages.ts'
 import type { Quorum } from '../quorum.ts'
@@ -33,6 +33,6 @@ function waitOn(n: ReplicaState, open: Comparison, ctx: ReplicaContext): void {
   open.waited++
   ctx.explain?.({
     line: 'sync.start',
-    says: say`Replica ${node(ctx.self)} skips this anti-entropy round, because its comparison with ${node(open.with)} is still running`,
+    says: say`Replica ${nodeSegment(ctx.self)} skips this anti-entropy round, because its comparison with ${nodeSegment(open.with)} is still running`,
   })
 }

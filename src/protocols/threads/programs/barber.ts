@@ -1,4 +1,4 @@
-import { change, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
 import { adding, calling, numbered, type Program, reading } from '../program.ts'
 import { haircutsCode, OUTCOME_CODES } from '../releasedCodes.ts'
 
@@ -48,7 +48,7 @@ export const barber: Program = {
           cut: {
             text: 'cut hair',
             access: adding('cuts', 1),
-            says: (_, { value }) => say`cuts a customer’s hair and completes ${change(`haircut ${value}`)}`,
+            says: (_, { value }) => say`cuts a customer’s hair and completes ${changeSegment(`haircut ${value}`)}`,
           },
         },
       },

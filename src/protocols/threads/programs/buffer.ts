@@ -1,4 +1,4 @@
-import { change, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
 import { adding, calling, numbered, type Program } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
@@ -36,7 +36,7 @@ export const buffer: Program = {
             text: 'add an item to buffer',
             access: adding('buffer', 1),
             says: (_, { value }) =>
-              say`adds an item to the buffer, so ${change(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
+              say`adds an item to the buffer, so ${changeSegment(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             violation: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
           unlock: calling('unlock', 'm'),
@@ -54,7 +54,7 @@ export const buffer: Program = {
             text: 'take an item from buffer',
             access: adding('buffer', -1),
             says: (_, { value }) =>
-              say`takes an item from the buffer, so ${change(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
+              say`takes an item from the buffer, so ${changeSegment(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             violation: (_, { value }) => value < 0 && 'bufferUnderflow',
           },
           unlock: calling('unlock', 'm'),

@@ -1,4 +1,4 @@
-import { change, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
 import { calling, lettered, type Program, reading } from '../program.ts'
 import { counterCode } from '../releasedCodes.ts'
 
@@ -29,7 +29,7 @@ export const counter: Program = {
           text: 'r = r + 1',
           sets: ({ locals: { r = 0 } }) => ({ r: r + 1 }),
           says: ({ locals: { r } }) =>
-            say`increments its local variable: ${change(`r = ${r}`)}. Other threads cannot see this change`,
+            say`increments its local variable: ${changeSegment(`r = ${r}`)}. Other threads cannot see this change`,
         },
         write: {
           text: 'counter = r',

@@ -1,4 +1,4 @@
-import { change, node, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { type Got, type Line, numbered, type Program } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
@@ -28,7 +28,7 @@ export const master: Program = {
         receives: true,
         sets: (_, got) => ({ [`r${place(got)}`]: got.value }),
         says: (_, got) =>
-          say`receives the result ${got.value} from ${node(got.from as string)} and ${change(`stores it in r${place(got)}`)}`,
+          say`receives the result ${got.value} from ${nodeSegment(got.from as string)} and ${changeSegment(`stores it in r${place(got)}`)}`,
         violation: (_, got) => got.value !== (place(got) + 1) ** 2 && 'misplacedResult',
       }
     }

@@ -1,4 +1,4 @@
-import { change, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
 import { numbered, type Own, type Program, type Routine } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
@@ -29,7 +29,7 @@ export const philosophers: Program = {
         access: using('unlock', first),
         goto: 'first',
       },
-      eat: { text: 'eat', says: () => say`holds both forks and ${change('eats')}` },
+      eat: { text: 'eat', says: () => say`holds both forks and ${changeSegment('eats')}` },
       putSecond: { text: `unlock(${second.text})`, access: using('unlock', second), canDisable: true },
       putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canDisable: true },
     })

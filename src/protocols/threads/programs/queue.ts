@@ -1,4 +1,4 @@
-import { change, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
 import { calling, numbered, type Program, reading } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
@@ -42,7 +42,7 @@ export const queue: Program = {
         job: {
           text: 'do job j; repeat',
           access: ({ locals: { j } }) => ({ op: 'add', on: `job ${j}`, value: 1 }),
-          says: ({ locals: { j } }) => say`${change(`does job ${j}`)}`,
+          says: ({ locals: { j } }) => say`${changeSegment(`does job ${j}`)}`,
           violation: (_, { value }) => value > 1 && 'duplicateJob',
         },
       },

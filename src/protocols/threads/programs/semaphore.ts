@@ -1,4 +1,4 @@
-import { change, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
 import { adding, calling, lettered, type Program, reading } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
@@ -39,14 +39,14 @@ export const semaphore: Program = {
             text: 'enter critical section',
             access: adding('inside', 1),
             says: (_, { value }) =>
-              say`enters the critical section, which now contains ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
+              say`enters the critical section, which now contains ${changeSegment(value === 1 ? '1 thread' : `${value} threads`)}`,
             violation: (_, { value }) => value > PLACES && 'tooManyInside',
           },
           leave: {
             text: 'leave critical section',
             access: adding('inside', -1),
             says: (_, { value }) =>
-              say`leaves the critical section, which now contains ${change(value === 1 ? '1 thread' : `${value} threads`)}`,
+              say`leaves the critical section, which now contains ${changeSegment(value === 1 ? '1 thread' : `${value} threads`)}`,
           },
           give: isPlain && { text: 'free = free + 1', access: adding('free', 1) },
           up: !isPlain && calling('up', 'free'),

@@ -1,4 +1,4 @@
-import { change, say } from '../../../engine/kernel/role.ts'
+import { changeSegment, say } from '../../../engine/kernel/role.ts'
 import { calling, type Line, numbered, type Program, type Routine, reading } from '../program.ts'
 import { OUTCOME_CODES } from '../releasedCodes.ts'
 
@@ -9,7 +9,7 @@ const lacked = (i: number, which: 0 | 1) => THINGS[(i + which) % 3] as string
 /** The agent serves the smokers in round-robin order. */
 const served = (round: number) => (round % 3) + 1
 
-const smoke: Line = { text: 'smoke', says: () => say`has all three ingredients and ${change('smokes')}` }
+const smoke: Line = { text: 'smoke', says: () => say`has all three ingredients and ${changeSegment('smokes')}` }
 
 const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', Routine['lines']>> = {
   agent: {
@@ -42,7 +42,7 @@ const BOTH: typeof ONE_BY_ONE = {
       text: 'table = next pair',
       access: ({ round }) => ({ op: 'write', on: 'table', value: served(round) }),
       says: (_, { value }) =>
-        say`puts ${change(`${lacked(value, 0)} and ${lacked(value, 1)}`)} (pair ${value}) on the table`,
+        say`puts ${changeSegment(`${lacked(value, 0)} and ${lacked(value, 1)}`)} (pair ${value}) on the table`,
     },
     call: calling('broadcast', 'laid'),
     unlock: calling('unlock', 'm'),
@@ -59,7 +59,7 @@ const BOTH: typeof ONE_BY_ONE = {
     take: {
       text: 'table = 0',
       access: () => ({ op: 'write', on: 'table', value: 0 }),
-      says: ({ i }) => say`takes ${change(`${lacked(i, 0)} and ${lacked(i, 1)}`)} in one atomic step`,
+      says: ({ i }) => say`takes ${changeSegment(`${lacked(i, 0)} and ${lacked(i, 1)}`)} in one atomic step`,
     },
     unlock: calling('unlock', 'm'),
     smoke,

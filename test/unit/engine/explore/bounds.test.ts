@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { check } from '../../../../src/engine/explore/check.ts'
-import { Explorer } from '../../../../src/engine/explore/explorer.ts'
+import { runModelCheck } from '../../../../src/engine/explore/check.ts'
+import { ModelChecker } from '../../../../src/engine/explore/explorer.ts'
 import { MemoryLimitError } from '../../../../src/engine/explore/memoryBudget.ts'
-import { questionAt } from '../../../../src/engine/explore/questionAt.ts'
+import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
 import { protocolOf } from '../../../../src/protocols/registry.ts'
 import { Search } from '../../../../src/store/explore/search.ts'
 import { raftScenario } from '../../../support/raft.ts'
 import { chordScenario, publicScenario } from '../../../support/scenarios.ts'
 
-const questionOf = (scenario, asked = {}, step = 0) => questionAt(protocolOf(scenario.lab), scenario, step, asked)
+const questionOf = (scenario, asked = {}, step = 0) =>
+  createModelCheckQuery(protocolOf(scenario.lab), scenario, step, asked)
 const writeBack = publicScenario('quorum-write-back')
 const twoServers = raftScenario({ servers: ['S1', 'S2'] })
 
@@ -18,18 +19,18 @@ describe('a search that stops early', () => {
     ['depth', { depth: 3 }],
     ['memory', { memory: 0.2 }],
   ])('is bounded by its limit on %s', (limit, bounds) => {
-    const checked = check(questionOf(writeBack, { bounds }))
+    const checked = runModelCheck(questionOf(writeBack, { bounds }))
     expect(checked).toMatchObject({ outcome: 'bounded', limit, bounds, counterexample: null })
     expect(checked.states).toBeGreaterThan(1)
   })
 
   test('is bounded if not even the first state fits in memory', () => {
-    const checked = check(questionOf(writeBack, { bounds: { memory: 0 } }))
+    const checked = runModelCheck(questionOf(writeBack, { bounds: { memory: 0 } }))
     expect(checked).toMatchObject({ outcome: 'bounded', limit: 'memory', states: 0 })
   })
 
   test('is bounded if the caller finds that the heap is full', () => {
-    const checked = check(questionOf(writeBack), ({ states }) => {
+    const checked = runModelCheck(questionOf(writeBack), ({ states }) => {
       if (states >= 20) throw new MemoryLimitError()
     })
     expect(checked).toMatchObject({ outcome: 'bounded', limit: 'memory', states: 20 })
@@ -50,17 +51,17 @@ describe('a search that stops early', () => {
 
 test('a search can pause between the transitions of one state, and reaches the same result', () => {
   const question = () => questionOf(chordScenario([]))
-  const explorer = new Explorer(question())
+  const explorer = new ModelChecker(question())
   let pauses = 0
   while (explorer.search(() => true).outcome === 'unfinished') pauses++
-  expect(explorer.search()).toEqual(new Explorer(question()).search())
+  expect(explorer.search()).toEqual(new ModelChecker(question()).search())
   // The only state has a transition for each of the 8 nodes.
   expect(explorer.progress.states).toBe(1)
   expect(pauses).toBeGreaterThanOrEqual(8)
 })
 
 test('a finished search of Raft holds within its bound on terms, and more rounds raise that bound', () => {
-  const checked = (rounds) => check(questionOf(twoServers, { property: 'ElectionSafety', bounds: { rounds } }))
+  const checked = (rounds) => runModelCheck(questionOf(twoServers, { property: 'ElectionSafety', bounds: { rounds } }))
   expect(checked(0)).toMatchObject({ outcome: 'holds', bounds: { terms: 3, crashes: 0 } })
   expect(checked(0)).not.toHaveProperty('limit')
   expect(checked(1).bounds.terms).toBe(4)
@@ -76,7 +77,7 @@ test('every summary states the outcome and the bounds', () => {
     questionOf(join, { property: 'EveryKeyFound' }, 10),
     questionOf(writeBack, { bounds: { states: 50, losses: 1, crashes: 2, rounds: 1 } }),
     questionOf(writeBack, { bounds: { memory: 0 } }),
-  ].map((question) => check(question).summary)
+  ].map((question) => runModelCheck(question).summary)
   expect(summaries).toMatchInlineSnapshot(`
     [
       "No violation in the 67 reachable states. The search assumes at most 3 new terms, no crashes, no lost or duplicated messages, one move at a time, no client reads or writes.",

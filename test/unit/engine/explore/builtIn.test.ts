@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { check } from '../../../../src/engine/explore/check.ts'
-import { Run } from '../../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../../src/engine/explore/check.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { protocolOf } from '../../../../src/protocols/registry.ts'
 import { publicScenario, shortNames } from '../../../support/scenarios.ts'
@@ -32,7 +32,9 @@ function findViolations(name: string) {
   const protocol = protocolOf(scenario.lab)
   const liveness = protocol.suite.properties.find(({ kind }) => kind === 'eventually')?.name
   return [{ settles: false }, { property: liveness, settles: false }, { property: liveness, settles: true }]
-    .map((question) => check({ protocol, scenario, run: new Run(protocol, scenario), bounds: BOUNDS, ...question }))
+    .map((question) =>
+      runModelCheck({ protocol, scenario, run: new ScenarioRun(protocol, scenario), bounds: BOUNDS, ...question }),
+    )
     .filter(({ outcome }) => outcome === 'violated')
 }
 

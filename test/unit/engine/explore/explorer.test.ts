@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
-import { check } from '../../../../src/engine/explore/check.ts'
-import { Explorer } from '../../../../src/engine/explore/explorer.ts'
-import { Run } from '../../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../../src/engine/explore/check.ts'
+import { ModelChecker } from '../../../../src/engine/explore/explorer.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
 
 /** Returns a model-checking query that starts in the state in which all actions have begun. */
 function afterActions(actions, { nodes, protocol = relay, ...more } = {}) {
   const scenario = relayScenario(actions, { nodes })
-  const run = new Run(protocol, scenario)
+  const run = new ScenarioRun(protocol, scenario)
   run.toEnd(actions.length)
   return { protocol, scenario, run, property: 'EvenlyHeard', ...more }
 }
 const word = (to, text = to, hops = 0) => ({ do: 'say', node: 'A', to, word: text, hops, at_ms: 0 })
 /** A protocol whose property always holds, so the search visits every state. */
 const harmless = { ...relay, suite: { ...relay.suite, judge: () => ({ holds: true }) } }
-const explored = (question) => new Explorer(question).search()
+const explored = (question) => new ModelChecker(question).search()
 
 describe('known state counts', () => {
   const nodes = ['A', 'B', 'C', 'D', 'E', 'F']
@@ -50,7 +50,7 @@ describe('known state counts', () => {
 describe('counterexamples replay on the engine', () => {
   /** Runs the model checker, then simulates its counterexample on the engine. */
   function broken(question) {
-    const found = check(question)
+    const found = runModelCheck(question)
     const { counterexample } = found
     const result = counterexample && simulate(question.protocol, counterexample)
     return { ...found, result }
@@ -80,7 +80,7 @@ describe('counterexamples replay on the engine', () => {
       suite: { ...relay.suite, properties, judge: (world) => ({ holds: !hasGivenUp(world) }) },
     }
     const question = afterActions([{ do: 'ask', node: 'A', to: 'B', at_ms: 0 }], { protocol })
-    expect(check(question).outcome).toBe('holds')
+    expect(runModelCheck(question).outcome).toBe('holds')
     const found = broken({ ...question, bounds: { losses: 1 } })
     expect(found.counterexample.actions.slice(1)).toEqual([
       { do: 'drop', message: 2, at_step: 1 },

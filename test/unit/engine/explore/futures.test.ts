@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Futures, MOST_TRAVELLERS } from '../../../../src/engine/explore/futures.ts'
+import { DeliveryOrderSearch, MAX_REORDERED_MESSAGES } from '../../../../src/engine/explore/futures.ts'
 import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
@@ -13,7 +13,7 @@ function all(futures) {
 }
 
 test('four messages have 24 delivery orders, and in half of them no replica that answers the get has the put', () => {
-  const futures = new Futures(quorum, publicScenario('quorum-new-then-old'), 12)
+  const futures = new DeliveryOrderSearch(quorum, publicScenario('quorum-new-then-old'), 12)
   const found = all(futures)
   expect([futures.messages.length, futures.others, futures.total]).toEqual([4, 0, 24])
   const old = found.filter(({ milestones }) => milestones.some(({ id }) => id === 'getOk()'))
@@ -45,15 +45,15 @@ test('with too many messages, only the earliest are reordered, and the rest are 
     hops: 0,
     at_ms: 0,
   }))
-  const futures = new Futures(relay, relayScenario(actions), actions.length)
+  const futures = new DeliveryOrderSearch(relay, relayScenario(actions), actions.length)
   expect(futures.messages.map(({ label }) => label)).toEqual(['a', 'b', 'c', 'd', 'e'])
-  expect([futures.messages.length, futures.others, futures.total]).toEqual([MOST_TRAVELLERS, 2, 120])
+  expect([futures.messages.length, futures.others, futures.total]).toEqual([MAX_REORDERED_MESSAGES, 2, 120])
   expect(futures.next().milestones).toHaveLength(7)
 })
 
 test('heartbeats are not reordered if enough other messages are in flight', () => {
-  const futures = new Futures(mapreduce, publicScenario('mapreduce-hello-world'), 25)
+  const futures = new DeliveryOrderSearch(mapreduce, publicScenario('mapreduce-hello-world'), 25)
   expect(futures.messages.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
-  const busy = new Futures(mapreduce, publicScenario('mapreduce-text-file'), 147)
+  const busy = new DeliveryOrderSearch(mapreduce, publicScenario('mapreduce-text-file'), 147)
   expect(busy.messages.some(({ kind }) => kind === 'heartbeat' || kind === 'pong')).toBe(false)
 })

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest'
-import { check } from '../../../../src/engine/explore/check.ts'
-import { questionAt } from '../../../../src/engine/explore/questionAt.ts'
-import { RecoveryGraph } from '../../../../src/engine/explore/recoveryGraph.ts'
+import { runModelCheck } from '../../../../src/engine/explore/check.ts'
+import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
+import { LivenessGraph } from '../../../../src/engine/explore/recoveryGraph.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { chord } from '../../../../src/protocols/chord/protocol.ts'
 import { threads } from '../../../../src/protocols/threads/protocol.ts'
 import { chordScenario, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 const join = publicScenario('chord-join-50')
-const checkFrom = (scenario, step, property) => check(questionAt(chord, scenario, step, { property }))
+const checkFrom = (scenario, step, property) =>
+  runModelCheck(createModelCheckQuery(chord, scenario, step, { property }))
 
 test('from step 10 of join(50), EveryKeyFound is temporarily false; without the transfer it can stay false', () => {
   expect(checkFrom(join, 10, 'EveryKeyFound')).toMatchObject({ outcome: 'holds', temporarilyFalse: true })
@@ -35,7 +36,8 @@ test('a property that is false only in the middle of an operation is temporarily
 
 test('a cycle that a run can leave is not a violation, but a cycle without an exit is', () => {
   const livelock = publicScenario('threads-livelock')
-  const checked = (without) => check(questionAt(threads, { ...livelock, without }, 0, { property: 'AllFinish' }))
+  const checked = (without) =>
+    runModelCheck(createModelCheckQuery(threads, { ...livelock, without }, 0, { property: 'AllFinish' }))
   expect(checked([])).toMatchObject({ outcome: 'holds', temporarilyFalse: true })
   // A philosopher keeps a fork, so a neighbor retries forever and the run never reaches a final state.
   const { outcome, counterexample } = checked(['dine.putFirst'])
@@ -44,7 +46,7 @@ test('a cycle that a run can leave is not a violation, but a cycle without an ex
 })
 
 test('a state is trapped if no path leads from it to a goal, even if it has successors', () => {
-  const graph = new RecoveryGraph()
+  const graph = new LivenessGraph()
   for (const status of ['false', 'true', 'false', 'waiting', 'false', 'false'] as const) graph.addState(status)
   for (const [from, to] of [
     [0, 1],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { beadRadius, beadsOf, numberDepths, ringIn } from '../../../../src/labs/chord/directory/beads.ts'
 import { boxesIn, HEAD } from '../../../../src/labs/chord/directory/boxes.ts'
 import { ask, BITS, build } from '../../../../src/labs/chord/directory/designs.ts'
@@ -32,7 +32,7 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
       [1, 9],
     ])
     expect(nodesIn(sentenceOf(at(1), 14))).toEqual([50, 58])
-    expect(plain(sentenceOf(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
+    expect(sentenceToText(sentenceOf(at(1), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
       `"Node 50 joins. Modulo hashing moves 56 of 64 keys; consistent hashing moves 6. Node 50 takes over identifiers [45, 50] from node 58."`,
     )
   })
@@ -41,7 +41,7 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
     const { modulo, hashing } = at(2)
     expect([modulo.moved.size, [...hashing.moved]]).toEqual([56, [9, 10, 11, 12, 13, 14, 15]])
     expect(nodesIn(sentenceOf(at(2), 14))).toEqual([15, 20])
-    expect(plain(sentenceOf(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
+    expect(sentenceToText(sentenceOf(at(2), 14)).replaceAll('\u00a0', ' ')).toMatchInlineSnapshot(
       `"Node 15 leaves. Modulo hashing moves 56 of 64 keys; consistent hashing moves 7. Node 20 takes over identifiers [9, 15] from node 15."`,
     )
   })
@@ -50,7 +50,7 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
     const { change, modulo, hashing } = at(0)
     expect([change, modulo.moved.size, hashing.moved.size]).toEqual([undefined, 0, 0])
     expect(nodesIn(sentenceOf(at(0), 14))).toEqual([7, 15])
-    expect(plain(sentenceOf(at(0), 14))).toMatchInlineSnapshot(
+    expect(sentenceToText(sentenceOf(at(0), 14))).toMatchInlineSnapshot(
       `"Modulo hashing puts key 14 on node 7. Consistent hashing puts it on node 15, the first node at or after identifier 14."`,
     )
   })
@@ -157,7 +157,7 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]
     const isDirectoryDown = design === 'directory' && trouble === 'crashed'
     expect(measured.right).toBe(isDirectoryDown ? 0 : 1)
-    expect(plain(queriesSentence({ power: 4, design, trouble }, measured, base))).toMatchSnapshot()
+    expect(sentenceToText(queriesSentence({ power: 4, design, trouble }, measured, base))).toMatchSnapshot()
   })
 
   test('with successors only, there is no directory and a lookup visits half of the nodes', async () => {

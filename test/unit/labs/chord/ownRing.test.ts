@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { documentOf } from '../../../../src/engine/scenario/scenario.ts'
+import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { chordLessons } from '../../../../src/labs/chord/lessons.ts'
 import { minRingBits, parseNodeList, resizeRing, stableRing } from '../../../../src/labs/chord/ownRing.ts'
 import { defaultContact, joinedNodes } from '../../../../src/labs/chord/picture/contacts.ts'
@@ -48,7 +48,7 @@ describe('the node list', () => {
   })
 
   test.each(publicNames.filter((name) => /^chord-(?!challenge)/.test(name)))('gives a stable ring in %s', (name) => {
-    const recording = recordedChord(read(documentOf(stableRing(publicScenario(name), [1, 8, 14, 42]))))
+    const recording = recordedChord(read(toScenarioDocument(stableRing(publicScenario(name), [1, 8, 14, 42]))))
     const start = recording.frame(0)
     expect([recording.length, start.addresses, notIdeal(survey(start))]).toEqual([0, [1, 8, 14, 42], []])
     expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
@@ -57,7 +57,7 @@ describe('the node list', () => {
   test('stored keys do not prevent m from shrinking to fit the nodes', () => {
     const ring = stableRing(publicScenario('chord-join-50'), [0, 1, 3])
     expect(minRingBits(ring)).toBe(3)
-    expect(Object.keys(read(documentOf(resizeRing(ring, 3))).config.keys)).toEqual(['2', '6'])
+    expect(Object.keys(read(toScenarioDocument(resizeRing(ring, 3))).config.keys)).toEqual(['2', '6'])
   })
 })
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { checkScenario } from '../../../../src/engine/scenario/parse.ts'
-import { documentOf, type Scenario } from '../../../../src/engine/scenario/scenario.ts'
+import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
+import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { cut, fitValues, wrap } from '../../../../src/labs/mapreduce/drawing/fit.ts'
 import { firstPart, scenarioOfDroppedText, scenarioOfText } from '../../../../src/labs/mapreduce/ownText.ts'
 import { plannedSplits } from '../../../../src/labs/mapreduce/picture/splits.ts'
@@ -93,7 +93,7 @@ describe('the number of mappers', () => {
 
 describe('the user’s own text', () => {
   const accepted = (scenario: Scenario) => {
-    const checked = checkScenario(documentOf(scenario), formats)
+    const checked = validateScenario(toScenarioDocument(scenario), formats)
     return checked.ok ? [] : checked.faults
   }
 

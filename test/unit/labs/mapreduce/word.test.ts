@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { drawJob } from '../../../../src/labs/mapreduce/drawing/drawing.ts'
 import { flow } from '../../../../src/labs/mapreduce/drawing/flow.ts'
 import { layOut } from '../../../../src/labs/mapreduce/drawing/layout.ts'
@@ -41,7 +41,9 @@ describe('the steps that process a word', () => {
       ['reduce', 'w3', undefined, [4]],
       ['output', 'w3', undefined, [4]],
     ])
-    expect(trail.map((touch) => plain(sentenceOf(touch, 'rose', trail, true))).slice(2)).toMatchInlineSnapshot(`
+    expect(
+      trail.map((touch) => sentenceToText(sentenceOf(touch, 'rose', trail, true))).slice(2),
+    ).toMatchInlineSnapshot(`
       [
         "Map task 0 on worker w1 emits ("rose", 1) three times.",
         "Map task 0 on worker w1 combines its pairs for this key into ("rose", 3), for reducer 2.",
@@ -68,7 +70,7 @@ describe('the steps that process a word', () => {
     const trail = trailIn(runOf(name), word)
     const emitted = trail.filter(({ kind }) => kind === 'map')
     expect(emitted.map((touch) => touch.values)).toContainEqual(values)
-    expect(emitted.map((touch) => plain(sentenceOf(touch, word, trail, true)))).toMatchSnapshot()
+    expect(emitted.map((touch) => sentenceToText(sentenceOf(touch, word, trail, true)))).toMatchSnapshot()
   })
 
   test('in a large text, only candidates for the word are tokenized again, and a map step’s notes tokenize only the start of its split', {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { actionOf, agentsFor, effectOf, leftOf, placeTheRest } from '../../../../src/labs/mesos/answer/draft.ts'
 import { sentenceOf } from '../../../../src/labs/mesos/answer/sentence.ts'
 import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
@@ -51,7 +51,7 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
       stranded: ['task 3'],
       others: ['S1', 'S3'],
     })
-    const words = plain(sentenceOf(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
+    const words = sentenceToText(sentenceOf(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
     expect(words).toMatchInlineSnapshot(
       `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. You could use S1, S3 instead."`,
     )
@@ -64,7 +64,7 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
       spent: [],
       stranded: [],
     })
-    expect(plain(sentenceOf(answer, draft({ held: 'task 2', over: 'S2' }), label))).toMatchInlineSnapshot(
+    expect(sentenceToText(sentenceOf(answer, draft({ held: 'task 2', over: 'S2' }), label))).toMatchInlineSnapshot(
       `"You are Mine’s scheduler. If you place task 2 on S2, that agent has <4 CPU, 4 GB> left."`,
     )
   })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { Run } from '../../../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { cellBox } from '../../../../src/labs/mesos/agents/grid.ts'
 import { type Box, layOut } from '../../../../src/labs/mesos/drawing/layout.ts'
 import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
@@ -329,7 +329,7 @@ describe('no shapes overlap', () => {
   for (const [name, scenario] of casts) {
     for (const size of sizes) {
       test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
-        const cast = castOf(new Run(mesos, scenario).kernel)
+        const cast = castOf(new ScenarioRun(mesos, scenario).kernel)
         const layout = layOut(cast, size, 1, 76)
         const boxes: Box[] = [
           ...layout.frameworks.values(),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { NO_REST } from '../../../../src/experiments/chord/ring.ts'
 import { scenarioOf } from '../../../../src/labs/overlays/compare/asRun.ts'
@@ -51,7 +51,7 @@ test('the default lookup: Pastry goes from node 46 to node 43, and the five over
   expect(legsAt(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
   expect(pastry).toMatchObject({ owner: 43, isRight: true, end: 3 })
   expect(new Set(race.runs.map(({ owner }) => owner)).size).toBe(2)
-  expect([0, race.end].map((step) => plain(sentenceAt(race, step)))).toMatchInlineSnapshot(`
+  expect([0, race.end].map((step) => sentenceToText(sentenceAt(race, step)))).toMatchInlineSnapshot(`
     [
       "A distributed hash table (DHT) finds the node that stores a key. Node 8 looks up key 40 in five DHTs with the same 16 nodes.",
       "All five DHTs find the node responsible for key 40. Their rules differ, so they assign the key to 2 different nodes.",
@@ -71,7 +71,7 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
   const field = await fieldOf(1000, 50, NO_REST)
   const [chordMeans] = await meansOf(field, NO_REST)
   expect([field.live.length, percentRight(chordMeans)]).toEqual([500, 98])
-  expect(plain(sentenceAt(raceOf(field, FIRST), 0))).toMatchInlineSnapshot(
+  expect(sentenceToText(sentenceAt(raceOf(field, FIRST), 0))).toMatchInlineSnapshot(
     `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,
   )
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { documentOf } from '../../../../src/engine/scenario/scenario.ts'
+import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { conditionsOf } from '../../../../src/labs/quorum/picture/chances.ts'
 import { formatOverlapOutcome, overlapOutcome, promiseOf } from '../../../../src/labs/quorum/picture/promise.ts'
 import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
@@ -108,7 +108,7 @@ describe('the figure, verdicts and narration agree with the engine for any slide
     test(name, slowUnless(name, 'quorum-stale-read'), () => {
       let returns = 0
       for (const variant of variantsOf(publicScenario(name))) {
-        const scenario = read(documentOf(variant))
+        const scenario = read(toScenarioDocument(variant))
         const recording = recordedQuorum(scenario)
         const { n, w, r } = scenario.config
         // Check the steps at which operations return, where the figure changes most, and the last step.

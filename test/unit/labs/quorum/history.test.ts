@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOf } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
 import { drawnOperations, historyLayout, historyMarks } from '../../../../src/labs/quorum/history/marks.ts'
 import { keysOf, operationsOf } from '../../../../src/labs/quorum/history/operations.ts'
 import { verdictOf } from '../../../../src/labs/quorum/history/verdict.ts'
@@ -32,7 +32,7 @@ describe('the verdict at a step', () => {
       const recording = recordedName(name)
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const verdicts = keysOf(recording).map((key) => verdictOf(recording, key, cursor).linearizable)
-        const outcome = outcomeOf(recording.frame(cursor).verdicts[place])
+        const outcome = outcomeOfVerdict(recording.frame(cursor).verdicts[place])
         expect(verdicts.includes(false), `step ${cursor}`).toBe(outcome === 'violated')
       }
     },

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { factsOf, valueAt } from '../../../../src/engine/run/claim.ts'
+import { factsOfFrame, valueAtResultPath } from '../../../../src/engine/run/claim.ts'
 import { editSizes } from '../../../../src/labs/quorum/editSizes.ts'
 import { lessons } from '../../../../src/labs/quorum/lessons.ts'
 import { withConfig } from '../../../../src/labs/quorum/sizes.ts'
@@ -18,7 +18,7 @@ afterAll(() => vi.unstubAllGlobals())
 
 const opened = () => useSession.getState().opened
 const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
-const fact = (path: string) => valueAt(factsOf(opened().protocol, opened().frame), path.split('.'))
+const fact = (path: string) => valueAtResultPath(factsOfFrame(opened().protocol, opened().frame), path.split('.'))
 
 async function openAtEnd(name: string) {
   const { scenario } = await loadBuiltIn(name)

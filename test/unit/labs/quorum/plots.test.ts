@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import type { Latency } from '../../../../src/engine/network/latency.ts'
+import type { LatencyDistribution } from '../../../../src/engine/network/latency.ts'
 import { delaysOf } from '../../../../src/experiments/quorum/fits.ts'
 import { pbs } from '../../../../src/experiments/quorum/pbs.ts'
 import { valuesOf } from '../../../../src/experiments/values.ts'
@@ -11,8 +11,8 @@ import { layOut } from '../../../../src/ui/chart/layout.ts'
 // There is no timeout, so a slow machine runs the same trials.
 vi.setConfig({ testTimeout: 0 })
 
-const all = (latency: Latency) => ({ W: latency, A: latency, R: latency, S: latency })
-const exponential = (mean: number): Latency => ({ kind: 'exponential', mean })
+const all = (latency: LatencyDistribution) => ({ W: latency, A: latency, R: latency, S: latency })
+const exponential = (mean: number): LatencyDistribution => ({ kind: 'exponential', mean })
 const drawn = async (asked: PlotsAsked, trials = 4000) => ({ asked, curves: await plotCurves(asked, trials) })
 const network = { latency_ms: 5, loss: 0, duplication: 0 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
-import { claimHolds, factsOf } from '../../../../src/engine/run/claim.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { claimChecksPass, factsOfFrame } from '../../../../src/engine/run/claim.ts'
 import { replicaName } from '../../../../src/labs/quorum/explore/pair.ts'
 import { MAX_SLIDER_N } from '../../../../src/labs/quorum/sizes.ts'
 import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/layout.ts'
@@ -27,7 +27,7 @@ function expectDrawnCases(n: number) {
   for (const sizes of sizesFor(n)) {
     const scenario = sliderScenario(sizes)
     const recording = recorded(protocol, scenario)
-    const factsAt = (step: number) => factsOf(protocol, recording.frame(step))
+    const factsAt = (step: number) => factsOfFrame(protocol, recording.frame(step))
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
     const { write, read, isStale, result } = worstCase(sizes)
     const [, put, get] = factsAt(recording.length).operations
@@ -38,7 +38,7 @@ function expectDrawnCases(n: number) {
       after: valuesAt(recording.length),
       put: [put.status, put.acks],
       get: [get.outcome, get.value, get.answers.map(({ from }) => from)],
-      trueKeySteps: keySteps.filter(({ beat, step }) => claimHolds(beat, factsAt(step))).length,
+      trueKeySteps: keySteps.filter(({ beat, step }) => claimChecksPass(beat, factsAt(step))).length,
     }).toEqual({
       sizes,
       before: upTo(n).map(() => 'v1'),
@@ -101,7 +101,7 @@ test('the texts follow the sizes', () => {
     [1, 1, 1],
   ].map(([n, w, r]) => {
     const sizes = { n, w, r }
-    return [plain(formatHeadline(sizes)), formatOpposite(sizes), formatMissCount(sizes), formatMajority(sizes)]
+    return [sentenceToText(formatHeadline(sizes)), formatOpposite(sizes), formatMissCount(sizes), formatMajority(sizes)]
   })
   expect(texts).toMatchSnapshot()
 })

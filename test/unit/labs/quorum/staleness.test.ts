@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOf } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { layOut } from '../../../../src/labs/quorum/drawing/layout.ts'
 import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
@@ -107,7 +107,7 @@ describe('a stale get', () => {
         const frame = recording.frame(cursor)
         const isSaid = missedBy(frame, shownOf(frame).get) !== undefined
         stale ||= isSaid
-        expect(outcomeOf(frame.verdicts[fresh]) === 'violated', `step ${cursor}`).toBe(stale)
+        expect(outcomeOfVerdict(frame.verdicts[fresh]) === 'violated', `step ${cursor}`).toBe(stale)
       }
     },
   )

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { linearizability } from '../../../../src/engine/check/linearizability.ts'
+import { checkLinearizability } from '../../../../src/engine/check/linearizability.ts'
 import { type ConflictOperation, conflictOf } from '../../../../src/labs/quorum/history/conflict.ts'
 import { keysOf, operationsOf } from '../../../../src/labs/quorum/history/operations.ts'
 import { verdictOf } from '../../../../src/labs/quorum/history/verdict.ts'
@@ -115,7 +115,7 @@ test('a history with unique values has a conflict exactly when it is not lineari
         values.add(value)
         return [put(`c${i}`, value, from, isPending ? Infinity : from + lasts)]
       })
-      const { verdict } = linearizability(
+      const { verdict } = checkLinearizability(
         operations.map(({ verb, value, call, end }) => {
           const when = { key: 'k', call, return: end === Infinity ? null : end }
           return verb === 'put' ? { ...when, do: verb, value: value as string } : { ...when, do: verb, value }

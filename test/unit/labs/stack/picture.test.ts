@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest'
-import { isRoutine } from '../../../../src/engine/record/step.ts'
+import { isRoutineStep } from '../../../../src/engine/record/step.ts'
 import { planOf } from '../../../../src/labs/stack/drawing/plan.ts'
 import { trafficOf } from '../../../../src/labs/stack/drawing/traffic.ts'
 import { withMachines, withPart } from '../../../../src/labs/stack/edits.ts'
@@ -118,7 +118,7 @@ test('at every stop, the messages are inside the figure and the narrated message
 }, () => {
   const plan = planOf(scenario.config, 860, 350)
   const faulty = recording.steps.filter((step) => {
-    const messages = isRoutine(step) ? [] : trafficOf(at(step.index), plan, true)
+    const messages = isRoutineStep(step) ? [] : trafficOf(at(step.index), plan, true)
     const isInside = messages
       .map(({ curve, rest }) => wayPoint(curve, rest))
       .every(({ x, y }) => x > 0 && x < 860 && y > 0 && y < 350)

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { worldOf } from '../../../../src/engine/parts/part.ts'
-import { findLine } from '../../../../src/engine/record/narrate.ts'
+import { worldOfPart } from '../../../../src/engine/parts/part.ts'
+import { findListingLine } from '../../../../src/engine/record/narrate.ts'
 import { runningLine } from '../../../../src/engine/record/step.ts'
 import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
 import { stageLayout } from '../../../../src/labs/chord/drawing/stageLayout.ts'
@@ -110,9 +110,9 @@ describe.each(LENSES)('inside $id', (lens) => {
       for (const step of distinct.values()) {
         const shown = at(run, step.index)
         DRAW[lens.id as Layer](shown)
-        const [words, line] = [plain(captionOf(shown.frame, run.protocol, '')), runningLine(step)]
+        const [words, line] = [sentenceToText(captionOf(shown.frame, run.protocol, '')), runningLine(step)]
         if (/undefined|NaN|\[object/.test(words + eventWords(step, run.protocol))) faults.push(words)
-        if (line !== undefined && findLine(run.listing, line) === undefined) faults.push(line)
+        if (line !== undefined && findListingLine(run.listing, line) === undefined) faults.push(line)
       }
       expect([...new Set(faults)]).toEqual([])
     })
@@ -126,7 +126,7 @@ describe.each(LENSES)('inside $id', (lens) => {
     ]
     for (let cursor = 0; cursor < run.length; cursor += 173) {
       const now = at(run, cursor)
-      expect(facts(lens.project(now).frame)).toEqual(facts(worldOf(lens.part, now.frame)))
+      expect(facts(lens.project(now).frame)).toEqual(facts(worldOfPart(lens.part, now.frame)))
     }
     const [followed, atOnce] = [lens.project(run).recording, projector(lens.id as Layer)(run).recording]
     for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
@@ -148,7 +148,7 @@ test('a node that receives a word is shown among the replicas of that word', { t
   for (const { index, node } of handed) {
     const { frame } = at(run, index)
     const { key } = shownOf(frame)
-    expect(plain(captionOf(frame, run.protocol, ''))).toContain(key)
+    expect(sentenceToText(captionOf(frame, run.protocol, ''))).toContain(key)
     expect(castOf(frame, run.scenario.config as QuorumConfig, [], key).replicas).toContain(node)
   }
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const RING = { bits: 8, nodes: { count: 64, placement: 'even' } }
@@ -50,7 +50,7 @@ test('a discarded duplicate changes no state, and the narration explains it', ()
   expect([original.node, original.sent.length]).toEqual([8, 2])
   expect([duplicate.node, duplicate.sent.length]).toEqual([8, 0])
   expect(duplicate.after).toBe(duplicate.before)
-  expect(plain(duplicate.notes[0].says)).toMatchInlineSnapshot(
+  expect(sentenceToText(duplicate.notes[0].says)).toMatchInlineSnapshot(
     `"Node 8 discards the duplicate, because it has already received this message from node 4"`,
   )
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOf } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
 import { resolveKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
 import { hiddenProperties } from '../../../../src/labs/chord/hiddenProperties.ts'
@@ -72,7 +72,7 @@ describe('FingersCorrect', () => {
       return live.every(isCorrect) ? 'holds' : 'violated'
     })
     expect(new Set(expected).size).toBe(2)
-    expect(recording.steps.map(({ verdicts }) => outcomeOf(verdicts[INDEX]))).toEqual(expected)
+    expect(recording.steps.map(({ verdicts }) => outcomeOfVerdict(verdicts[INDEX]))).toEqual(expected)
   })
 
   test('a crash among 1,024 nodes rechecks only the tables that point to the crashed node', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isBroken, type Property, type Verdict } from '../../../../src/engine/explore/property.ts'
+import { isPropertyViolated, type Property, type PropertyVerdict } from '../../../../src/engine/explore/property.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { chordProperties } from '../../../../src/protocols/chord/properties.ts'
 import { chordResult, chordScenario, publicScenario, recordedChord } from '../../../support/scenarios.ts'
@@ -107,9 +107,9 @@ describe("Zave's assumption of r + 1 members in the corrected scenarios", () => 
       const scenario = publicScenario(`chord-broken-${name}-corrected`)
       const { initialVerdicts, steps } = recordedChord(scenario)
       const standings = [initialVerdicts, ...steps.map(({ verdicts }) => verdicts)].map((verdicts) => {
-        const verdict = verdicts[index] as Verdict
+        const verdict = verdicts[index] as PropertyVerdict
         if (verdict.outside !== undefined) return 'outside'
-        return verdict.holds ? 'holds' : isBroken(property, verdict, scenario.config) ? 'broken' : 'pending'
+        return verdict.holds ? 'holds' : isPropertyViolated(property, verdict, scenario.config) ? 'broken' : 'pending'
       })
       expect(standings).toContain('outside')
       const reasons = [initialVerdicts, ...steps.map(({ verdicts }) => verdicts)].flatMap(
@@ -131,8 +131,10 @@ describe("Zave's assumption of r + 1 members in the corrected scenarios", () => 
         { config: { nodes: [4, 20, 44], successors: 2, variant } },
       )
       const { initialVerdicts, steps } = recordedChord(scenario)
-      expect(isBroken(property, initialVerdicts[index] as Verdict, scenario.config)).toBe(false)
-      const broken = steps.filter(({ verdicts }) => isBroken(property, verdicts[index] as Verdict, scenario.config))
+      expect(isPropertyViolated(property, initialVerdicts[index] as PropertyVerdict, scenario.config)).toBe(false)
+      const broken = steps.filter(({ verdicts }) =>
+        isPropertyViolated(property, verdicts[index] as PropertyVerdict, scenario.config),
+      )
       expect(broken.map(({ kind }) => kind)).toEqual(variant === 'corrected' ? ['crash'] : [])
     }
   })

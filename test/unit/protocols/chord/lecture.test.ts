@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { type ChordMessage, label } from '../../../../src/protocols/chord/messages.ts'
 import { chord } from '../../../../src/protocols/chord/protocol.ts'
 import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
@@ -217,7 +217,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('the narration at slide 19 explains why node 50 sends notify(50)', () => {
-    expect(plain(captionOf(recording.frame(10), chord, ''))).toMatchInlineSnapshot(
+    expect(sentenceToText(captionOf(recording.frame(10), chord, ''))).toMatchInlineSnapshot(
       `"Node 50 keeps node 58 as its successor, because node 44 does not lie between them. It sends notify(50) to announce itself to node 58."`,
     )
   })

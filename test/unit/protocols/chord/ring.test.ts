@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOf } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict } from '../../../../src/engine/explore/property.ts'
 import type { NodeStatus, World } from '../../../../src/engine/kernel/world.ts'
 import type { ChordMessage, ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { chordProperties } from '../../../../src/protocols/chord/properties.ts'
@@ -53,7 +53,7 @@ function violated(ring: World<ChordState>): Record<string, readonly (number | st
   return Object.fromEntries(
     chordProperties.properties.flatMap(({ name }, i) => {
       const verdict = verdicts[i]
-      return verdict === undefined || outcomeOf(verdict) !== 'violated' ? [] : [[name, verdict.where ?? []]]
+      return verdict === undefined || outcomeOfVerdict(verdict) !== 'violated' ? [] : [[name, verdict.where ?? []]]
     }),
   )
 }
@@ -91,7 +91,7 @@ describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 200
   test('all properties are undecided without a live node, and EveryKeyFound is undecided without keys', () => {
     const verdictsOf = (ring: World<ChordState>) => chordProperties.check(ring)
     for (const ring of [world({}), world({ 4: [4, 4] }, [4])]) {
-      expect(new Set(verdictsOf(ring).map(outcomeOf))).toEqual(new Set(['undecided']))
+      expect(new Set(verdictsOf(ring).map(outcomeOfVerdict))).toEqual(new Set(['undecided']))
       expect([...new Set(verdictsOf(ring).map(({ outside }) => outside))]).toMatchSnapshot()
     }
     const found = chordProperties.properties.findIndex(({ name }) => name === 'EveryKeyFound')

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Context, Note } from '../../../../src/engine/kernel/role.ts'
+import type { HandlerContext, StepNote } from '../../../../src/engine/kernel/role.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../../../src/protocols/chord/messages.ts'
 import { chordNode } from '../../../../src/protocols/chord/role.ts'
 import { settingsOf } from '../../../../src/protocols/chord/settings.ts'
@@ -14,10 +14,10 @@ type Sent = [to: number, message: ChordMessage]
 function on(self: number, state: Partial<ChordState>) {
   const n: ChordState = { ...emptyState(), ...state }
   const sent: Sent[] = []
-  const notes: Note[] = []
+  const notes: StepNote[] = []
   const replies: unknown[] = []
   let stopped = false
-  const ctx: Context<ChordMessage, ChordTimer> = {
+  const ctx: HandlerContext<ChordMessage, ChordTimer> = {
     self,
     send: (to, message) => void sent.push([to as number, message]),
     setTimer: () => 0,
@@ -44,7 +44,7 @@ function on(self: number, state: Partial<ChordState>) {
   }
 }
 
-const outcomes = (notes: readonly Note[]) =>
+const outcomes = (notes: readonly StepNote[]) =>
   notes.filter((note) => note.outcome !== undefined).map((note) => [note.value, note.outcome])
 
 describe('C2 (CS162 slide 14): n.stabilize()', () => {

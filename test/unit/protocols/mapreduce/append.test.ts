@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { outcomeOf, type Verdict } from '../../../../src/engine/explore/property.ts'
+import { outcomeOfVerdict, type PropertyVerdict } from '../../../../src/engine/explore/property.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import { discard as discardOn } from '../../../../src/protocols/mapreduce/hdfs/datanode.ts'
@@ -243,7 +243,7 @@ describe('properties of HDFS', () => {
     }
     const verdicts = mapReduceProperties.check(world)
     return Object.fromEntries(
-      mapReduceProperties.properties.map(({ name }, i) => [name, outcomeOf(verdicts[i] as Verdict)]),
+      mapReduceProperties.properties.map(({ name }, i) => [name, outcomeOfVerdict(verdicts[i] as PropertyVerdict)]),
     )
   }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { checkScenario } from '../../../../src/engine/scenario/parse.ts'
+import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { formats } from '../../../../src/protocols/registry.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
@@ -11,7 +11,7 @@ const refused = (config: Record<string, unknown>, actions: Record<string, unknow
 
 /** Expects a validation error at `path` whose message contains these numbers. */
 function expectLimit(document, path, numbers) {
-  const error = checkScenario(document, formats).faults.find((one) => one.path === path)
+  const error = validateScenario(document, formats).faults.find((one) => one.path === path)
   expect(numbersIn(error.text)).toEqual(expect.arrayContaining(numbers))
   expect(error.text).toMatchSnapshot()
 }

@@ -1,9 +1,9 @@
-import { narratePlainly } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
-import { Run } from '../../../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { checkScenario } from '../../../../src/engine/scenario/parse.ts'
+import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { decodeFailure } from '../../../../src/protocols/mapreduce/failureCodes.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
@@ -106,11 +106,11 @@ export const milestoneStep = (recording: Recording<MapReduceState>, id: string) 
 /** Returns the time in milliseconds at which a line of the listing first runs. */
 export const timeOfLine = (scenario: Scenario, line: string) => stepOnLine(record(scenario), line).time_us / 1000
 
-export const narrationOf = (step: JobStep) => narratePlainly(step, mapreduce)
+export const narrationOf = (step: JobStep) => narrateStepAsText(step, mapreduce)
 
 /** The state of a node at the end of a run. */
 export function finalState(scenario: Scenario, node: string) {
-  const run = new Run(mapreduce, scenario)
+  const run = new ScenarioRun(mapreduce, scenario)
   run.toEnd()
   return run.kernel.state(node)
 }
@@ -120,7 +120,7 @@ export const failureOf = (scenario: Scenario) => decodeFailure(finalState(scenar
 
 /** Returns the paths of a document's validation errors. */
 export function errorPaths(document: Document): string[] {
-  const result = checkScenario(document, formats)
+  const result = validateScenario(document, formats)
   return result.ok ? [] : result.faults.map(({ path }) => path)
 }
 

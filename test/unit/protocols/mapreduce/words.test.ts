@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { narratePlainly } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { LISTING } from '../../../../src/protocols/mapreduce/listing.ts'
 import { label } from '../../../../src/protocols/mapreduce/messages.ts'
 import { objections } from '../../../../src/protocols/mapreduce/objections.ts'
@@ -29,7 +29,7 @@ describe('narration of the built-in scenarios', () => {
       const lines = new Set(LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
       const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNELS_OWN.includes(kind))
       for (const step of steps) {
-        const words = narratePlainly(step, mapreduce)
+        const words = narrateStepAsText(step, mapreduce)
         expect(
           step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
           words,
@@ -37,7 +37,7 @@ describe('narration of the built-in scenarios', () => {
         expect(words).toMatch(/^[\p{L}\d][^!]*\.$/u)
         for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
       }
-      const long = steps.map((step) => narratePlainly(step, mapreduce)).filter((words) => words.length > 150)
+      const long = steps.map((step) => narrateStepAsText(step, mapreduce)).filter((words) => words.length > 150)
       expect(long.length / steps.length).toBeLessThan(0.03)
     },
   )

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../../../src/engine/run/run.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { turnOf } from '../../../../src/protocols/mesos/master/allocation.ts'
 import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
 import { MASTER } from '../../../../src/protocols/mesos/state.ts'
@@ -41,7 +41,7 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
     { name: 'S2', cpus: 50, mem_gb: 1 },
   ]
   function orderOf(frameworks, actions = []) {
-    const world = new Run(mesos, mesosScenario({ agents: HUNDRED, frameworks }, actions))
+    const world = new ScenarioRun(mesos, mesosScenario({ agents: HUNDRED, frameworks }, actions))
     world.toEnd()
     return turnOf(world.kernel.state(MASTER)).map(({ framework }) => framework)
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { Run } from '../../../../src/engine/run/run.ts'
-import type { Action } from '../../../../src/engine/scenario/scenario.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
+import type { ScenarioAction } from '../../../../src/engine/scenario/scenario.ts'
 import { objections } from '../../../../src/protocols/mesos/objections.ts'
 import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
 import { type Document, publicScenario, refusal } from '../../../support/scenarios.ts'
@@ -121,12 +121,12 @@ describe('invalid Mesos scenarios are rejected', () => {
 
 describe('precondition errors for user actions', () => {
   const scenario = publicScenario('mesos-answer-yourself')
-  const start = new Run(mesos, scenario).kernel
-  const run = new Run(mesos, scenario)
+  const start = new ScenarioRun(mesos, scenario).kernel
+  const run = new ScenarioRun(mesos, scenario)
   run.toEnd()
   const offered = run.kernel
   const words = (action: Document, world = offered) =>
-    objections(action as unknown as Action, world).map(({ text }) => text)
+    objections(action as unknown as ScenarioAction, world).map(({ text }) => text)
   function onlyObjection(action: Document, world = offered) {
     const texts = words(action, world)
     expect(texts).toHaveLength(1)
@@ -180,7 +180,7 @@ describe('precondition errors for user actions', () => {
       expect(words(action)).toEqual([])
       const frameworks = [{ name: 'Hadoop' }]
       const [read] = mesosScenario({ frameworks }, [action]).actions
-      const done = (one: unknown) => [...mesos.instructions(one as Action, offered, scenario)]
+      const done = (one: unknown) => [...mesos.instructions(one as ScenarioAction, offered, scenario)]
       expect(done(action)).toHaveLength(1)
       expect(done(action)).toEqual(done(read))
     }

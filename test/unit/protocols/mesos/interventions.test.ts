@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { documentOf } from '../../../../src/engine/scenario/scenario.ts'
+import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
 import { publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, hasMilestone, run } from './support.ts'
 
 const lecture = publicScenario('mesos-two-frameworks')
-const withActions = (...actions) => read(documentOf({ ...lecture, actions: [...lecture.actions, ...actions] }))
+const withActions = (...actions) => read(toScenarioDocument({ ...lecture, actions: [...lecture.actions, ...actions] }))
 const taskOf = (scenario, framework, task) =>
   run(scenario).tasks.find((one) => one.framework === framework && one.task === task)
 
@@ -56,7 +56,7 @@ test('a quota of half the cluster for MPI halves the offer to Hadoop', () => {
   }
   const offered = (scenario) => findStep(scenario, hasMilestone('offer(Hadoop)')).master.frameworks.Hadoop.offered
   expect(offered(lecture)).toEqual({ cpus: 32, mem_gb: 40 })
-  expect(offered(read(documentOf({ ...lecture, config })))).toEqual({ cpus: 16, mem_gb: 20 })
+  expect(offered(read(toScenarioDocument({ ...lecture, config })))).toEqual({ cpus: 16, mem_gb: 20 })
 })
 
 test('an offer that the user declines is narrated as the user’s decision', () => {

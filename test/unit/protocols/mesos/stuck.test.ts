@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { plain } from '../../../../src/engine/kernel/role.ts'
-import { Run } from '../../../../src/engine/run/run.ts'
-import { documentOf, type Scenario } from '../../../../src/engine/scenario/scenario.ts'
+import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
+import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
 import { stuck as diagnose } from '../../../../src/protocols/mesos/stuck.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
@@ -16,15 +16,15 @@ function helped(scenario: Scenario): Scenario {
   for (const action of run(scenario).stuck[0]?.remedy ?? []) {
     next = { ...next, actions: [...next.actions, { ...action, at_step: run(next).steps }] }
   }
-  return read(documentOf(next))
+  return read(toScenarioDocument(next))
 }
 
 /** Returns the first diagnosis at the end of a run: its claim, the actions of its remedy, and its sentence. */
 function diagnosisOf(scenario: Scenario) {
-  const finished = new Run(mesos, scenario)
+  const finished = new ScenarioRun(mesos, scenario)
   finished.toEnd()
   const [{ claim, remedy, says }] = diagnose(finished.kernel)
-  return { claim, remedy: remedy?.actions ?? [], says: plain(says) }
+  return { claim, remedy: remedy?.actions ?? [], says: sentenceToText(says) }
 }
 
 const TASKS_WAIT = { kind: 'tasksWait', framework: 'Hadoop' }
@@ -68,7 +68,7 @@ test('a run ends if an agent whose registration reply was lost is partitioned wi
     at_ms: 2000,
   }
   const scenario = mesosScenario(config, [without('agentRegistered'), cut])
-  expect(new Run(mesos, scenario).toEnd(5000)).toBe(true)
+  expect(new ScenarioRun(mesos, scenario).toEnd(5000)).toBe(true)
   expect(diagnosisOf(scenario)).toMatchObject({ claim: UNNOTICED, remedy: [{ do: 'heal' }] })
   expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
     `"Hadoop does not know that task 1 has finished, because Hadoop cannot reach the master"`,

@@ -1,5 +1,5 @@
-import { narratePlainly } from '../../../../src/engine/record/narrate.ts'
-import { isRoutine } from '../../../../src/engine/record/step.ts'
+import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
+import { isRoutineStep } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
@@ -88,9 +88,9 @@ export function messagesOf(scenario: Scenario, without: readonly string[] = []) 
   return recorded(mesos, scenario).messages.filter(({ message }) => !without.includes(message.kind))
 }
 
-export const stopsOf = (scenario: Scenario) => recorded(mesos, scenario).steps.filter((step) => !isRoutine(step))
+export const stopsOf = (scenario: Scenario) => recorded(mesos, scenario).steps.filter((step) => !isRoutineStep(step))
 
-export const narrationOf = (step): string => narratePlainly(step, mesos as never)
+export const narrationOf = (step): string => narrateStepAsText(step, mesos as never)
 
 /** The first step that satisfies `matches`, with its narration and the master's state after it. */
 export function findStep(scenario: Scenario, matches: (step) => boolean) {

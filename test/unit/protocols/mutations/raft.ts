@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
-import { check } from '../../../../src/engine/explore/check.ts'
-import { questionAt } from '../../../../src/engine/explore/questionAt.ts'
+import { runModelCheck } from '../../../../src/engine/explore/check.ts'
+import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
 import { raft } from '../../../../src/protocols/raft/protocol.ts'
 import twoAdds from '../../../cases/raft-two-adds.json'
 import { raftScenario } from '../../../support/raft.ts'
@@ -15,7 +15,7 @@ const retry = publicScenario('raft-retry')
  * property.
  */
 function findCounterexample(scenario) {
-  const { outcome, property, depth, counterexample } = check(questionAt(raft, scenario, 0, {}))
+  const { outcome, property, depth, counterexample } = runModelCheck(createModelCheckQuery(raft, scenario, 0, {}))
   if (counterexample === null) return outcome
   const replay = read(counterexample)
   expect(resultOf(replay).properties[property]).toBe('violated')

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
-import { check } from '../../../../src/engine/explore/check.ts'
-import { type Asked, questionAt } from '../../../../src/engine/explore/questionAt.ts'
-import { Run } from '../../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../../src/engine/explore/check.ts'
+import { createModelCheckQuery, type ModelCheckOptions } from '../../../../src/engine/explore/questionAt.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { protocolOf } from '../../../../src/protocols/registry.ts'
@@ -35,12 +35,14 @@ export function mutate(scenario: Scenario, mutation: string): Scenario {
  * @param isStart selects the state of the run from which the search begins.
  */
 export const modelCheck =
-  (asked: Asked = {}, isStart?: (run: Run<unknown, unknown, unknown, unknown>) => boolean) =>
+  (asked: ModelCheckOptions = {}, isStart?: (run: ScenarioRun<unknown, unknown, unknown, unknown>) => boolean) =>
   (scenario: Scenario) => {
     const protocol = protocolOf(scenario.lab)
-    const run = new Run(protocol, scenario)
+    const run = new ScenarioRun(protocol, scenario)
     while (isStart?.(run) === false) run.step()
-    const { outcome, property, depth, counterexample } = check(questionAt(protocol, scenario, run.kernel.steps, asked))
+    const { outcome, property, depth, counterexample } = runModelCheck(
+      createModelCheckQuery(protocol, scenario, run.kernel.steps, asked),
+    )
     if (counterexample === null) return outcome
     expect(simulate(protocol, read(counterexample)).properties[property]).toBe('violated')
     return [property, depth]

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { check } from '../../../../src/engine/explore/check.ts'
-import { questionAt } from '../../../../src/engine/explore/questionAt.ts'
-import { Run } from '../../../../src/engine/run/run.ts'
+import { runModelCheck } from '../../../../src/engine/explore/check.ts'
+import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
+import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { walk } from '../../../../src/protocols/dht/walk.ts'
 import { OVERLAYS } from '../../../../src/protocols/overlays/byName.ts'
@@ -40,7 +40,7 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
 
   test('following nextHop directly reaches the same owner as the simulated messages', () => {
     const asked = NODES.flatMap((from) => [0, 20, 47].map((key) => ({ do: 'lookup', from, key })))
-    const { kernel } = new Run(overlays, overlayScenario(small(overlay)))
+    const { kernel } = new ScenarioRun(overlays, overlayScenario(small(overlay)))
     const members = new Map(NODES.map((id) => [id, kernel.state(id)]))
     expect(asked.map(({ from, key }) => walk(members, from, key, OVERLAYS[overlay].router).owner)).toEqual(
       overlayResult(small(overlay), asked).operations.map(({ owner }) => owner),
@@ -64,7 +64,7 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
   test('a lookup is correct in every order of events, but with a crash the model checker finds a replayable wrong answer', () => {
     const scenario = overlayScenario(small(overlay), [{ do: 'lookup', from: 36, key: 20 }])
     const explored = (crashes) =>
-      check(questionAt(overlays, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }))
+      runModelCheck(createModelCheckQuery(overlays, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }))
     expect(explored(0).outcome).toBe('holds')
     expect(simulate(overlays, read(explored(1).counterexample)).properties.AnswersRight).toBe('violated')
   })

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { isBroken, outcomeOf, type Property, type Verdict } from '../../../../src/engine/explore/property.ts'
-import type { Operation, World } from '../../../../src/engine/kernel/world.ts'
+import {
+  isPropertyViolated,
+  outcomeOfVerdict,
+  type Property,
+  type PropertyVerdict,
+} from '../../../../src/engine/explore/property.ts'
+import type { UserOperation, World } from '../../../../src/engine/kernel/world.ts'
 import type { QuorumState } from '../../../../src/protocols/quorum/messages.ts'
 import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
 import type { Version } from '../../../../src/protocols/quorum/versions.ts'
@@ -9,7 +14,7 @@ import { quorumResult, recordedQuorum } from './support.ts'
 
 describe('the Linearizable verdict during a run', () => {
   const place = quorum.suite.properties.findIndex(({ name }) => name === 'Linearizable')
-  const outcomeAt = ({ verdicts }) => outcomeOf(verdicts[place])
+  const outcomeAt = ({ verdicts }) => outcomeOfVerdict(verdicts[place])
 
   test('is violated from the first return that no linearization explains, and names the clients of the minimal witness', () => {
     const { steps } = recordedQuorum(publicScenario('quorum-new-then-old'))
@@ -35,7 +40,7 @@ describe('the Linearizable verdict during a run', () => {
 
 describe('a history that is too complex to check', () => {
   /** Creates an operation that returned after `invoked` operations had been invoked. */
-  const operation = (id: number, verb: 'put' | 'get', value: string, invoked: number): Operation => {
+  const operation = (id: number, verb: 'put' | 'get', value: string, invoked: number): UserOperation => {
     const version: Version = { timestamp_us: 1, writer: value, seq: 1 }
     const asked = { key: 'x', replicas: [], need: 1 }
     return {
@@ -60,9 +65,9 @@ describe('a history that is too complex to check', () => {
       ],
     } as unknown as World<QuorumState>
     const place = quorum.suite.properties.findIndex(({ name }) => name === 'Linearizable')
-    const verdict = quorum.suite.check(world)[place] as Verdict
-    expect(outcomeOf(verdict)).toBe('undecided')
-    expect(isBroken(quorum.suite.properties[place] as Property, verdict, {})).toBe(false)
+    const verdict = quorum.suite.check(world)[place] as PropertyVerdict
+    expect(outcomeOfVerdict(verdict)).toBe('undecided')
+    expect(isPropertyViolated(quorum.suite.properties[place] as Property, verdict, {})).toBe(false)
   })
 })
 

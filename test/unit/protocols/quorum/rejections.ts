@@ -1,16 +1,16 @@
 import { expect } from 'vitest'
-import { type Fault, faultLines } from '../../../../src/engine/scenario/fault.ts'
+import { formatErrorLines, type ValidationError } from '../../../../src/engine/scenario/fault.ts'
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
 import { valuesOf } from '../../../../src/experiments/values.ts'
 import { formats } from '../../../../src/protocols/registry.ts'
 
-export function scenarioErrors(document: unknown): readonly Fault[] {
+export function scenarioErrors(document: unknown): readonly ValidationError[] {
   const result = parseScenario(JSON.stringify(document), formats)
   return result.ok ? [] : result.faults
 }
 
-export async function experimentErrors(name: string, given): Promise<readonly Fault[]> {
+export async function experimentErrors(name: string, given): Promise<readonly ValidationError[]> {
   const checked = valuesOf(await loadExperiment(name), given)
   return 'faults' in checked ? checked.faults : []
 }
@@ -19,11 +19,11 @@ export async function experimentErrors(name: string, given): Promise<readonly Fa
 type ExpectedError = string | readonly [path: string, ...values: (string | number)[]]
 
 /** Asserts paths and values, and leaves only the wording to the snapshot. */
-export function expectErrors(errors: readonly Fault[], expected: readonly ExpectedError[]) {
+export function expectErrors(errors: readonly ValidationError[], expected: readonly ExpectedError[]) {
   const entries = expected.map((entry) => [entry].flat())
   expect(errors.map(({ path }) => path)).toEqual(entries.map(([path]) => path))
   entries.forEach(([, ...values], i) => {
     for (const value of values) expect(errors[i].text).toContain(String(value))
   })
-  expect(faultLines(errors)).toMatchSnapshot()
+  expect(formatErrorLines(errors)).toMatchSnapshot()
 }

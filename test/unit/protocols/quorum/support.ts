@@ -1,4 +1,4 @@
-import { narratePlainly } from '../../../../src/engine/record/narrate.ts'
+import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
@@ -71,7 +71,7 @@ export function valuesOf({ replicas }: Pick<QuorumResult, 'replicas'>, key: stri
 
 export const recordedQuorum = (scenario: Scenario) => recorded(quorum, scenario)
 
-export const narrate = (step) => narratePlainly(step, quorum)
+export const narrate = (step) => narrateStepAsText(step, quorum)
 
 export const linesOf = ({ notes }): string[] => notes.flatMap(({ line }) => line ?? [])
 
@@ -104,7 +104,7 @@ export const narrationOf = (scenario: Scenario, filter: StepFilter): string => n
 
 /** Returns the narration of every step as plain text. */
 export const told = (scenario: Scenario): string[] =>
-  recordedQuorum(scenario).steps.map((step) => narratePlainly(step, quorum))
+  recordedQuorum(scenario).steps.map((step) => narrateStepAsText(step, quorum))
 
 export const put = (value: string, more: Document = {}): Document => ({
   do: 'put',

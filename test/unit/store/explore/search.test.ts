@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, inject, test } from 'vitest'
-import { documentOf } from '../../../../src/engine/scenario/scenario.ts'
+import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { protocolOf } from '../../../../src/protocols/registry.ts'
 import { BranchTree } from '../../../../src/store/branches.ts'
 import { withForm } from '../../../../src/store/explore/bending.ts'
@@ -30,7 +30,7 @@ test.each([
 function compareWithCommandLine(_, scenario, property, bounds) {
   const options = Object.entries(bounds).flatMap(([name, value]) => [`--${name}`, String(value)])
   const { stdout } = spawnSync(process.execPath, [inject('cli'), 'check', '-', '--property', property, ...options], {
-    input: JSON.stringify(documentOf(scenario)),
+    input: JSON.stringify(toScenarioDocument(scenario)),
     encoding: 'utf8',
   })
   const { counterexample: _way, summary, bounds: printedBounds, ...printed } = JSON.parse(stdout)

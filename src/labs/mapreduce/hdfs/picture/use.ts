@@ -1,5 +1,5 @@
 import type { Address } from '../../../../engine/kernel/role.ts'
-import type { Operation } from '../../../../engine/kernel/world.ts'
+import type { UserOperation } from '../../../../engine/kernel/world.ts'
 import { formatHdfsFailure } from '../../../../protocols/mapreduce/hdfs/failures.ts'
 import type { NamenodeState, User } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import { CLIENT } from '../../../../protocols/mapreduce/state.ts'
@@ -27,7 +27,7 @@ export interface Use {
  * Returns the most recently started request of any user. Operations are numbered in the order in which they start.
  * Finished requests on files that no longer exist are ignored.
  */
-export function lastUse({ client, workers, namenode }: Cluster, operations: readonly Operation[]): Use | undefined {
+export function lastUse({ client, workers, namenode }: Cluster, operations: readonly UserOperation[]): Use | undefined {
   const users: [Address, User][] = [
     [CLIENT, client],
     ...workers.map(({ name, state }): [Address, User] => [name, state]),
@@ -50,7 +50,13 @@ export function lastUse({ client, workers, namenode }: Cluster, operations: read
 }
 
 /** A client forgets a deletion once it has ended, so only the list of operations has it. */
-function finishedDeletion({ id, node, description, result, returned_us }: Operation): { number: number; use: Use }[] {
+function finishedDeletion({
+  id,
+  node,
+  description,
+  result,
+  returned_us,
+}: UserOperation): { number: number; use: Use }[] {
   const { do: action, file } = description as { do: string; file: string }
   if (action !== 'delete' || returned_us === undefined) return []
   const { why } = result as { why?: string | null }
