@@ -3,7 +3,7 @@ import { type ScenarioParseResult, serializeScenario, validateScenario } from '.
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { labs } from '../labs/registry.ts'
 import { readScenario } from '../protocols/readScenario.ts'
-import { formats, loadProtocol } from '../protocols/registry.ts'
+import { loadProtocol, scenarioFormats } from '../protocols/registry.ts'
 import { useNotices } from '../store/notices.ts'
 import { readTextFile } from '../store/readTextFile.ts'
 import { attachFiles } from '../store/scenarioFiles.ts'
@@ -146,7 +146,7 @@ async function readText(name: string, text: string): Promise<ScenarioParseResult
   const { scenario: current, source } = useSession.getState().opened ?? {}
   const isBuiltIn = source?.builtIn !== undefined
   const made = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
-  return made === undefined ? readScenario(text) : validateScenario(made, formats)
+  return made === undefined ? readScenario(text) : validateScenario(made, scenarioFormats)
 }
 
 /** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */

@@ -1,6 +1,6 @@
 import { realignUserActions } from '../engine/run/placeActions.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { protocolOf } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
 import { goInside } from '../store/inside.ts'
 import { useNotices } from '../store/notices.ts'
 import type { Source } from '../store/opened.ts'
@@ -39,7 +39,9 @@ export async function openScenario(
   stopMotion()
   try {
     // The branch tree of a link was built from the unchanged scenario, so its actions must not be moved.
-    const placed = place?.tree ? { scenario, strays: [] } : realignUserActions(protocolOf(scenario.lab), scenario)
+    const placed = place?.tree
+      ? { scenario, strays: [] }
+      : realignUserActions(getLoadedProtocol(scenario.lab), scenario)
     // A layer applies only to the runs of one lab, so leave it.
     goInside(undefined)
     const opening = useSession.getState().open(placed.scenario, source, place)

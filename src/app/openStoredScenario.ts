@@ -18,7 +18,7 @@ export async function openStoredScenario(written: Scenario, isWanted: () => bool
 
 async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: string[] } | undefined> {
   if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
-  const { migrateBranch, formatMigratedAction } = await import('../protocols/migrateBranch.ts')
-  const { scenario, migrated } = await migrateBranch(written)
+  const { migrateFirstReleaseBranch, formatMigratedAction } = await import('../protocols/migrateBranch.ts')
+  const { scenario, migrated } = await migrateFirstReleaseBranch(written)
   return { scenario, lines: migrated.map(formatMigratedAction) }
 }

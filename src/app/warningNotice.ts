@@ -1,5 +1,5 @@
 import { formatErrorLines } from '../engine/scenario/fault.ts'
-import { scenarioWarnings } from '../protocols/scenarioWarnings.ts'
+import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
 import type { BranchTree } from '../store/branches.ts'
 import { useNotices } from '../store/notices.ts'
 import { useSession } from '../store/session.ts'
@@ -8,7 +8,7 @@ import { useSession } from '../store/session.ts'
 export function showWarningNotice(tree: BranchTree | undefined, source?: string): void {
   const { opened } = useSession.getState()
   if (opened === undefined || opened.tree !== tree) return
-  const lines = formatErrorLines(scenarioWarnings(tree.branch(opened.branch).scenario, source))
+  const lines = formatErrorLines(findScenarioWarnings(tree.branch(opened.branch).scenario, source))
   if (lines.length === 0) return
   useNotices
     .getState()

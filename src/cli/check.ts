@@ -2,7 +2,7 @@ import { runModelCheck } from '../engine/explore/check.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../engine/explore/exploring.ts'
 import { createModelCheckQuery } from '../engine/explore/questionAt.ts'
 import type { ValidationError } from '../engine/scenario/fault.ts'
-import { protocolOf } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
 import { meant, type Option, type Options } from './arguments.ts'
 import { availableHeapMegabytes, heapGuard } from './heap.ts'
 import { InputError, scenarioFrom } from './input.ts'
@@ -47,7 +47,7 @@ export const checkOptions: Readonly<Record<string, Option>> = {
 export async function check(source: string, options: Options): Promise<number> {
   const progress = new Progress()
   const scenario = await scenarioFrom(source)
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const { property, settle: _settle, ...limits } = options
   const faults = [
     ...propertyFaults(

@@ -1,18 +1,18 @@
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import {
-  type Counted,
-  type CountTask,
-  countHere,
-  countPieces,
-  type Done,
-  FarThread,
-  type How,
-  memoryOf,
-  PIECE_BYTES,
-  type Source,
+  type ChunkResult,
+  type ChunkWordCounts,
+  countWordsInChunks,
+  createInlineWordCounter,
+  TEXT_CHUNK_BYTES,
+  type TextSource,
+  transferablesOfCountTask,
+  type WordCountOptions,
+  type WordCountTask,
+  WorkerRequestQueue,
 } from '../protocols/mapreduce/countPieces.ts'
-import type { WordTable } from '../protocols/mapreduce/wordTable.ts'
+import type { WordCountTable } from '../protocols/mapreduce/wordTable.ts'
 import type { ThreadTask } from './countThread.ts'
 
 /** Additional threads would only wait for the thread that reads the file. */
@@ -20,14 +20,15 @@ const MAX_THREADS = 8
 
 /** Counts words on all cores. Returns undefined if the text is not valid UTF-8. */
 export async function countParallel(
-  source: Source,
-  how: How,
+  source: TextSource,
+  how: WordCountOptions,
   progress: (share: number) => void,
-): Promise<WordTable | undefined> {
-  if (source.size <= PIECE_BYTES) return countPieces({ ...source, isText: true }, [countHere(how)])
+): Promise<WordCountTable | undefined> {
+  if (source.size <= TEXT_CHUNK_BYTES)
+    return countWordsInChunks({ ...source, isText: true }, [createInlineWordCounter(how)])
   const workers = Array.from({ length: Math.min(MAX_THREADS, availableParallelism()) }, newWorker)
   try {
-    return await countPieces(
+    return await countWordsInChunks(
       source,
       workers.map((worker) => threadOf(worker, how)),
       progress,
@@ -37,10 +38,10 @@ export async function countParallel(
   }
 }
 
-function threadOf(worker: Worker, how: How) {
-  const thread = new FarThread<CountTask, Done<Counted>>((task) => {
+function threadOf(worker: Worker, how: WordCountOptions) {
+  const thread = new WorkerRequestQueue<WordCountTask, ChunkResult<ChunkWordCounts>>((task) => {
     const message: ThreadTask = { ...task, how }
-    worker.postMessage(message, memoryOf(task))
+    worker.postMessage(message, transferablesOfCountTask(task))
   })
   worker.on('message', thread.onReply)
   worker.on('error', thread.onError)

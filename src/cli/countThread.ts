@@ -1,17 +1,23 @@
 import { isUtf8 } from 'node:buffer'
 import { parentPort } from 'node:worker_threads'
-import { type Counted, type CountTask, type Done, type How, PieceCounter } from '../protocols/mapreduce/countPieces.ts'
+import {
+  type ChunkResult,
+  ChunkWordCounter,
+  type ChunkWordCounts,
+  type WordCountOptions,
+  type WordCountTask,
+} from '../protocols/mapreduce/countPieces.ts'
 
 /** The message that asks a worker to count the words in one piece of the text. */
-export interface ThreadTask extends CountTask {
-  readonly how: How
+export interface ThreadTask extends WordCountTask {
+  readonly how: WordCountOptions
 }
 
-const counter = new PieceCounter()
+const counter = new ChunkWordCounter()
 
 parentPort?.on('message', ({ index, piece, spent, how }: ThreadTask) => {
   const table = counter.count(piece, how, spent)
   const isPlain = isUtf8(piece.bytes) && !piece.bytes.includes(0)
-  const done: Done<Counted> = { index, piece, table, isPlain }
+  const done: ChunkResult<ChunkWordCounts> = { index, piece, table, isPlain }
   parentPort?.postMessage(done, [piece.bytes.buffer, table.records.buffer, table.letters.buffer])
 })

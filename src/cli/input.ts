@@ -5,11 +5,11 @@ import { formatErrorLines, type ValidationError } from '../engine/scenario/fault
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
-import { formatMigratedAction, migrateBranch } from '../protocols/migrateBranch.ts'
+import { formatMigratedAction, migrateFirstReleaseBranch } from '../protocols/migrateBranch.ts'
 import { prepareScenario } from '../protocols/prepareScenario.ts'
 import { readScenario } from '../protocols/readScenario.ts'
-import { protocolOf } from '../protocols/registry.ts'
-import { scenarioWarnings } from '../protocols/scenarioWarnings.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
+import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
 import { meant } from './arguments.ts'
 import { locate, publicFile, scenarioNames } from './place.ts'
 import { printWarnings } from './printWarnings.ts'
@@ -107,14 +107,14 @@ export async function scenarioFrom(
 ): Promise<Scenario> {
   const parsed = await readScenario(source)
   if (!parsed.ok) throw new InputError(parsed.faults)
-  if (printsWarnings) printWarnings(scenarioWarnings(parsed.scenario, source))
+  if (printsWarnings) printWarnings(findScenarioWarnings(parsed.scenario, source))
   const prepared = await prepareScenario(parsed.scenario, {
     readFile: (name) => readInput(publicFile(name)),
     now: hasTimeLimit ? cpuTime_ms : undefined,
   })
-  const { scenario, migrated } = await migrateBranch(prepared)
+  const { scenario, migrated } = await migrateFirstReleaseBranch(prepared)
   for (const action of migrated) console.error(formatMigratedAction(action))
-  const placed = realignUserActions(protocolOf(scenario.lab), scenario)
+  const placed = realignUserActions(getLoadedProtocol(scenario.lab), scenario)
   for (const { at_step, at_event = 'its message' } of placed.strays) {
     console.error(
       `Could not reproduce the saved run exactly: an action was saved after the event ${at_event}, which no longer occurs. The action stays at step ${at_step}.`,

@@ -1,6 +1,6 @@
 import { toJsonSchema } from '@valibot/to-json-schema'
 import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
-import { formats, loadAllProtocols } from '../protocols/registry.ts'
+import { loadAllProtocols, scenarioFormats } from '../protocols/registry.ts'
 
 /** Checks that JSON Schema cannot express. The scenario parser still performs them. */
 const BEYOND_JSON_SCHEMA = ['check', 'finite']
@@ -10,7 +10,7 @@ type JsonSchema = Readonly<Record<string, unknown>>
 /** Returns the scenario format as one JSON Schema, which editors use for completion and validation. */
 export async function scenarioJsonSchema() {
   await loadAllProtocols()
-  const labs = Object.entries(formats).map(([lab, format], i) => {
+  const labs = Object.entries(scenarioFormats).map(([lab, format], i) => {
     const { $schema: _dialect, ...schema } = toJsonSchema(format.schema, {
       target: 'draft-2020-12',
       typeMode: 'input',

@@ -1,7 +1,7 @@
 import { unresolvedKeyStepWarnings } from '../engine/record/keySteps.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { protocolOf } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
 
 /** Milestones exist only in a recording, and recording a longer run would cost far more than running it. */
 const MAX_CHECKED_STEPS = 20_000
@@ -13,7 +13,7 @@ export function warnOfUnresolvedKeySteps(scenario: Scenario, steps: number): voi
     console.error(`beats: the key steps were not checked, because the run has more than ${MAX_CHECKED_STEPS} steps.`)
     return
   }
-  const recorder = new Recorder(protocolOf(scenario.lab), scenario)
+  const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   for (const warning of unresolvedKeyStepWarnings(recorder.recording, scenario.beats)) console.error(warning)
 }

@@ -1,8 +1,8 @@
 import { Recorder } from '../engine/record/recorder.ts'
 import { simulate } from '../engine/run/simulation.ts'
 import { readScenario } from '../protocols/readScenario.ts'
-import { protocolOf } from '../protocols/registry.ts'
-import { scenarioWarnings } from '../protocols/scenarioWarnings.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
+import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
 import { InputError, scenarioFrom } from './input.ts'
 import type {
   HistoryJudgement,
@@ -41,13 +41,13 @@ export type {
  */
 export async function run(scenario: string | object, { violations }: RunOptions = {}): Promise<RunResult> {
   const checked = await scenarioFrom(textOf(scenario), { printsWarnings: false })
-  return simulate(protocolOf(checked.lab), checked, { violations, onSkippedActions: warnOfSkippedActions })
+  return simulate(getLoadedProtocol(checked.lab), checked, { violations, onSkippedActions: warnOfSkippedActions })
 }
 
 /** Runs a scenario and records every step. Takes the same arguments as `run`. */
 export async function record(scenario: string | object, { violations }: RunOptions = {}): Promise<RecordedRun> {
   const checked = await scenarioFrom(textOf(scenario), { printsWarnings: false })
-  const protocol = protocolOf(checked.lab)
+  const protocol = getLoadedProtocol(checked.lab)
   const tell = stepTeller(protocol, checked, true)
   const recorder = new Recorder(protocol, checked)
   recorder.advance(Number.POSITIVE_INFINITY)
@@ -77,7 +77,7 @@ export async function warnings(scenario: string | object): Promise<readonly Scen
   const source = textOf(scenario)
   const parsed = await readScenario(source)
   if (!parsed.ok) throw new InputError(parsed.faults)
-  return scenarioWarnings(parsed.scenario, source)
+  return findScenarioWarnings(parsed.scenario, source)
 }
 
 /**

@@ -1,6 +1,6 @@
 import { simulate } from '../engine/run/simulation.ts'
 import type { ViolationOptions } from '../engine/run/violations.ts'
-import { protocolOf } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
 import { scenarioFrom } from './input.ts'
 import { warnOfUnresolvedKeySteps } from './keyStepWarnings.ts'
 import { finish } from './output.ts'
@@ -11,7 +11,7 @@ import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 export async function run(source: string, options: ViolationOptions): Promise<number> {
   const scenario = await scenarioFrom(source, { hasTimeLimit: true })
   const progress = new Progress()
-  const result = simulate(withSetupProgress(protocolOf(scenario.lab), progress), scenario, {
+  const result = simulate(withSetupProgress(getLoadedProtocol(scenario.lab), progress), scenario, {
     ...options,
     onProgress: ({ steps, now_us }) => progress.report(() => stepsDone(steps, now_us)),
     onSkippedActions(skipped) {

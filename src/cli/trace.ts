@@ -1,6 +1,6 @@
 import { StepStream } from '../engine/record/stepStream.ts'
 import type { ViolationOptions } from '../engine/run/violations.ts'
-import { protocolOf } from '../protocols/registry.ts'
+import { getLoadedProtocol } from '../protocols/registry.ts'
 import { scenarioFrom } from './input.ts'
 import { warnOfUnresolvedKeySteps } from './keyStepWarnings.ts'
 import { finish, LineWriter } from './output.ts'
@@ -14,7 +14,7 @@ import { stepTeller } from './traceStep.ts'
  */
 export async function trace(source: string, isFull: boolean, options: ViolationOptions): Promise<number> {
   const scenario = await scenarioFrom(source, { hasTimeLimit: true })
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const tell = stepTeller(protocol, scenario, isFull)
   const progress = new Progress()
   const stream = new StepStream(withSetupProgress(protocol, progress), scenario, options)

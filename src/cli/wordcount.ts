@@ -2,8 +2,8 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { type ValidationError, validationError } from '../engine/scenario/fault.ts'
 import { FILE_SNIFF_BYTES, findUtf8Start } from '../engine/text/decode.ts'
 import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config.ts'
-import type { Source } from '../protocols/mapreduce/countPieces.ts'
-import { splitCount } from '../protocols/mapreduce/splits.ts'
+import type { TextSource } from '../protocols/mapreduce/countPieces.ts'
+import { countInputSplits } from '../protocols/mapreduce/splits.ts'
 import type { Option, Options } from './arguments.ts'
 import { countParallel } from './countText.ts'
 import { InputError, readUtf8, tooLarge } from './input.ts'
@@ -101,8 +101,11 @@ async function countHeld(data: Uint8Array, job: Job): Promise<WordCount> {
   return (await countSource({ size: data.length, isText: true, read }, job)) as WordCount
 }
 
-async function countSource(source: Source, { reducers, top, splitBytes, words }: Job): Promise<WordCount | undefined> {
-  const splits = splitCount(source.size, splitBytes)
+async function countSource(
+  source: TextSource,
+  { reducers, top, splitBytes, words }: Job,
+): Promise<WordCount | undefined> {
+  const splits = countInputSplits(source.size, splitBytes)
   if (splits * reducers > LIMITS.partitions) {
     throw new InputError([
       validationError('--split-bytes', `at most ${LIMITS.partitions} partitions`, splits * reducers),

@@ -1,7 +1,7 @@
 import { formatDocumentPath, type ValidationError, validationError } from '../engine/scenario/fault.ts'
 
 /** Tracks which nodes are down while a scenario's actions are validated in order. */
-export class DownNodes {
+export class DownNodeTracker {
   readonly #down = new Set<unknown>()
   readonly #uncertain: Set<unknown>
 

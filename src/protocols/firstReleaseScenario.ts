@@ -1,7 +1,7 @@
 import { validateScenario } from '../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario, withScenarioFiles } from '../engine/scenario/scenario.ts'
 import { canonicalText } from '../engine/text/canonical.ts'
-import { formats } from './registry.ts'
+import { scenarioFormats } from './registry.ts'
 
 /**
  * Defaults that have changed since the first release. An exported file contains the defaults of the release that wrote
@@ -23,7 +23,10 @@ export async function findFirstReleaseScenario(
     if (document.lab !== scenario.lab) continue
     const oldDefaults = CHANGED_DEFAULTS[document.lab]
     for (const config of [document.config, ...(oldDefaults ? [{ ...oldDefaults, ...document.config }] : [])]) {
-      const checked = validateScenario({ schema: SCENARIO_SCHEMA_VERSION, title: name, ...document, config }, formats)
+      const checked = validateScenario(
+        { schema: SCENARIO_SCHEMA_VERSION, title: name, ...document, config },
+        scenarioFormats,
+      )
       if (checked.ok && formatRunInputs(checked.scenario) === wanted) {
         return { name, scenario: withScenarioFiles(checked.scenario, scenario.files) }
       }

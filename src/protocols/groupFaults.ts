@@ -4,7 +4,7 @@ import { formatDocumentPath, type ValidationError, validationError } from '../en
  * Validates the groups of a network partition action. For a name that is not a node, `expected` returns a description
  * of the valid names.
  */
-export function groupFaults<Name>(
+export function validatePartitionGroups<Name>(
   groups: readonly (readonly Name[])[],
   path: readonly (string | number)[],
   expected: (name: Name) => string | undefined,
@@ -13,9 +13,11 @@ export function groupFaults<Name>(
   return groups.flatMap((group, g) => {
     const seen = new Set<Name>()
     return group.flatMap((name, i) => {
-      const words = expected(name) ?? (seen.has(name) ? 'each node at most once per group' : undefined)
+      const expectation = expected(name) ?? (seen.has(name) ? 'each node at most once per group' : undefined)
       seen.add(name)
-      return words === undefined ? [] : [validationError(formatDocumentPath([...path, g, i]), words, name, known)]
+      return expectation === undefined
+        ? []
+        : [validationError(formatDocumentPath([...path, g, i]), expectation, name, known)]
     })
   })
 }

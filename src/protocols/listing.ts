@@ -3,7 +3,11 @@ import type { ListingProcedure } from '../engine/run/protocol.ts'
 /**
  * Builds a pseudocode procedure from a map of line names to line texts. Two leading spaces indent a line by one level.
  */
-export function procedure(name: string, signature: string, lines: Readonly<Record<string, string>>): ListingProcedure {
+export function defineProcedure(
+  name: string,
+  signature: string,
+  lines: Readonly<Record<string, string>>,
+): ListingProcedure {
   return {
     name,
     signature,

@@ -5,8 +5,8 @@ import { ScenarioRun } from '../engine/run/run.ts'
 import { formatAction } from '../engine/run/skippedActions.ts'
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import { findFirstReleaseScenario } from './firstReleaseScenario.ts'
-import { protocolOf } from './registry.ts'
-import { namesWithoutLater, type ReleasedNames, releasedNames } from './releasedNames.ts'
+import { getLoadedProtocol } from './registry.ts'
+import { deriveFirstReleaseNames, type FirstReleaseNames, loadFirstReleaseNames } from './releasedNames.ts'
 
 // A branch exported by the first release identifies steps and messages only by number, and some numbers have changed
 // since.
@@ -24,12 +24,12 @@ export interface MigratedAction {
   readonly after: ScenarioAction
 }
 
-export interface Migration {
+export interface BranchMigration {
   readonly scenario: Scenario
   readonly migrated: readonly MigratedAction[]
 }
 
-type Names = Pick<ReleasedNames, 'event' | 'message'>
+type Names = Pick<FirstReleaseNames, 'event' | 'message'>
 
 /** An action with the numbers of the first release, and the same action with the current numbers. */
 interface Translation {
@@ -42,14 +42,14 @@ interface Translation {
  * state their release, so an action is migrated only if it has `at_step` without `at_event`, the run is otherwise a
  * built-in scenario of that release, and the action has no effect as written.
  */
-export async function migrateBranch(scenario: Scenario): Promise<Migration> {
+export async function migrateFirstReleaseBranch(scenario: Scenario): Promise<BranchMigration> {
   const unchanged = { scenario, migrated: [] }
   const candidates = [...scenario.actions.entries()]
     .filter(([, { at_step, at_event }]) => at_step !== undefined && at_event === undefined)
     .sort(([, a], [, b]) => stepOf(a) - stepOf(b))
   if (candidates.length === 0 || candidates.length > MAX_ACTIONS) return unchanged
   const builtIn = await findFirstReleaseScenario(scenario)
-  const trunk = builtIn && (await releasedNames(builtIn.name))
+  const trunk = builtIn && (await loadFirstReleaseNames(builtIn.name))
   if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk)) return unchanged
 
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
@@ -86,10 +86,10 @@ export function formatMigratedAction({ index, before, after }: MigratedAction): 
 
 const stepOf = ({ at_step = 0 }: ScenarioAction): number => at_step
 
-const outline = (scenario: Scenario): RunTrace => traceScenario(protocolOf(scenario.lab), scenario, MAX_STEPS)
+const outlineRun = (scenario: Scenario): RunTrace => traceScenario(getLoadedProtocol(scenario.lab), scenario, MAX_STEPS)
 
 function haveNumbersMoved(builtIn: Scenario, released: Names): boolean {
-  const run = outline(builtIn)
+  const run = outlineRun(builtIn)
   return (
     released.event(run.steps.length + 1) !== undefined ||
     eventNames(run).some((name, i) => name !== released.event(i + 1)) ||
@@ -98,7 +98,7 @@ function haveNumbersMoved(builtIn: Scenario, released: Names): boolean {
 }
 
 function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
-  const run = new ScenarioRun(protocolOf(scenario.lab), { ...scenario, actions: [...scenario.actions, action] })
+  const run = new ScenarioRun(getLoadedProtocol(scenario.lab), { ...scenario, actions: [...scenario.actions, action] })
   const hasEnded = run.toEnd(MAX_STEPS)
   return run.skippedActions(hasEnded).every(({ index }) => index !== scenario.actions.length)
 }
@@ -112,17 +112,17 @@ function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
 function translate(
   action: ScenarioAction,
   scenario: Scenario,
-  trunk: ReleasedNames,
+  trunk: FirstReleaseNames,
   earlier: readonly Translation[],
 ): ScenarioAction | undefined {
-  const run = outline(scenario)
+  const run = outlineRun(scenario)
   const id = Number(action.message)
   const [first, previous] = [earlier[0], earlier.at(-1)]
   const wasSentInTrunk = (trunk.sentStep(id) ?? Number.POSITIVE_INFINITY) <= stepOf(first?.old ?? action)
   if (previous === undefined) {
     return action.message === undefined || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
   }
-  const names = namesWithoutLater(scenario, Math.min(stepOf(action), MAX_STEPS))
+  const names = deriveFirstReleaseNames(scenario, Math.min(stepOf(action), MAX_STEPS))
   if (names !== undefined) return translateByNames(action, names, run)
   // The old numbering of this branch is unknown, so the action keeps its distance from the previous action.
   const expected = stepOf(previous.now) + stepOf(action) - stepOf(previous.old)
@@ -131,7 +131,7 @@ function translate(
     return at_step === undefined ? undefined : withEventNames({ ...action, at_step }, run)
   }
   const message = wasSentInTrunk ? findMessage(run, trunk.message(id)) : undefined
-  return message && onMessage(action, message, expected, run)
+  return message && retargetToMessage(action, message, expected, run)
 }
 
 function translateByNames(action: ScenarioAction, names: Names, run: RunTrace): ScenarioAction | undefined {
@@ -142,7 +142,7 @@ function translateByNames(action: ScenarioAction, names: Names, run: RunTrace): 
   const name = names.message(Number(action.message))
   // An action on a message that had already arrived had no effect in the first release either.
   const message = oldEvents.includes(name) ? undefined : findMessage(run, name)
-  return message && onMessage(action, message, at_step, run)
+  return message && retargetToMessage(action, message, at_step, run)
 }
 
 /**
@@ -172,7 +172,7 @@ function nearestPossibleStep(
   earliest: number,
   expected: number,
 ): number | undefined {
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const run = new ScenarioRun(protocol, scenario)
   const { kernel } = run
   let nearest: number | undefined
@@ -187,11 +187,11 @@ function nearestPossibleStep(
 
 /** Moves a translated action to the same event and the same message in the run that will be shown. */
 function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction | undefined {
-  const run = outline(scenario)
+  const run = outlineRun(scenario)
   const at_step = eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
   if (action.message === undefined) return withEventNames({ ...action, at_step }, run)
   const message = findMessage(run, action.message_name)
-  return message && onMessage(action, message, at_step, run)
+  return message && retargetToMessage(action, message, at_step, run)
 }
 
 function findMessage(run: RunTrace, name: unknown): TracedMessage | undefined {
@@ -199,7 +199,7 @@ function findMessage(run: RunTrace, name: unknown): TracedMessage | undefined {
 }
 
 /** Returns the action applied to the given message, at the step nearest to `step` at which the message is in flight. */
-function onMessage(
+function retargetToMessage(
   action: ScenarioAction,
   { id, sentStep, endStep }: TracedMessage,
   step: number,

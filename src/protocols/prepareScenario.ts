@@ -1,7 +1,7 @@
 import { type Scenario, withScenarioFiles } from '../engine/scenario/scenario.ts'
-import { loadProtocol, protocolOf } from './registry.ts'
+import { getLoadedProtocol, loadProtocol } from './registry.ts'
 
-export interface Environment {
+export interface ScenarioEnvironment {
   /** Reads a file that the scenario names. Not needed if the scenario already has its `files`. */
   readFile?(name: string): Promise<string>
   /** Returns the time in milliseconds. If this function is given, user functions also have a time limit. */
@@ -12,9 +12,12 @@ export interface Environment {
  * Loads everything that a run needs, because a run is synchronous: the protocol, the sandbox for user functions, and the
  * files that the scenario names. The page, every worker, the command line and the library call this before they run.
  */
-export async function prepareScenario(scenario: Scenario, { readFile, now }: Environment = {}): Promise<Scenario> {
+export async function prepareScenario(
+  scenario: Scenario,
+  { readFile, now }: ScenarioEnvironment = {},
+): Promise<Scenario> {
   await loadProtocol(scenario.lab)
-  const { format } = protocolOf(scenario.lab)
+  const { format } = getLoadedProtocol(scenario.lab)
   await format.prepare?.(scenario, now)
   const names = format.files?.(scenario) ?? []
   if (readFile === undefined || names.length === 0) return scenario

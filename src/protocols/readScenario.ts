@@ -1,14 +1,14 @@
 import { parseScenario, type ScenarioParseResult } from '../engine/scenario/parse.ts'
-import { formats, loadProtocol } from './registry.ts'
+import { loadProtocol, scenarioFormats } from './registry.ts'
 
 /** Parses a scenario of any lab from JSON text. Rejects if the lab's protocol cannot be loaded. */
 export async function readScenario(text: string): Promise<ScenarioParseResult> {
-  await loadProtocol(labIn(text))
-  return parseScenario(text, formats)
+  await loadProtocol(readLabId(text))
+  return parseScenario(text, scenarioFormats)
 }
 
 /** Returns the document's `lab` field, or an empty string if there is none. The parser reports any errors later. */
-function labIn(text: string): string {
+function readLabId(text: string): string {
   try {
     const { lab } = Object(JSON.parse(text.replace(/^\uFEFF/, ''))) as { lab?: unknown }
     return typeof lab === 'string' ? lab : ''

@@ -6,15 +6,15 @@ export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown>
 
 /** Loads each lab's protocol on demand. A new lab needs one line here. */
 const loaders: Readonly<Record<string, () => Promise<unknown>>> = {
-  chord: async () => (await import('./chord/protocol.ts')).chord,
-  overlays: async () => (await import('./overlays/protocol.ts')).overlays,
-  quorum: async () => (await import('./quorum/protocol.ts')).quorum,
-  raft: async () => (await import('./raft/protocol.ts')).raft,
-  mesos: async () => (await import('./mesos/protocol.ts')).mesos,
-  mapreduce: async () => (await import('./mapreduce/protocol.ts')).mapreduce,
-  tiers: async () => (await import('./tiers/protocol.ts')).tiers,
-  threads: async () => (await import('./threads/protocol.ts')).threads,
-  stack: async () => (await import('./stack/protocol.ts')).stack,
+  chord: async () => (await import('./chord/protocol.ts')).chordProtocol,
+  overlays: async () => (await import('./overlays/protocol.ts')).overlayProtocol,
+  quorum: async () => (await import('./quorum/protocol.ts')).quorumProtocol,
+  raft: async () => (await import('./raft/protocol.ts')).raftProtocol,
+  mesos: async () => (await import('./mesos/protocol.ts')).mesosProtocol,
+  mapreduce: async () => (await import('./mapreduce/protocol.ts')).mapReduceProtocol,
+  tiers: async () => (await import('./tiers/protocol.ts')).tiersProtocol,
+  threads: async () => (await import('./threads/protocol.ts')).threadsProtocol,
+  stack: async () => (await import('./stack/protocol.ts')).stackProtocol,
 }
 
 const loaded = new Map<string, AnyProtocol>()
@@ -31,7 +31,7 @@ export async function loadAllProtocols(): Promise<void> {
 }
 
 /** Returns a lab's protocol. Throws if the caller has not loaded it with `loadProtocol`. */
-export function protocolOf(lab: string): AnyProtocol {
+export function getLoadedProtocol(lab: string): AnyProtocol {
   const protocol = loaded.get(lab)
   if (protocol === undefined) throw new Error(`The protocol for the ${lab} lab is not loaded`)
   return protocol
@@ -41,7 +41,9 @@ export function protocolOf(lab: string): AnyProtocol {
  * The scenario format of each lab. Every lab has a key, but reading its value throws until the lab's protocol is
  * loaded.
  */
-export const formats: Readonly<Record<string, ScenarioFormat>> = Object.create(
+export const scenarioFormats: Readonly<Record<string, ScenarioFormat>> = Object.create(
   null,
-  Object.fromEntries(Object.keys(loaders).map((lab) => [lab, { enumerable: true, get: () => protocolOf(lab).format }])),
+  Object.fromEntries(
+    Object.keys(loaders).map((lab) => [lab, { enumerable: true, get: () => getLoadedProtocol(lab).format }]),
+  ),
 )

@@ -3,10 +3,10 @@ import { createNameNumberer, eventNames, messageName } from '../engine/run/event
 import { attachRunTrace } from '../engine/run/outline.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { protocolOf } from './registry.ts'
+import { getLoadedProtocol } from './registry.ts'
 
 /** Maps the step and message numbers that a built-in scenario had in the first release to stable names. */
-export interface ReleasedNames {
+export interface FirstReleaseNames {
   event(step: number): string | undefined
   message(id: MessageId): string | undefined
   /** Returns the step that sent a message. */
@@ -15,7 +15,7 @@ export interface ReleasedNames {
   variantComparisonEvent(position: number): string | undefined
 }
 
-interface ReleasedRun {
+interface FirstReleaseRun {
   readonly messages: string
   /** The step that sent each of `messages`. */
   readonly sent: string
@@ -31,19 +31,19 @@ interface ReleasedRun {
  *
  * @returns undefined for a scenario that was added after the first release.
  */
-export async function releasedNames(scenario: string): Promise<ReleasedNames | undefined> {
+export async function loadFirstReleaseNames(scenario: string): Promise<FirstReleaseNames | undefined> {
   const { default: runs } = await import('./firstRelease.json')
-  const run = (runs as Readonly<Record<string, ReleasedRun>>)[scenario]
+  const run = (runs as Readonly<Record<string, FirstReleaseRun>>)[scenario]
   if (run === undefined) return undefined
   const nameMessage = createNameNumberer()
   const messages = new Map(
     run.messages.split('|').map((entry) => {
-      const [, id, words] = /^(\d+) (.*)$/.exec(entry) ?? []
-      return [Number(id), nameMessage(words ?? '')]
+      const [, id, description] = /^(\d+) (.*)$/.exec(entry) ?? []
+      return [Number(id), nameMessage(description ?? '')]
     }),
   )
   const nameEvent = createNameNumberer()
-  const events = run.steps.split('|').map((words) => messages.get(Number(words)) ?? nameEvent(words))
+  const events = run.steps.split('|').map((description) => messages.get(Number(description)) ?? nameEvent(description))
   const sentSteps = run.sent.split('|').map(Number)
   const positions = run.variants?.split('|').map(Number) ?? []
   return {
@@ -61,11 +61,11 @@ export async function releasedNames(scenario: string): Promise<ReleasedNames | u
  * @param step the last first-release step that the caller needs.
  * @returns undefined if the protocol has no such timers, in which case the numbers have not changed.
  */
-export function namesWithoutLater(
+export function deriveFirstReleaseNames(
   scenario: Scenario,
   step: number,
-): Pick<ReleasedNames, 'event' | 'message'> | undefined {
-  const protocol = protocolOf(scenario.lab)
+): Pick<FirstReleaseNames, 'event' | 'message'> | undefined {
+  const protocol = getLoadedProtocol(scenario.lab)
   if (protocol.isTimerAddedAfterRelease === undefined) return undefined
   const isLater = (timer: unknown) => protocol.isTimerAddedAfterRelease?.(timer) === true
   const later: MessageId[] = []

@@ -10,7 +10,7 @@ import {
   toScenarioDocument,
   withScenarioFiles,
 } from '../engine/scenario/scenario.ts'
-import { formats } from '../protocols/registry.ts'
+import { scenarioFormats } from '../protocols/registry.ts'
 import { BranchTree, branchedActions } from './branches.ts'
 import { builtInNamed, withGeneratedKeySteps } from './builtIn.ts'
 import { refusals } from './challenge/allowed.ts'
@@ -94,7 +94,7 @@ function withAction(
   action: ScenarioAction,
 ): { ok: true; action: ScenarioAction } | { ok: false; faults: readonly ValidationError[] } {
   const actions = [...before.filter((one) => one !== action), action]
-  const checked = validateScenario({ ...toScenarioDocument(scenario), actions }, formats)
+  const checked = validateScenario({ ...toScenarioDocument(scenario), actions }, scenarioFormats)
   return checked.ok ? { ok: true, action: checked.scenario.actions.at(-1) as ScenarioAction } : checked
 }
 
@@ -112,7 +112,7 @@ export function edit(opened: Opened, change: (scenario: Scenario) => Scenario, c
   )
   const script = scriptOf(protocol, builtInNamed(source.builtIn ?? shown.basedOn))
   const changed = change(withWholeScript({ ...shown, actions }, script))
-  const checked = validateScenario(toScenarioDocument(changed), formats)
+  const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
   if (!checked.ok) return checked
   const { scenario: placed, strays } = realignUserActions(
     protocol,

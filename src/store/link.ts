@@ -3,7 +3,7 @@ import { formatErrorLines } from '../engine/scenario/fault.ts'
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../engine/scenario/scenario.ts'
 import { isObject } from '../engine/scenario/shapes.ts'
-import { formats } from '../protocols/registry.ts'
+import { scenarioFormats } from '../protocols/registry.ts'
 import { checkIsBounded, readOrigins } from './branchCheck.ts'
 import type { BranchId, BranchOrigin } from './branches.ts'
 import { inheritsKeySteps } from './builtIn.ts'
@@ -164,7 +164,7 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab) {
     throw new Refusal(problem('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`))
   }
-  const checked = validateScenario(scenario, formats)
+  const checked = validateScenario(scenario, scenarioFormats)
   if (!checked.ok) {
     const newer = checked.faults.some(({ code }) => code === 'newerVersion')
     throw new Refusal(newer ? problem('newer') : problem('invalid', ...formatErrorLines(checked.faults)))

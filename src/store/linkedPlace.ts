@@ -8,8 +8,8 @@ import {
   toScenarioDocument,
   withScenarioFiles,
 } from '../engine/scenario/scenario.ts'
-import { formats, protocolOf } from '../protocols/registry.ts'
-import { namesWithoutLater, releasedNames } from '../protocols/releasedNames.ts'
+import { getLoadedProtocol, scenarioFormats } from '../protocols/registry.ts'
+import { deriveFirstReleaseNames, loadFirstReleaseNames } from '../protocols/releasedNames.ts'
 import { checkIsBounded } from './branchCheck.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branches.ts'
 import { eventMark } from './eventMark.ts'
@@ -51,7 +51,7 @@ export async function placeOf(
   }
   const { branches, cursor, event } = await withNames(link, builtIn, written)
   try {
-    const { scenario, strays } = realignUserActions(protocolOf(written.lab), written)
+    const { scenario, strays } = realignUserActions(getLoadedProtocol(written.lab), written)
     const grown = grow(scenario, branches)
     if ('kind' in grown) return grown
     const hasStrays = grown.hasUnmatchedActions || strays.length > 0
@@ -76,7 +76,9 @@ export async function withNames(
   if (!hasOld) return link
   const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
   const names =
-    builtIn === undefined ? namesWithoutLater(scenario, Math.min(last, MAX_STEPS)) : await releasedNames(builtIn)
+    builtIn === undefined
+      ? deriveFirstReleaseNames(scenario, Math.min(last, MAX_STEPS))
+      : await loadFirstReleaseNames(builtIn)
   if (names === undefined) return link
   const withName = (action: ScenarioAction): ScenarioAction => {
     const at_event = names.event(action.at_step as number)
@@ -112,7 +114,7 @@ function grow(
   scenario: Scenario,
   branches: readonly BranchOrigin[],
 ): { tree: BranchTree; hasUnmatchedActions: boolean } | LinkProblem {
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   let tree = BranchTree.of(protocol, scenario)
   let hasStrays = false
   let budget = MAX_STEPS
@@ -120,7 +122,10 @@ function grow(
     const at_step =
       (action.at_step as number) + (action.at_event ? 0 : shift(branches, tree, parent, action.at_step as number))
     const written = tree.addBranch({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
-    const checked = validateScenario(toScenarioDocument(written.branch(written.branches.length - 1).scenario), formats)
+    const checked = validateScenario(
+      toScenarioDocument(written.branch(written.branches.length - 1).scenario),
+      scenarioFormats,
+    )
     if (!checked.ok) return problem('invalid', ...formatErrorLines(checked.faults))
     const whole = withScenarioFiles(checked.scenario, scenario.files)
     budget -= at_step
@@ -141,7 +146,7 @@ function grow(
 
 /** Returns the number of steps in a run, up to `max`. */
 function lengthOf(scenario: Scenario, max: number): number {
-  const run = new ScenarioRun(protocolOf(scenario.lab), scenario)
+  const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
   run.toEnd(max)
   return run.kernel.steps
 }

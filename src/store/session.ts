@@ -3,7 +3,7 @@ import { createStore } from 'zustand'
 import type { Recording } from '../engine/record/recording.ts'
 import type { ValidationError } from '../engine/scenario/fault.ts'
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
-import { type AnyProtocol, protocolOf } from '../protocols/registry.ts'
+import { type AnyProtocol, getLoadedProtocol } from '../protocols/registry.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branches.ts'
 import { builtInNamed, loadBuiltIn } from './builtIn.ts'
 import { act, edit, type LeftOut, type Outcome, snapshotOf } from './byHand.ts'
@@ -208,7 +208,7 @@ const session = createStore<Session>()((set, get) => {
     undoHistory: NO_DEEDS,
 
     async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
-      const protocol = protocolOf(scenario.lab)
+      const protocol = getLoadedProtocol(scenario.lab)
       // An edited scenario takes its key steps and description from its original. It still runs if the original fails
       // to load.
       if (scenario.basedOn !== undefined && !builtInNamed(scenario.basedOn)) {

@@ -1,37 +1,46 @@
-import { allocators } from '../../src/protocols/mesos/allocator/modules.ts'
-import { allocationRound } from '../../src/protocols/mesos/allocator/round.ts'
-import { type Claim, Sorter } from '../../src/protocols/mesos/allocator/sorter.ts'
-import { NOTHING, type Part, plus, type Resources, sum } from '../../src/protocols/mesos/resources.ts'
+import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
+import { runAllocationRound } from '../../src/protocols/mesos/allocator/round.ts'
+import { AllocationSorter, type SorterEntry } from '../../src/protocols/mesos/allocator/sorter.ts'
+import {
+  type AgentResources,
+  addResources,
+  NO_RESOURCES,
+  type Resources,
+  sumResources,
+} from '../../src/protocols/mesos/resources.ts'
 import { compare, type Ratio } from './measure.ts'
 
 const AGENT: Resources = { cpus: 8, mem_gb: 16 }
 
 /** Builds the cluster that both allocators use: agents with free resources, and frameworks with no allocation yet. */
-function cluster(agents: number, frameworks: number): { parts: Part[]; claims: Claim[]; total: Resources } {
+function cluster(
+  agents: number,
+  frameworks: number,
+): { parts: AgentResources[]; claims: SorterEntry[]; total: Resources } {
   const parts = Array.from({ length: agents }, (_, i) => ({ agent: `S${i + 1}`, ...AGENT }))
   const claims = Array.from({ length: frameworks }, (_, i) => ({
     framework: `F${i + 1}`,
     role: '*',
     topRole: '*',
     weight: 1,
-    allocated: NOTHING,
+    allocated: NO_RESOURCES,
     allocations: 0,
     rank: i,
   }))
-  return { parts, claims, total: sum(parts) }
+  return { parts, claims, total: sumResources(parts) }
 }
 
 /** Runs one allocation round as the master does. Returns how many agents each framework received. */
 function sorted({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
-  const sorter = new Sorter(allocators.drf, claims, () => 1, total)
+  const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, total)
   const round = { sorter, agents: parts, free: total, quotas: {}, refuses: () => undefined }
-  return new Map(allocationRound(round).map(({ framework, parts }) => [framework, parts.length]))
+  return new Map(runAllocationRound(round).map(({ framework, parts }) => [framework, parts.length]))
 }
 
 /** The baseline: runs the same round by scanning every framework for each agent. */
 function scanned({ parts, claims, total }: ReturnType<typeof cluster>): Map<string, number> {
-  const { drf } = allocators
-  const standing = claims.map(({ framework }) => ({ framework, allocated: NOTHING, allocations: 0 }))
+  const { drf } = ALLOCATION_MODULES
+  const standing = claims.map(({ framework }) => ({ framework, allocated: NO_RESOURCES, allocations: 0 }))
   const figure = ({ allocated }: { allocated: Resources }) => drf.sortKey(allocated, 1, 0, total)
   for (const part of parts) {
     let least = standing[0] as (typeof standing)[number]
@@ -39,7 +48,7 @@ function scanned({ parts, claims, total }: ReturnType<typeof cluster>): Map<stri
       const by = figure(one) - figure(least) || one.allocations - least.allocations
       if (by < 0 || (by === 0 && one.framework < least.framework)) least = one
     }
-    least.allocated = plus(least.allocated, part)
+    least.allocated = addResources(least.allocated, part)
     least.allocations++
   }
   return new Map(standing.map(({ framework, allocations }) => [framework, allocations]))

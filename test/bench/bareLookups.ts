@@ -1,6 +1,6 @@
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import type { Ring } from '../../src/experiments/chord/ring.ts'
-import { ownerIndex } from '../../src/protocols/dht/identifiers.ts'
+import { findKeyOwnerIndex } from '../../src/protocols/dht/identifiers.ts'
 import { BATCH, BITS, DELAY_us, type Outcome, type Pairs, PERIOD_ms } from './fingers.ts'
 import { BareHeap } from './yardstick.ts'
 
@@ -28,7 +28,7 @@ export function bareLookups({ live, kernel }: Ring, periodic = false): (pairs: P
   const fingers = new Int32Array(count * BITS)
   live.forEach((id, n) => {
     const table = kernel.state(id)?.fingers ?? []
-    for (let i = 0; i < BITS; i++) fingers[n * BITS + i] = ownerIndex(table[i] as number, live)
+    for (let i = 0; i < BITS; i++) fingers[n * BITS + i] = findKeyOwnerIndex(table[i] as number, live)
   })
   const predecessors = Int32Array.from(ids, (_, n) => (n - 1 + count) % count)
 
@@ -142,7 +142,7 @@ export function bareLookups({ live, kernel }: Ring, periodic = false): (pairs: P
     for (let start = 0; start < pairs.length; start += BATCH) {
       for (const [from, key] of pairs.slice(start, start + BATCH)) {
         events++
-        const origin = ownerIndex(from, live)
+        const origin = findKeyOwnerIndex(from, live)
         route(origin, key, origin)
       }
       for (; waiting > 0; events++) {

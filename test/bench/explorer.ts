@@ -3,7 +3,7 @@ import type { Address, Behavior, HandlerContext } from '../../src/engine/kernel/
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { QuorumCommand, QuorumMessage, QuorumState, QuorumTimer } from '../../src/protocols/quorum/messages.ts'
-import { quorum } from '../../src/protocols/quorum/protocol.ts'
+import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
 import { cpu_ns, median, type Ratio } from './measure.ts'
 
 /**
@@ -62,8 +62,13 @@ interface Plain {
  * JSON.
  */
 function plain(states: number): void {
-  const behaviour = quorum.behavior(scenario) as Behavior<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
-  const run = new ScenarioRun(quorum, scenario)
+  const behaviour = quorumProtocol.behavior(scenario) as Behavior<
+    QuorumState,
+    QuorumMessage,
+    QuorumTimer,
+    QuorumCommand
+  >
+  const run = new ScenarioRun(quorumProtocol, scenario)
   const { kernel } = run
   const nodes = Object.fromEntries(kernel.addresses.map((name) => [name, kernel.state(name) as QuorumState]))
   const queue: Plain[] = [{ nodes, messages: [], begun: [], operations: 0 }]
@@ -98,7 +103,7 @@ function plain(states: number): void {
     for (const action of scenario.actions) {
       const client = action.client as string
       if (state.begun.includes(client)) continue
-      for (const instruction of quorum.instructions(action, kernel, scenario)) {
+      for (const instruction of quorumProtocol.instructions(action, kernel, scenario)) {
         if (instruction.do !== 'command') continue
         const { command } = instruction
         const begun = { ...state, begun: [...state.begun, client] }
@@ -117,9 +122,9 @@ function plain(states: number): void {
 
 function explored(states: number): void {
   const explorer = new ModelChecker({
-    protocol: quorum,
+    protocol: quorumProtocol,
     scenario,
-    run: new ScenarioRun(quorum, scenario),
+    run: new ScenarioRun(quorumProtocol, scenario),
     property: 'Linearizable',
     bounds: { states },
   })

@@ -1,5 +1,5 @@
 import { buildRing, type Ring } from '../../src/experiments/chord/ring.ts'
-import type { Answer } from '../../src/protocols/dht/answers.ts'
+import type { DhtLookupResult } from '../../src/protocols/dht/answers.ts'
 
 /** The number of lookups in flight at the same time. */
 export const BATCH = 1000
@@ -46,7 +46,7 @@ export function engineLookups({ kernel }: Ring, pairs: Pairs): Outcome {
       kernel.execute({ do: 'command', node, command: { do: 'lookup', key } })
     }
     while (!kernel.settled) kernel.step()
-    for (const { result } of kernel.operations) hops += (result as Answer).path.length - 1
+    for (const { result } of kernel.operations) hops += (result as DhtLookupResult).path.length - 1
     kernel.forgetOperations()
   }
   return { hops, events: kernel.steps - before }

@@ -2,7 +2,7 @@ import { Recorder } from '../../src/engine/record/recorder.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { chord } from '../../src/protocols/chord/protocol.ts'
+import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { cpu_ns, timed } from './measure.ts'
 import { bareHold } from './yardstick.ts'
 
@@ -22,7 +22,7 @@ function ringOf(nodes: number, actions: readonly object[], config: object = {}):
     config: { bits: 30, nodes: { count: nodes, placement: 'random' }, routing: 'finger', ...config },
     actions,
   }
-  const read = validateScenario(document, { chord: chord.format })
+  const read = validateScenario(document, { chord: chordProtocol.format })
   if (!read.ok) throw new Error(read.faults[0]?.text)
   return read.scenario
 }
@@ -33,7 +33,7 @@ const HALF_FAILS = { do: 'failPart', percent: 50, seed: 2 }
 const MOST_STEPS = 100_000
 
 function recorded(scenario: Scenario): number {
-  const recorder = new Recorder(chord, scenario)
+  const recorder = new Recorder(chordProtocol, scenario)
   recorder.advance(MOST_STEPS)
   return recorder.recording.length
 }
@@ -42,12 +42,12 @@ export const uses: readonly Use[] = [
   {
     name: 'run: a round of maintenance',
     sizes: [1e3, 1e4, 1e5],
-    run: (nodes) => simulate(chord, ringOf(nodes, [MAINTAIN]), { violations: false }).steps,
+    run: (nodes) => simulate(chordProtocol, ringOf(nodes, [MAINTAIN]), { violations: false }).steps,
   },
   {
     name: 'run: half of the nodes fail',
     sizes: [1e3, 1e4, 1e5],
-    run: (nodes) => simulate(chord, ringOf(nodes, [HALF_FAILS]), { violations: false }).steps,
+    run: (nodes) => simulate(chordProtocol, ringOf(nodes, [HALF_FAILS]), { violations: false }).steps,
   },
   {
     name: 'recorded: the same, then maintenance',

@@ -7,7 +7,7 @@ import { findChromium } from '../../scripts/ensure-chromium.mjs'
 import { answersFrom } from '../../src/cli/page.ts'
 import { builtPage } from '../../src/cli/place.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { loadAllProtocols, protocolOf } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol, loadAllProtocols } from '../../src/protocols/registry.ts'
 import { read } from '../support/scenarios.ts'
 import { median } from './measure.ts'
 
@@ -125,7 +125,7 @@ async function measured(
   const idle = await framesIn(page)
   const scenario = read(JSON.parse(text))
   const begun = performance.now()
-  const { steps } = simulate(protocolOf(scenario.lab), scenario, { violations: false })
+  const { steps } = simulate(getLoadedProtocol(scenario.lab), scenario, { violations: false })
   const run_ms = performance.now() - begun
   const record_ms = await page.evaluate(dropAndRecord, text)
   await page.locator('main[data-ready="true"]').focus()

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { TOPICS, topicOf } from '../../src/labs/topics.ts'
-import { protocolOf } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { publicNames, publicScenario, publicText } from '../support/scenarios.ts'
 import { appPathsOf } from './support/appUrls.ts'
 import { codeOf, type Page, readPage, sectionOf, tokensOf } from './support/pages.ts'
@@ -59,7 +59,7 @@ describe.each(TOPICS)('the page of the topic $id', ({ id, lab }) => {
     const results = publicNames
       .filter((name) => topicOf(JSON.parse(publicText(name)).lab, name)?.id === id)
       .map(publicScenario)
-      .map((scenario) => simulate(protocolOf(scenario.lab), scenario))
+      .map((scenario) => simulate(getLoadedProtocol(scenario.lab), scenario))
     const fields = results.flatMap(Object.keys).filter((field) => !SHARED_FIELDS.includes(field))
     const invariants = results.flatMap(({ properties }) => Object.keys(properties))
     expect(results).not.toEqual([])

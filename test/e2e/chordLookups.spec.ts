@@ -4,7 +4,7 @@ import { TRIED_TEXT } from '../../src/labs/chord/picture/decision.ts'
 import { comparisonAt, lookupText } from '../../src/labs/chord/picture/lookups.ts'
 import { wrongText } from '../../src/labs/chord/picture/wrongAnswer.ts'
 import { labs } from '../../src/labs/registry.ts'
-import { machinesOf } from '../../src/protocols/chord/machines.ts'
+import { machinesOfVirtualNodes } from '../../src/protocols/chord/machines.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, present, showInvariants, test } from './support/fixtures.ts'
@@ -180,7 +180,7 @@ test('the pseudocode beside a finger table, virtual nodes, invariants per varian
     await open(page, '#/chord/chord-virtual-nodes')
     await expect(page.locator('[data-machine]')).toHaveCount(5)
     const { recording, scenario } = await modelOf('chord-virtual-nodes')
-    const [first] = machines(recording.frame(0), machinesOf(scenario))
+    const [first] = machines(recording.frame(0), machinesOfVirtualNodes(scenario))
     await expect(page.locator('[data-machine="A"]')).toContainText(loadText(first))
     await expect(page.locator('[data-machine-arc^="A "]')).toHaveCount(4)
   })

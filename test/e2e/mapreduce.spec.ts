@@ -6,9 +6,9 @@ import { keysOf } from '../../src/labs/mapreduce/picture/reduces.ts'
 import { sentenceOf } from '../../src/labs/mapreduce/picture/touchWords.ts'
 import { trailOf } from '../../src/labs/mapreduce/picture/trail.ts'
 import { workerWords } from '../../src/labs/mapreduce/words.ts'
-import { formatFailure } from '../../src/protocols/mapreduce/failures.ts'
-import { functionsOf, READY_JOBS } from '../../src/protocols/mapreduce/functions/readyJobs.ts'
-import { settingsOf } from '../../src/protocols/mapreduce/settings.ts'
+import { formatJobFailure } from '../../src/protocols/mapreduce/failures.ts'
+import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/functions/readyJobs.ts'
+import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
 import { expect, open, openAsUser, ready, test } from './support/fixtures.ts'
@@ -103,7 +103,7 @@ test('a frame is the same however it is reached: forward, back, and by scrubbing
 
 test('a student follows "rose" from the text to the output', async ({ page }) => {
   const { recording, scenario } = await modelOf('mapreduce-word-count')
-  const { shape } = settingsOf(scenario.config)
+  const { shape } = mapReduceSettingsOf(scenario.config)
   const trailOfWord = (word: string) => trailOf(recording, recording.length, word, shape)
   const pane = job.wordPane(page)
   const stage = (kind: string) => pane.locator(`[data-stage="${kind}"]`)
@@ -309,8 +309,8 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
 
 test('a user’s functions run in the sandbox', { tag: '@quick' }, async ({ page }) => {
   const { protocol, scenario } = await modelOf('mapreduce-pairs-combined')
-  const means = functionsOf(
-    READY_JOBS.find(({ id }) => id === 'means'),
+  const means = exampleJobFunctions(
+    EXAMPLE_JOBS.find(({ id }) => id === 'means'),
     'pairs',
   )
   const [{ says }] = simulate(protocol, { ...scenario, config: { ...scenario.config, job: means } }).stuck
@@ -338,10 +338,10 @@ test('a function that calls fetch fails, and an endless function is stopped, als
   await open(page, '#/mapreduce/mapreduce-pairs-combined')
   await runMap('() => fetch("/")')
   // The failure is shown at the current step, not only at the end.
-  await expect(stuck).toContainText(formatFailure({ kind: 'functionThrew', name: 'map', line: 1, message: 'fetch' }))
+  await expect(stuck).toContainText(formatJobFailure({ kind: 'functionThrew', name: 'map', line: 1, message: 'fetch' }))
 
   await runMap('() => {\n  while (true) {}\n}')
-  const stopped = formatFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'steps' })
+  const stopped = formatJobFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'steps' })
   await expect(stuck).toContainText(stopped)
   await page.reload()
   await ready(page)

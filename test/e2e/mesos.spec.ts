@@ -5,8 +5,8 @@ import { sentenceOf } from '../../src/labs/mesos/answer/sentence.ts'
 import { identitiesOf } from '../../src/labs/mesos/identity.ts'
 import { openAnswers } from '../../src/labs/mesos/picture/answers.ts'
 import { decisionWords, frameworkWords, reasonWords } from '../../src/labs/mesos/words.ts'
-import { allocators } from '../../src/protocols/mesos/allocator/modules.ts'
-import { kindWords, percent, words } from '../../src/protocols/mesos/resources.ts'
+import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
+import { formatResourceAmount, formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
@@ -48,7 +48,9 @@ const acceptFrom =
 async function expectOffer(page: Page, framework: string, rows: [agent: string, cpus: number, mem_gb: number][]) {
   await expect(ui.ticket(page)).toHaveAttribute('data-ticket', framework)
   await expect(ui.ticket(page)).toContainText(framework)
-  const texts = rows.map(([agent, cpus, mem_gb]) => agent + kindWords('cpus', cpus) + kindWords('mem_gb', mem_gb))
+  const texts = rows.map(
+    ([agent, cpus, mem_gb]) => agent + formatResourceAmount('cpus', cpus) + formatResourceAmount('mem_gb', mem_gb),
+  )
   await expect(ui.ticket(page)).toContainText(texts.join(''))
 }
 
@@ -70,7 +72,7 @@ test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered t
     'true',
   )
   await expect(ui.shares(page, 'Hadoop')).toContainText(
-    `6/32 = ${percent(6 / 32)}8/40 = ${percent(8 / 40)}${percent(0)}`,
+    `6/32 = ${formatResourceShare(6 / 32)}8/40 = ${formatResourceShare(8 / 40)}${formatResourceShare(0)}`,
   )
 
   await goToStep(page, model.stepOf('offer(MPI)'))
@@ -142,7 +144,7 @@ test('DRF (NSDI 2011, section 4.1): the offer history explains why each framewor
   await expect(ui.ledger(page)).toContainText(decisionWords(last, 'drf'))
   await ui.ledger(page).getByRole('button').click()
   const why = ui.ledgerTable(page, 'A')
-  await expect(why.getByRole('row', { name: /^A / })).toHaveText(`A${percent(8 / 18)}12`)
+  await expect(why.getByRole('row', { name: /^A / })).toHaveText(`A${formatResourceShare(8 / 18)}12`)
   await expect(why.getByRole('columnheader').last()).toBeInViewport()
   await expect(page.getByText(reasonWords(last, 'drf'))).toBeInViewport()
   await expect(ui.earlierOffers(page).getByRole('listitem')).toHaveText(
@@ -152,8 +154,8 @@ test('DRF (NSDI 2011, section 4.1): the offer history explains why each framewor
   await test.step('an earlier offer expands to show the shares at that time', async () => {
     await ui.earlierOffers(page).getByRole('button').first().press('Enter')
     await expect(ui.ledgerTable(page, 'B').locator('tbody tr')).toHaveText([
-      `B${percent(3 / 9)}11`,
-      `A${percent(8 / 18)}12`,
+      `B${formatResourceShare(3 / 9)}11`,
+      `A${formatResourceShare(8 / 18)}12`,
     ])
   })
 
@@ -180,7 +182,7 @@ test('DRF reaches equal dominant shares in five key presses, and strict priority
   await ui.useStrictPriority(page).click()
   await expect(page).toHaveURL(/mesos-drf-priority\/\d/)
   await page.keyboard.press('End')
-  await expect(ui.dominantShares(page)).toContainText(percent(16 / 18))
+  await expect(ui.dominantShares(page)).toContainText(formatResourceShare(16 / 18))
 })
 
 test('an answer that blocks MPI misses the goal, and a second try meets it', async ({ page }) => {
@@ -205,7 +207,7 @@ test('a quota is set in Settings, reserves resources for a framework, and can be
   await common.settings(page).click()
   await ui.quotaRole(page).selectOption('MPI')
   await expect(ui.quota(page)).toHaveValue('none')
-  await ui.quota(page).selectOption({ label: words({ cpus: 16, mem_gb: 20 }) })
+  await ui.quota(page).selectOption({ label: formatResources({ cpus: 16, mem_gb: 20 }) })
   await expect(page).toHaveTitle(ui.quotaTitle)
   await page.keyboard.press('Escape')
   await goToEnd(page)
@@ -332,9 +334,9 @@ test('menus drop a message, crash and recover the master, and crash an agent; al
 test('the table view matches the figure, and changing a parameter reruns the scenario', async ({ page }) => {
   await open(page, `#/mesos/${LECTURE}/26`)
   await asTable(page)
-  await expect(ui.cell(page, 'S1', 'allocated')).toHaveText(words({ cpus: 2, mem_gb: 4 }))
-  await expect(ui.cell(page, 'S1', 'offered')).toHaveText(words({ cpus: 6, mem_gb: 4 }))
-  await expect(ui.cell(page, 'S1', 'free')).toHaveText(words({ cpus: 0, mem_gb: 0 }))
+  await expect(ui.cell(page, 'S1', 'allocated')).toHaveText(formatResources({ cpus: 2, mem_gb: 4 }))
+  await expect(ui.cell(page, 'S1', 'offered')).toHaveText(formatResources({ cpus: 6, mem_gb: 4 }))
+  await expect(ui.cell(page, 'S1', 'free')).toHaveText(formatResources({ cpus: 0, mem_gb: 0 }))
   await expect(ui.cell(page, 'MPI task 1', 'state')).toHaveText('waiting')
   await expect(ui.jobColumn(page)).toHaveCount(0)
   await asTable(page, false)
@@ -345,7 +347,7 @@ test('the table view matches the figure, and changing a parameter reruns the sce
   await ui.increaseFrameworks(page).click()
   await expect(ui.node(page, 'F3')).toBeVisible()
   await ui.allocator(page).selectOption('priority')
-  await expect(ui.node(page, 'master')).toContainText(allocators.priority.title)
+  await expect(ui.node(page, 'master')).toContainText(ALLOCATION_MODULES.priority.title)
 })
 
 test('a user builds a new cluster on the page by adding an agent, a framework and tasks', async ({ page }) => {

@@ -5,7 +5,7 @@ import { missText } from '../../src/labs/quorum/picture/chances.ts'
 import { shownOf } from '../../src/labs/quorum/picture/shown.ts'
 import { missedBy, staleText } from '../../src/labs/quorum/picture/staleness.ts'
 import { formatHeadline } from '../../src/labs/quorum/sliders/text.ts'
-import { askingFaults } from '../../src/protocols/quorum/asking.ts'
+import { validateQuorumRequest } from '../../src/protocols/quorum/asking.ts'
 import { common } from './locators/common.ts'
 import { historyPane, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
 import { expect, open, openAsUser, present, ready, showState, test } from './support/fixtures.ts'
@@ -166,7 +166,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
     await form.getByRole('checkbox', { name: 'N2' }).check()
     await quorum.submit(form).click()
     const invalid = { do: 'get', client: 'reader', key: 'K14', from: ['N2'] }
-    await expect(page.getByText(formatErrorSentences(askingFaults(invalid, scenario.config))[0])).toBeVisible()
+    await expect(page.getByText(formatErrorSentences(validateQuorumRequest(invalid, scenario.config))[0])).toBeVisible()
     await expect(form).toBeVisible()
     await quorum.clientField(form).press('Escape')
   })

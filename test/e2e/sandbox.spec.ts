@@ -1,4 +1,4 @@
-import { formatFailure } from '../../src/protocols/mapreduce/failures.ts'
+import { formatJobFailure } from '../../src/protocols/mapreduce/failures.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { job } from './locators/mapreduce.ts'
@@ -29,8 +29,8 @@ test('a job with user-defined functions can be model checked, and the page stays
   await expect(common.infoNotices(page)).toBeVisible()
   // On a slow machine, the time limit is reached before the work limit.
   const reasons = [
-    formatFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'work' }),
-    formatFailure({ kind: 'functionStopped', name: 'map', line: null, limit: 'time' }),
+    formatJobFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'work' }),
+    formatJobFailure({ kind: 'functionStopped', name: 'map', line: null, limit: 'time' }),
   ]
   await expect(page.locator('[data-stuck]')).toContainText(new RegExp(reasons.join('|')))
 })

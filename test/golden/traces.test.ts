@@ -5,7 +5,7 @@ import { Recorder } from '../../src/engine/record/recorder.ts'
 import { isRoutineStep, runningLine } from '../../src/engine/record/step.ts'
 import { eventNames } from '../../src/engine/run/eventNames.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { protocolOf } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { publicScenario, shortNames } from '../support/scenarios.ts'
 
 // Each built-in scenario has two golden files, and each has its own update command, so that a rewording cannot hide
@@ -16,7 +16,7 @@ const isUpdating = process.env.UPDATE_GOLDEN === '1'
 
 function record(name: string) {
   const scenario = publicScenario(name)
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder

@@ -3,8 +3,8 @@ import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
-import { MAINTENANCE } from '../../src/protocols/chord/messages.ts'
-import { chord } from '../../src/protocols/chord/protocol.ts'
+import { CHORD_MAINTENANCE_PROCEDURES } from '../../src/protocols/chord/messages.ts'
+import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { relay, relayScenario } from '../support/relay.ts'
 import { type Document, read } from '../support/scenarios.ts'
 
@@ -142,7 +142,7 @@ function chordActions({ bits, nodes }: Ring, drafts: readonly Draft[], byHand: r
       crashed.delete(joining)
       return { do: 'join', node: joining, via: node }
     }
-    if (verb < 45) return { do: pick(MAINTENANCE, b), node: c % 4 === 0 ? 'all' : node }
+    if (verb < 45) return { do: pick(CHORD_MAINTENANCE_PROCEDURES, b), node: c % 4 === 0 ? 'all' : node }
     if (verb < 58) {
       const routing = ([undefined, undefined, 'finger', 'successor'] as const)[c % 4]
       return { do: 'lookup', from: node, key: b % size, ...(routing === undefined ? {} : { routing }) }
@@ -248,7 +248,9 @@ export const chordDocuments: fc.Arbitrary<Document> = fc
     ...(until_ms === undefined ? {} : { until_ms }),
   }))
 
-export const chordScenarios: fc.Arbitrary<Scenario> = chordDocuments.map((document) => aimed(chord, read(document)))
+export const chordScenarios: fc.Arbitrary<Scenario> = chordDocuments.map((document) =>
+  aimed(chordProtocol, read(document)),
+)
 
 function documentOf({ bits, nodes, keys }: Ring, actions: readonly Document[], version: Document = {}): Document {
   return {

@@ -10,8 +10,12 @@ import {
   readPlace,
   SIZE,
 } from '../../src/labs/chord/directory/place.ts'
-import { movedByHashing, movedByModulo, rangeOf } from '../../src/protocols/chord/directory.ts'
-import { ownerOf } from '../../src/protocols/dht/identifiers.ts'
+import {
+  keysMovedByConsistentHashing,
+  keysMovedByModuloHashing,
+  ownedKeyRange,
+} from '../../src/protocols/chord/directory.ts'
+import { findKeyOwner } from '../../src/protocols/dht/identifiers.ts'
 
 const identifiers = fc.nat({ max: 1023 })
 /** At least two nodes, some keys, and the index of the node that joins or leaves. */
@@ -34,11 +38,11 @@ test('consistent hashing moves only the keys of the node that joins or leaves', 
     fc.property(rings, ({ nodes, keys, which }) => {
       const id = nodes[which % nodes.length] as number
       const without = nodes.filter((node) => node !== id)
-      const range = rangeOf(id, nodes, 1024)
+      const range = ownedKeyRange(id, nodes, 1024)
       const expected = keys.filter((key) => isIn(key, range))
-      expect(movedByHashing(keys, without, nodes)).toEqual(expected)
-      expect(movedByHashing(keys, nodes, without)).toEqual(expected)
-      for (const key of expected) expect(ownerOf(key, nodes)).toBe(id)
+      expect(keysMovedByConsistentHashing(keys, without, nodes)).toEqual(expected)
+      expect(keysMovedByConsistentHashing(keys, nodes, without)).toEqual(expected)
+      for (const key of expected) expect(findKeyOwner(key, nodes)).toBe(id)
     }),
   )
 })
@@ -47,8 +51,8 @@ test('modulo hashing moves exactly the keys whose remainder changes', () => {
   fc.assert(
     fc.property(fc.array(fc.nat()), fc.integer({ min: 1, max: 100 }), (keys, nodes) => {
       const direct = keys.reduce((count, key) => count + Number(key % nodes !== key % (nodes + 1)), 0)
-      expect(movedByModulo(keys, nodes, nodes + 1).length).toBe(direct)
-      expect(movedByModulo(keys, nodes + 1, nodes).length).toBe(direct)
+      expect(keysMovedByModuloHashing(keys, nodes, nodes + 1).length).toBe(direct)
+      expect(keysMovedByModuloHashing(keys, nodes + 1, nodes).length).toBe(direct)
     }),
   )
 })

@@ -3,20 +3,20 @@ import { expect, test } from 'vitest'
 import { outcomeOfVerdict, type PropertyVerdict, VERDICT_DURING_CRASHES } from '../../src/engine/explore/property.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import type { Id } from '../../src/protocols/dht/identifiers.ts'
-import { protocolOf } from '../../src/protocols/registry.ts'
+import type { DhtId } from '../../src/protocols/dht/identifiers.ts'
+import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { tries } from '../support/tries.ts'
 import { chordScenarios, decimatedRings } from './arbitraries.ts'
 import { faultyClusters, mesosScenarios } from './mesosArbitraries.ts'
 
 /** Checks each step of a run from scratch, and compares the result with the incremental checker. */
 function expectSameVerdicts(scenario: Scenario): void {
-  const { suite } = protocolOf(scenario.lab)
+  const { suite } = getLoadedProtocol(scenario.lab)
   const standing = (verdicts: readonly PropertyVerdict[]) =>
     Object.fromEntries(
       suite.properties.map(({ name }, i) => [name, [outcomeOfVerdict(verdicts[i]), verdicts[i].outside]]),
     )
-  const recorder = new Recorder(protocolOf(scenario.lab), scenario)
+  const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
   recorder.advance(600)
   const { recording } = recorder
   for (const { index, before, after, statusAfter, lost, verdicts } of recording.steps) {
@@ -32,9 +32,9 @@ function expectSameVerdicts(scenario: Scenario): void {
 const strayRings = fc
   .tuple(chordScenarios, fc.array(fc.array(fc.nat({ max: 99 }), { minLength: 2, maxLength: 4 })))
   .map(([scenario, pointers]): Scenario => {
-    const config = scenario.config as { nodes: readonly Id[]; successors: number }
+    const config = scenario.config as { nodes: readonly DhtId[]; successors: number }
     const { nodes } = config
-    const chosen = pointers.map((choices) => choices.map((n) => nodes[n % nodes.length] as Id))
+    const chosen = pointers.map((choices) => choices.map((n) => nodes[n % nodes.length] as DhtId))
     const state = Object.fromEntries(
       chosen.map(([id, ...successors]) => [id, { successors, predecessor: successors[0] ?? null }]),
     )

@@ -11,8 +11,8 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import { parseScenario, serializeScenario, validateScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
-import { chord } from '../../src/protocols/chord/protocol.ts'
-import { formats } from '../../src/protocols/registry.ts'
+import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
+import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { accepts, type JsonSchema } from '../support/jsonSchema.ts'
 import { silentTap } from '../support/kernel.ts'
 import { relay } from '../support/relay.ts'
@@ -439,7 +439,7 @@ const chordLaws: readonly Law[] = [
     200,
     decimatedRings,
     (scenario) => {
-      const run = new ScenarioRun(chord, scenario)
+      const run = new ScenarioRun(chordProtocol, scenario)
       const { nodes } = scenario.config as { nodes: readonly number[] }
       // The step limit assumes that in each lookup, each node queries each failed node at most once, with an answer, an
       // acknowledgment and a timeout.
@@ -460,7 +460,7 @@ const chordLaws: readonly Law[] = [
     80,
     chordScenarios,
     (scenario) => {
-      const { nodes, operations } = simulate(chord, scenario) as unknown as ChordResult
+      const { nodes, operations } = simulate(chordProtocol, scenario) as unknown as ChordResult
       const known = new Set(nodes.map(({ id }) => id))
       for (const { owner, path, from, hops } of operations) {
         demand(path[0] === from, () => `the path ${path.join(' → ')} does not begin at ${from}`)
@@ -476,7 +476,7 @@ const chordLaws: readonly Law[] = [
 const jsonSchema = (await scenarioJsonSchema()) as unknown as JsonSchema
 
 function readable(document: Document): Scenario {
-  const result = parseScenario(JSON.stringify(document), formats)
+  const result = parseScenario(JSON.stringify(document), scenarioFormats)
   if (!result.ok) throw new Broken(`refused: ${JSON.stringify(result.faults)}`)
   return result.scenario
 }
@@ -508,7 +508,7 @@ const formatLaws: readonly Law[] = [
   law('format: parse → serialize → parse is the identity', 150, fullDocuments, (document) => {
     const scenario = readable(document)
     const text = serializeScenario(scenario)
-    const again = parseScenario(text, formats)
+    const again = parseScenario(text, scenarioFormats)
     demand(again.ok, () => 'what was written is refused')
     same(again.scenario, scenario, 'the scenarios')
     demand(serializeScenario(again.scenario) === text, () => 'the texts differ')
@@ -534,10 +534,10 @@ const formatLaws: readonly Law[] = [
     400,
     mutilated,
     (document) => {
-      const result = validateScenario(document, formats)
+      const result = validateScenario(document, scenarioFormats)
       if (result.ok) {
         demand(accepts(jsonSchema, document), () => 'accepted, but not by the JSON Schema')
-        new ScenarioRun(chord, result.scenario).toEnd(300)
+        new ScenarioRun(chordProtocol, result.scenario).toEnd(300)
         return
       }
       demand(result.faults.length > 0, () => 'refused without a fault')
@@ -553,7 +553,7 @@ const formatLaws: readonly Law[] = [
 /** All laws that must hold for every scenario. */
 export const laws: readonly Law[] = [
   ...engineLaws('relay', relay, relayScenarios, relayBranchings, 100),
-  ...engineLaws('chord', chord, chordScenarios, chordBranchings, 80),
+  ...engineLaws('chord', chordProtocol, chordScenarios, chordBranchings, 80),
   ...chordLaws,
   ...formatLaws,
 ]

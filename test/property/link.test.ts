@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
-import { formats, protocolOf } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry.ts'
 import { type BranchOrigin, BranchTree } from '../../src/store/branches.ts'
 import { formatLink, parseLink } from '../../src/store/link.ts'
 import { pack, unpack } from '../../src/store/pack.ts'
@@ -26,7 +26,7 @@ const placesIn = (names: readonly string[]) =>
     })
     .map(({ built, isOwn, seed, title, interventions, branch, cursor }) => {
       const scenario = isOwn ? editedOf(built.scenario, seed, title) : built.scenario
-      let tree = BranchTree.of(protocolOf(scenario.lab), scenario)
+      let tree = BranchTree.of(getLoadedProtocol(scenario.lab), scenario)
       for (const one of interventions) tree = tree.addBranch(originOf(tree, one))
       return {
         source: { builtIn: isOwn ? undefined : built.name },
@@ -42,7 +42,7 @@ function originOf(
   { parent, fork, kind, node }: { parent: number; fork: number; kind: number; node: number },
 ): BranchOrigin {
   const branch = tree.branch(parent % tree.branches.length)
-  const run = new ScenarioRun(protocolOf(branch.scenario.lab), branch.scenario)
+  const run = new ScenarioRun(getLoadedProtocol(branch.scenario.lab), branch.scenario)
   const { addresses } = run.kernel
   const address = addresses[node % addresses.length]
   run.toEnd(1000)
@@ -61,7 +61,7 @@ function originOf(
 /** A different seed may generate nodes that the actions do not name. In that case, only the title is edited. */
 function editedOf(scenario: Scenario, seed: number, title: string): Scenario {
   const edited = { ...scenario, seed, title }
-  return validateScenario(toScenarioDocument(edited), formats).ok ? edited : { ...scenario, title }
+  return validateScenario(toScenarioDocument(edited), scenarioFormats).ok ? edited : { ...scenario, title }
 }
 
 describe.each([

@@ -2,9 +2,9 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../src/protocols/mapreduce/config.ts'
-import { mapreduce } from '../../src/protocols/mapreduce/protocol.ts'
-import { endsWithinRecord, recordsIn } from '../../src/protocols/mapreduce/records.ts'
-import { toBytes } from '../../src/protocols/mapreduce/text.ts'
+import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
+import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/records.ts'
+import { encodeUtf8 } from '../../src/protocols/mapreduce/text.ts'
 import { helped } from './helped.ts'
 import { demand, engineLaws, type Law, law, same } from './laws.ts'
 import {
@@ -29,7 +29,7 @@ interface Result {
 }
 
 const run = (scenario: Scenario) => {
-  const result = simulate(mapreduce, scenario)
+  const result = simulate(mapReduceProtocol, scenario)
   return { ...result, ...(result as unknown as Result) }
 }
 
@@ -107,13 +107,13 @@ const MANY_STEPS = 50_000
 
 export const mapReduceLaws: readonly Law[] = [
   law('mapreduce: every run ends, whatever is lost, late, doubled or down', 300, mapReduceScenarios, (scenario) => {
-    demand(new ScenarioRun(mapreduce, scenario).toEnd(MANY_STEPS), () => `after ${MANY_STEPS} steps it goes on`)
+    demand(new ScenarioRun(mapReduceProtocol, scenario).toEnd(MANY_STEPS), () => `after ${MANY_STEPS} steps it goes on`)
   }),
 
-  ...engineLaws('mapreduce', mapreduce, mapReduceScenarios, mapReduceBranchings, 24),
+  ...engineLaws('mapreduce', mapReduceProtocol, mapReduceScenarios, mapReduceBranchings, 24),
 
   law('mapreduce: every line belongs to one split, whatever the size of splits', 1000, splitTexts, (one) => {
-    const data = toBytes(one.text)
+    const data = encodeUtf8(one.text)
     const fileBytes = data.length
     const lines = data.split(/\r\n|\r|\n/)
     if (lines[lines.length - 1] === '') lines.pop()
@@ -122,7 +122,7 @@ export const mapReduceLaws: readonly Law[] = [
       const split = { offset, length: Math.min(one.splitBytes, fileBytes - offset), fileBytes }
       let end = offset + split.length
       while (endsWithinRecord(split, data.slice(offset, end))) end++
-      records.push(...recordsIn(split, data.slice(offset, end)))
+      records.push(...readSplitRecords(split, data.slice(offset, end)))
     }
     same(records, lines, 'the records of all splits and the lines')
   }),
@@ -134,7 +134,7 @@ export const mapReduceLaws: readonly Law[] = [
     (scenario) => {
       // The only datanode with a block that is being appended to may be down. The remedy then names the node to
       // recover.
-      const { properties, blocks } = helped(mapreduce, scenario, 3)
+      const { properties, blocks } = helped(mapReduceProtocol, scenario, 3)
       const violated = Object.keys(properties).filter((name) => properties[name] === 'violated')
       same(violated, [], 'the violated properties')
       const { length } = blocks as readonly unknown[]
@@ -142,7 +142,7 @@ export const mapReduceLaws: readonly Law[] = [
     },
   ),
 
-  ...engineLaws('hdfs', mapreduce, fileSystems, fileSystemBranchings, 12),
+  ...engineLaws('hdfs', mapReduceProtocol, fileSystems, fileSystemBranchings, 12),
 
   law(
     'mapreduce: where nothing fails the output is a direct count, and the counters fit',
@@ -193,7 +193,7 @@ export const mapReduceLaws: readonly Law[] = [
     60,
     meddledJobs,
     (scenario) => {
-      const result = helped(mapreduce, scenario, 8) as unknown as Result
+      const result = helped(mapReduceProtocol, scenario, 8) as unknown as Result
       demand(result.status === 'done', () => `the job is ${result.status} without a word`)
       demandRightOutput(scenario, result)
     },

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
-import { type MapReduceConfig, workersOf } from '../../src/protocols/mapreduce/config.ts'
-import { mapreduce } from '../../src/protocols/mapreduce/protocol.ts'
+import { type MapReduceConfig, workerConfigsOf } from '../../src/protocols/mapreduce/config.ts'
+import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
   aimed,
@@ -83,7 +83,7 @@ function documentOf(config: Document, actions: readonly Document[], more: Docume
   return { schema: 'clusterscope/1', lab: 'mapreduce', title: 'by chance', config, actions, ...more }
 }
 
-const namesOf = (config: unknown) => workersOf(config as MapReduceConfig).map(({ name }) => name)
+const namesOf = (config: unknown) => workerConfigsOf(config as MapReduceConfig).map(({ name }) => name)
 
 const SUBMIT = { do: 'submit' }
 
@@ -135,7 +135,7 @@ function intervene({ verb, a, b, c, step }: Draft & { step: number }, config: un
 const scenariosWith = (networks: fc.Arbitrary<unknown>) =>
   fc.record({ config: configs, byHand, network: networks, seed }).map(({ config, byHand, network, seed }) => {
     const actions = byHand.map((one) => intervene(one, config))
-    return aimed(mapreduce, read(documentOf(config, [SUBMIT, ...actions], { seed, network })))
+    return aimed(mapReduceProtocol, read(documentOf(config, [SUBMIT, ...actions], { seed, network })))
   })
 
 /** Jobs with arbitrary network faults and node faults. */

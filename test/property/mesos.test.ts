@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { mesos } from '../../src/protocols/mesos/protocol.ts'
-import { stuck } from '../../src/protocols/mesos/stuck.ts'
+import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import { diagnoseMesosStuck } from '../../src/protocols/mesos/stuck.ts'
 import { describeFailure } from './laws.ts'
 import { mesosLaws } from './mesos.ts'
 import { calmClusters, faultyClusters, mendedClusters } from './mesosArbitraries.ts'
@@ -28,13 +28,15 @@ describe('the same laws on a few clusters', () => {
 describe('the generated clusters meet the conditions of the laws', { tags: ['slow'] }, () => {
   const finishedRuns = (scenarios) =>
     fc.sample(scenarios, { numRuns: 12, seed: 1 }).map((scenario) => {
-      const run = new ScenarioRun(mesos, scenario)
+      const run = new ScenarioRun(mesosProtocol, scenario)
       run.toEnd()
       return run.kernel
     })
 
   test('most fault-free clusters have no endless task', () => {
-    const results = fc.sample(calmClusters, { numRuns: 12, seed: 1 }).map((scenario) => simulate(mesos, scenario))
+    const results = fc
+      .sample(calmClusters, { numRuns: 12, seed: 1 })
+      .map((scenario) => simulate(mesosProtocol, scenario))
     const finite = results.filter(({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'running'))
     expect(finite.length).toBeGreaterThanOrEqual(6)
   })
@@ -48,7 +50,9 @@ describe('the generated clusters meet the conditions of the laws', { tags: ['slo
   })
 
   test('some faulty clusters end with a claim about a task', () => {
-    const claims = finishedRuns(faultyClusters).flatMap((world) => stuck(world).flatMap(({ claim }) => claim ?? []))
+    const claims = finishedRuns(faultyClusters).flatMap((world) =>
+      diagnoseMesosStuck(world).flatMap(({ claim }) => claim ?? []),
+    )
     expect(claims.length).toBeGreaterThanOrEqual(2)
   })
 })

@@ -5,12 +5,12 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { parseScenario, serializeScenario } from '../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { bookOf } from '../../src/protocols/mesos/leader.ts'
-import { mesos } from '../../src/protocols/mesos/protocol.ts'
-import { fits, type Resources, sum } from '../../src/protocols/mesos/resources.ts'
-import type { Attempt, FrameworkState, MesosState } from '../../src/protocols/mesos/state.ts'
-import { stuck as diagnose } from '../../src/protocols/mesos/stuck.ts'
-import { formats } from '../../src/protocols/registry.ts'
+import { leadingMasterState } from '../../src/protocols/mesos/leader.ts'
+import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
+import type { FrameworkState, MesosState, MesosTaskAttempt } from '../../src/protocols/mesos/state.ts'
+import { diagnoseMesosStuck } from '../../src/protocols/mesos/stuck.ts'
+import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { recorded } from '../support/scenarios.ts'
 import { helped } from './helped.ts'
 import { demand, engineLaws, type Law, law, same } from './laws.ts'
@@ -50,9 +50,9 @@ interface Result {
 
 /** Returns the result of a run. Throws if the run does not end. */
 function resultOf(scenario: Scenario): Result {
-  const run = new ScenarioRun(mesos, scenario)
+  const run = new ScenarioRun(mesosProtocol, scenario)
   demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
-  return simulate(mesos, scenario) as unknown as Result
+  return simulate(mesosProtocol, scenario) as unknown as Result
 }
 
 /**
@@ -60,27 +60,29 @@ function resultOf(scenario: Scenario): Result {
  * agent.
  */
 function faultsIn(world: World<MesosState>): string[] {
-  const master = bookOf(world)
+  const master = leadingMasterState(world)
   const faults: string[] = []
   for (const [name, { state, total, tasks, free }] of Object.entries(master.agents)) {
     if (state !== 'active') continue
     const offered = master.offers.flatMap(({ parts }) => parts.filter(({ agent }) => agent === name))
     const given = [...tasks, ...offered, free]
-    if (JSON.stringify(sum(given)) !== JSON.stringify(total)) faults.push(`${name}: ${JSON.stringify(sum(given))}`)
+    if (JSON.stringify(sumResources(given)) !== JSON.stringify(total))
+      faults.push(`${name}: ${JSON.stringify(sumResources(given))}`)
     if (given.some(({ cpus, mem_gb }) => cpus < 0 || mem_gb < 0)) faults.push(`${name} holds less than nothing`)
   }
   for (const [name, { allocated, offered }] of Object.entries(master.frameworks)) {
     const active = Object.values(master.agents).filter(({ state }) => state === 'active')
     const tasks = active.flatMap((agent) => agent.tasks.filter(({ framework }) => framework === name))
-    if (JSON.stringify(sum(tasks)) !== JSON.stringify(allocated))
+    if (JSON.stringify(sumResources(tasks)) !== JSON.stringify(allocated))
       faults.push(`${name} holds ${JSON.stringify(allocated)}`)
     const open = master.offers.filter(({ framework }) => framework === name)
-    if (JSON.stringify(sum(open.flatMap(({ parts }) => parts))) !== JSON.stringify(offered))
+    if (JSON.stringify(sumResources(open.flatMap(({ parts }) => parts))) !== JSON.stringify(offered))
       faults.push(`${name} is offered ${JSON.stringify(offered)}`)
   }
   for (const address of world.addresses) {
     const state = world.state(address)
-    if (state?.role === 'agent' && !fits(sum(state.tasks), state.total)) faults.push(`${address} is over capacity`)
+    if (state?.role === 'agent' && !resourcesFit(sumResources(state.tasks), state.total))
+      faults.push(`${address} is over capacity`)
   }
   return faults
 }
@@ -93,7 +95,7 @@ function runningIn(world: World<MesosState>): string[] {
   })
 }
 
-const nameOf = ({ framework, task, attempt }: Attempt) => `${framework}’s ${task}, attempt ${attempt}`
+const nameOf = ({ framework, task, attempt }: MesosTaskAttempt) => `${framework}’s ${task}, attempt ${attempt}`
 
 const twice = (names: readonly string[]) => names.filter((name, i) => names.indexOf(name) !== i)
 
@@ -102,7 +104,7 @@ const twice = (names: readonly string[]) => names.filter((name, i) => names.inde
  * masters' state.
  */
 function doubtsIn(world: World<MesosState>): string[] {
-  const book = bookOf(world)
+  const book = leadingMasterState(world)
   const booked = Object.values(book.agents).flatMap(({ state, tasks }) => (state === 'active' ? tasks : []))
   const doubts = [...twice(runningIn(world)), ...twice(booked.map(nameOf))]
   const open = new Set<unknown>()
@@ -139,10 +141,10 @@ function quarrelsIn(world: World<MesosState>): string[] {
 }
 
 export const mesosLaws: readonly Law[] = [
-  ...engineLaws('mesos', mesos, mesosScenarios, mesosBranchings, 20),
+  ...engineLaws('mesos', mesosProtocol, mesosScenarios, mesosBranchings, 20),
 
   law('mesos: what is written of a scenario is read as the same scenario', 100, mesosScenarios, (scenario) => {
-    const again = parseScenario(serializeScenario(scenario), formats)
+    const again = parseScenario(serializeScenario(scenario), scenarioFormats)
     demand(again.ok, () => 'what was written is refused')
     same(again.scenario, scenario, 'the scenarios')
   }),
@@ -152,8 +154,8 @@ export const mesosLaws: readonly Law[] = [
     300,
     mutilatedDocuments,
     (document) => {
-      const result = parseScenario(JSON.stringify(document), formats)
-      if (result.ok) demand(new ScenarioRun(mesos, result.scenario).toEnd(ENDLESS), () => 'its run goes on')
+      const result = parseScenario(JSON.stringify(document), scenarioFormats)
+      if (result.ok) demand(new ScenarioRun(mesosProtocol, result.scenario).toEnd(ENDLESS), () => 'its run goes on')
       else
         demand(
           result.faults.every(({ text }) => text !== ''),
@@ -167,13 +169,13 @@ export const mesosLaws: readonly Law[] = [
     400,
     mesosScenarios,
     (scenario) => {
-      const run = new ScenarioRun(mesos, scenario)
+      const run = new ScenarioRun(mesosProtocol, scenario)
       demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
     },
   ),
 
   law('mesos: after every step nothing is over-allocated and the book adds up', 200, mesosScenarios, (scenario) => {
-    const run = new ScenarioRun(mesos, scenario)
+    const run = new ScenarioRun(mesosProtocol, scenario)
     same(faultsIn(run.kernel), [], 'the faults at the start, and none,')
     while (run.step()) same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
   }),
@@ -183,7 +185,7 @@ export const mesosLaws: readonly Law[] = [
     150,
     mesosScenarios,
     (scenario) => {
-      const run = new ScenarioRun(mesos, scenario)
+      const run = new ScenarioRun(mesosProtocol, scenario)
       while (run.step()) same(doubtsIn(run.kernel), [], `the doubts after step ${run.kernel.steps}, and none,`)
     },
   ),
@@ -193,7 +195,7 @@ export const mesosLaws: readonly Law[] = [
     150,
     mendedClusters,
     (scenario) => {
-      const run = new ScenarioRun(mesos, scenario)
+      const run = new ScenarioRun(mesosProtocol, scenario)
       demand(run.toEnd(ENDLESS), () => `after ${ENDLESS} steps the run goes on`)
       const { kernel } = run
       // A user action with `at_step` may happen after the repair actions.
@@ -203,8 +205,8 @@ export const mesosLaws: readonly Law[] = [
   ),
 
   law('mesos: NoAgentOverCapacity and OneOfferAtATime hold at every step', 100, mesosScenarios, (scenario) => {
-    const always = mesos.suite.properties.map(({ kind }) => kind === 'always')
-    for (const { index, verdicts } of recorded(mesos, scenario).steps) {
+    const always = mesosProtocol.suite.properties.map(({ kind }) => kind === 'always')
+    for (const { index, verdicts } of recorded(mesosProtocol, scenario).steps) {
       demand(
         verdicts.every((verdict, i) => outcomeOfVerdict(verdict) !== 'violated' || !always[i]),
         () => `violated at step ${index}`,
@@ -220,7 +222,7 @@ export const mesosLaws: readonly Law[] = [
       const { tasks, agents } = resultOf(scenario)
       const endless = tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)
       for (const one of tasks) {
-        const hasPlace = agents.some(({ total }) => fits(one, total))
+        const hasPlace = agents.some(({ total }) => resourcesFit(one, total))
         if (!hasPlace) demand(one.state === 'waiting', () => `${JSON.stringify(one)} ran where nothing is large enough`)
         else if (!endless) demand(one.state === 'finished', () => `${JSON.stringify(one)} did not run`)
       }
@@ -240,12 +242,12 @@ export const mesosLaws: readonly Law[] = [
         [],
         'the open offers, and none,',
       )
-      demand(fits(utilization, { cpus: 1, mem_gb: 1 }), () => `utilization ${JSON.stringify(utilization)}`)
+      demand(resourcesFit(utilization, { cpus: 1, mem_gb: 1 }), () => `utilization ${JSON.stringify(utilization)}`)
     },
   ),
 
   law('mesos: what the end of a run says of tasks and nodes is so', 60, faultyClusters, (scenario) => {
-    const run = new ScenarioRun(mesos, scenario)
+    const run = new ScenarioRun(mesosProtocol, scenario)
     run.toEnd()
     const { kernel } = run
     const tasksOf = (framework: string) => (kernel.state(framework) as FrameworkState | undefined)?.tasks ?? {}
@@ -265,7 +267,7 @@ export const mesosLaws: readonly Law[] = [
           state === 'finished'
         )
       })
-    for (const { claim, says } of diagnose(kernel)) {
+    for (const { claim, says } of diagnoseMesosStuck(kernel)) {
       if (claim === undefined) continue
       const { kind, framework } = claim
       const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]
@@ -282,7 +284,7 @@ export const mesosLaws: readonly Law[] = [
     12,
     faultyClusters,
     (scenario) => {
-      const { tasks, stuck } = helped(mesos, scenario, 12) as unknown as Result & { stuck: unknown[] }
+      const { tasks, stuck } = helped(mesosProtocol, scenario, 12) as unknown as Result & { stuck: unknown[] }
       const waiting = tasks.filter(({ state }) => state === 'waiting' || state === 'staging')
       demand(waiting.length === 0 || stuck.length > 0, () => `nothing is said of ${JSON.stringify(waiting)}`)
     },

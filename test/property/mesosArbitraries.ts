@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../src/protocols/mesos/config.ts'
-import { mesos } from '../../src/protocols/mesos/protocol.ts'
-import { masterNames } from '../../src/protocols/mesos/state.ts'
+import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import { mesosMasterNames } from '../../src/protocols/mesos/state.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
   aimed,
@@ -163,7 +163,7 @@ const scenariosOn = (
     })
     .map(({ config, drafts, interventions, network: net, seed: one }) =>
       aimed(
-        mesos,
+        mesosProtocol,
         read({
           schema: 'clusterscope/1',
           lab: 'mesos',
@@ -210,7 +210,7 @@ export const faultyClusters: fc.Arbitrary<Scenario> = fc
       { do: 'partition', groups: twoGroups(names, a), at_step },
       { ...meddling(0, a, 0), do: 'drop', at_step },
     ]
-    return aimed(mesos, { ...scenario, actions: [actions[fault] as unknown as ScenarioAction] })
+    return aimed(mesosProtocol, { ...scenario, actions: [actions[fault] as unknown as ScenarioAction] })
   })
 
 /** Clusters with arbitrary faults, after which all nodes recover, the network heals and time passes. */
@@ -219,7 +219,7 @@ export const mendedClusters: fc.Arbitrary<Scenario> = scenariosOn(['greedy', 'de
   interventions: 4,
 }).map((scenario) => {
   const { masters } = scenario.config as MesosConfig
-  const nodes = [...masterNames(masters), ...nodesOf(scenario.config as Cluster)]
+  const nodes = [...mesosMasterNames(masters), ...nodesOf(scenario.config as Cluster)]
   const mending: Document[] = [
     ...nodes.map((node) => ({ do: 'recover', node })),
     { do: 'heal' },

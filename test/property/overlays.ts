@@ -6,7 +6,7 @@ import { Recorder } from '../../src/engine/record/recorder.ts'
 import { runningLine } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { OVERLAY_NAMES } from '../../src/protocols/overlays/config.ts'
-import { overlays } from '../../src/protocols/overlays/protocol.ts'
+import { overlayProtocol } from '../../src/protocols/overlays/protocol.ts'
 import { overlayResult, overlayScenario, responsibleFor } from '../support/overlays.ts'
 import { law } from './laws.ts'
 
@@ -133,18 +133,18 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
         ...more,
         network: { ...more.network, loss: 0.1, duplication: 0.1 },
       })
-      const recorder = new Recorder(overlays, scenario)
+      const recorder = new Recorder(overlayProtocol, scenario)
       assert.ok(recorder.advance(50_000))
-      assert.deepEqual(recorder.result(), simulate(overlays, scenario))
+      assert.deepEqual(recorder.result(), simulate(overlayProtocol, scenario))
       const { recording } = recorder
       for (const step of recording.steps) {
         assert.deepEqual(
           step.verdicts.map(outcomeOfVerdict),
-          overlays.suite.check(recording.frame(step.index)).map(outcomeOfVerdict),
+          overlayProtocol.suite.check(recording.frame(step.index)).map(outcomeOfVerdict),
         )
         if (!['message', 'command', 'timer'].includes(step.kind)) continue
         for (const { line = runningLine(step) } of [{}, ...step.notes])
-          assert.ok(findListingLine(overlays.listing(scenario), line), `step ${step.index}: ${line}`)
+          assert.ok(findListingLine(overlayProtocol.listing(scenario), line), `step ${step.index}: ${line}`)
       }
     },
   ),

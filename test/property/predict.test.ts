@@ -10,7 +10,7 @@ import { askers as mapreduce } from '../../src/labs/mapreduce/questions.ts'
 import { askers as mesos } from '../../src/labs/mesos/questions.ts'
 import { askers as quorum } from '../../src/labs/quorum/questions.ts'
 import { askers as threads } from '../../src/labs/threads/questions.ts'
-import { protocolOf } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { type Choice, narrowed, type Question, type Trace } from '../../src/scene/predict/question.ts'
 import { csvOfAnswers, reasonOf } from '../../src/scene/predict/results.ts'
 import { questionOf, seriesOf } from '../../src/scene/predict/series.ts'
@@ -21,7 +21,7 @@ import { mesosScenarios } from './mesosArbitraries.ts'
 import { quorumScenarios } from './quorumArbitraries.ts'
 
 function quizOf(scenario: Scenario) {
-  const names = protocolOf(scenario.lab)
+  const names = getLoadedProtocol(scenario.lab)
   const recorder = new Recorder(names, scenario)
   recorder.advance(150)
   const trace: Trace = {

@@ -1,7 +1,7 @@
 import { checkLinearizability, type HistoryEntry } from '../../src/engine/check/linearizability.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
-import { quorum } from '../../src/protocols/quorum/protocol.ts'
+import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
 import { demand, engineLaws, type Law, law, same } from './laws.ts'
 import {
   calmScenarios,
@@ -31,7 +31,7 @@ interface Result {
 }
 
 const run = (scenario: Parameters<typeof simulate>[1]) => {
-  const result = simulate(quorum, scenario)
+  const result = simulate(quorumProtocol, scenario)
   return { ...result, ...(result as unknown as Result) }
 }
 
@@ -78,7 +78,7 @@ function isLinearizable(left: readonly HistoryEntry[], value: string | null = nu
 }
 
 export const quorumLaws: readonly Law[] = [
-  ...engineLaws('quorum', quorum, quorumScenarios, quorumBranchings, 60),
+  ...engineLaws('quorum', quorumProtocol, quorumScenarios, quorumBranchings, 60),
 
   law(
     'quorum: with W + R > N no get is stale, whatever is lost, late, doubled or down',

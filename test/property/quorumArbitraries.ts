@@ -3,8 +3,8 @@ import type { HistoryEntry } from '../../src/engine/check/linearizability.ts'
 import { codeVariantOf } from '../../src/engine/scenario/bends.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../src/protocols/quorum/config.ts'
-import { quorum } from '../../src/protocols/quorum/protocol.ts'
-import { quorumOf } from '../../src/protocols/quorum/quorum.ts'
+import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
+import { createQuorumSettings } from '../../src/protocols/quorum/quorum.ts'
 import { type Document, read } from '../support/scenarios.ts'
 import {
   aimed,
@@ -191,7 +191,8 @@ function withFrom(document: Document, choices: readonly Draft[]): Scenario {
   return read({ ...document, actions })
 }
 
-const placementFor = (scenario: Scenario) => quorumOf(scenario.config as QuorumConfig, codeVariantOf(scenario))
+const placementFor = (scenario: Scenario) =>
+  createQuorumSettings(scenario.config as QuorumConfig, codeVariantOf(scenario))
 
 const scenariosOn = (
   some: fc.Arbitrary<Sizes>,
@@ -216,7 +217,7 @@ const scenariosOn = (
       // Periodic anti-entropy continues while a message is delayed. With heavy-tailed latency this can take hours, so
       // limit the run.
       const end = policies.antiEntropy_s === undefined ? {} : { until_ms: 500 }
-      return aimed(quorum, withFrom({ ...document, network, seed, ...end }, drafts))
+      return aimed(quorumProtocol, withFrom({ ...document, network, seed, ...end }, drafts))
     })
 
 /** Scenarios with any mix of loss, duplication, replica and client crashes, clock skew, lost disks and user actions. */

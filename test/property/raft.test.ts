@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
-import { raft } from '../../src/protocols/raft/protocol.ts'
+import { raftProtocol } from '../../src/protocols/raft/protocol.ts'
 import { raftScenario } from '../support/raft.ts'
 import { recorded } from '../support/scenarios.ts'
 
@@ -59,9 +59,9 @@ function storm(seed, config, without = [], length = 90) {
 
 /** Checks the five safety properties after every event, and linearizability at the end. */
 function weather(scenario) {
-  const run = new ScenarioRun(raft, scenario)
-  const five = raft.suite.properties.slice(0, 5).map(({ name }) => name)
-  const brokenOf = (names) => names.find((name) => !raft.suite.checkProperty(run.kernel, name).holds)
+  const run = new ScenarioRun(raftProtocol, scenario)
+  const five = raftProtocol.suite.properties.slice(0, 5).map(({ name }) => name)
+  const brokenOf = (names) => names.find((name) => !raftProtocol.suite.checkProperty(run.kernel, name).holds)
   let broken: string | undefined
   while (broken === undefined && run.step()) broken = brokenOf(five)
   return { broken: broken ?? brokenOf(['Linearizable']), kernel: run.kernel }
@@ -105,8 +105,10 @@ test.each(['vote.once', 'vote.complete'])('the same random faults break Raft wit
 test('a recorded run with random faults has the same result as an unrecorded run', () => {
   const law = fc.property(fc.nat(), configs, (seed, config) => {
     const scenario = storm(seed, config, [], 30)
-    const recording = recorded(raft, scenario)
-    expect(raft.result(recording.frame(recording.length))).toEqual(raft.result(weather(scenario).kernel))
+    const recording = recorded(raftProtocol, scenario)
+    expect(raftProtocol.result(recording.frame(recording.length))).toEqual(
+      raftProtocol.result(weather(scenario).kernel),
+    )
   })
   fc.assert(law, { numRuns: 4, endOnFailure: true })
 })

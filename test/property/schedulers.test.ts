@@ -5,11 +5,11 @@ import type { World } from '../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import type { MesosConfig, SchedulerName } from '../../src/protocols/mesos/config.ts'
-import { mesos } from '../../src/protocols/mesos/protocol.ts'
-import { fits, type Resources, sum } from '../../src/protocols/mesos/resources.ts'
-import { partitioned } from '../../src/protocols/mesos/schedulers/partition.ts'
-import { agentSpecs } from '../../src/protocols/mesos/specs.ts'
+import type { MesosConfig, SchedulerArchitecture } from '../../src/protocols/mesos/config.ts'
+import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
+import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
+import { partitionAgents } from '../../src/protocols/mesos/schedulers/partition.ts'
+import { toAgentSpecs } from '../../src/protocols/mesos/specs.ts'
 import type { MesosState } from '../../src/protocols/mesos/state.ts'
 import { recorded } from '../support/scenarios.ts'
 import { demand, describeFailure, law, same } from './laws.ts'
@@ -20,7 +20,7 @@ const ENDLESS = 60_000
 const QUICK_RUNS = 2
 
 /** Runs the same scenarios under another scheduler, whose decisions may take time. */
-const under = (scheduler: SchedulerName, scenarios: fc.Arbitrary<Scenario>) =>
+const under = (scheduler: SchedulerArchitecture, scenarios: fc.Arbitrary<Scenario>) =>
   fc
     .record({
       scenario: scenarios,
@@ -36,7 +36,8 @@ const under = (scheduler: SchedulerName, scenarios: fc.Arbitrary<Scenario>) =>
 function faultsIn(world: World<MesosState>): string[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
-    if (state?.role === 'agent') return fits(sum(state.tasks), state.total) ? [] : [`${address} is over capacity`]
+    if (state?.role === 'agent')
+      return resourcesFit(sumResources(state.tasks), state.total) ? [] : [`${address} is over capacity`]
     if (state?.role !== 'framework') return []
     const waiting = Object.keys(state.tasks).filter((task) => state.tasks[task]?.state === 'waiting')
     const isOnce = JSON.stringify([...state.queue].sort()) === JSON.stringify(waiting.sort())
@@ -51,7 +52,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       40,
       under(scheduler, mesosScenarios),
       (scenario) => {
-        const run = new ScenarioRun(mesos, scenario)
+        const run = new ScenarioRun(mesosProtocol, scenario)
         while (run.kernel.steps < ENDLESS && run.step())
           same(faultsIn(run.kernel), [], `the faults after step ${run.kernel.steps}, and none,`)
         demand(run.kernel.steps < ENDLESS, () => 'the run goes on')
@@ -62,8 +63,8 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       15,
       under(scheduler, mesosScenarios),
       (scenario) => {
-        for (const { index, verdicts } of recorded(mesos, scenario).steps) {
-          const broken = mesos.suite.properties.find(
+        for (const { index, verdicts } of recorded(mesosProtocol, scenario).steps) {
+          const broken = mesosProtocol.suite.properties.find(
             ({ kind }, i) => kind === 'always' && outcomeOfVerdict(verdicts[i] as PropertyVerdict) === 'violated',
           )
           demand(broken === undefined, () => `${broken?.name} is violated at step ${index}`)
@@ -76,16 +77,16 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       under(scheduler, calmClusters),
       (scenario) => {
         const { agents, frameworks } = scenario.config as MesosConfig
-        const machines = agentSpecs(agents)
+        const machines = toAgentSpecs(agents)
         const names = (all: readonly { name: string }[]) => all.map(({ name }) => name)
-        const owners = partitioned(names(machines), names(frameworks))
+        const owners = partitionAgents(names(machines), names(frameworks))
         const mayUse = (framework: string, agent: string) => scheduler !== 'static' || owners[agent] === framework
-        const { tasks } = simulate(mesos, scenario) as unknown as {
+        const { tasks } = simulate(mesosProtocol, scenario) as unknown as {
           tasks: readonly ({ framework: string; state: string; ended_us: number | null } & Resources)[]
         }
         if (tasks.some(({ state, ended_us }) => state === 'running' && ended_us === null)) return
         for (const one of tasks) {
-          const hasPlace = machines.some((agent) => fits(one, agent) && mayUse(one.framework, agent.name))
+          const hasPlace = machines.some((agent) => resourcesFit(one, agent) && mayUse(one.framework, agent.name))
           same(one.state, hasPlace ? 'finished' : 'waiting', `the state of ${JSON.stringify(one)} and the right one`)
         }
       },

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { protocolOf } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { aimed, pick, twoGroups } from './arbitraries.ts'
 import { helped } from './helped.ts'
@@ -60,7 +60,7 @@ const bases = new Map()
 function baseOf(name) {
   if (!bases.has(name)) {
     const scenario = publicScenario(name)
-    const { kernel } = ended(new ScenarioRun(protocolOf(scenario.lab), scenario))
+    const { kernel } = ended(new ScenarioRun(getLoadedProtocol(scenario.lab), scenario))
     bases.set(name, { steps: kernel.steps, addresses: [...kernel.addresses] })
   }
   return bases.get(name)
@@ -83,7 +83,7 @@ const faultsIn = (lab) =>
     })
     .map(({ name, faults }) => {
       const scenario = publicScenario(name)
-      const protocol = protocolOf(lab)
+      const protocol = getLoadedProtocol(lab)
       const { steps, addresses } = baseOf(name)
       const actions = faults.map(({ verb, a, at }) => {
         const at_step = at % steps
@@ -102,7 +102,7 @@ describe.each(Object.keys(LABS))('%s: with any crash, lost message or partition'
     let undone = 0
     fc.assert(
       fc.property(faultsIn(lab), (scenario) => {
-        const protocol = protocolOf(lab)
+        const protocol = getLoadedProtocol(lab)
         const result = simulate(protocol, scenario)
         if (!isUndone(result)) return
         undone++

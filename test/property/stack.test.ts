@@ -3,15 +3,15 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { outcomesByName } from '../../src/engine/run/claim.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { PROTOCOLS, partScenario, ringId } from '../../src/protocols/stack/parts.ts'
-import { stack } from '../../src/protocols/stack/protocol.ts'
+import { STACK_PART_PROTOCOLS, stackPartScenario, stackRingId } from '../../src/protocols/stack/parts.ts'
+import { stackProtocol } from '../../src/protocols/stack/protocol.ts'
 import { publicScenario, publicText, read, refusal } from '../support/scenarios.ts'
 
 const calm = publicScenario('stack-word-count')
 let whole: ReturnType<typeof simulate>
 let pairs: [string, number][]
 beforeAll(() => {
-  whole = simulate(stack, calm)
+  whole = simulate(stackProtocol, calm)
   pairs = whole.parts.mapreduce.output.flatMap((file) => file.pairs)
 })
 
@@ -22,13 +22,13 @@ const edited = (change) => {
 }
 
 function expectRightAndWhole(scenario) {
-  const run = new ScenarioRun(stack, scenario)
+  const run = new ScenarioRun(stackProtocol, scenario)
   expect(run.toEnd(50_000)).toBe(true)
-  const broken = Object.entries(outcomesByName(stack.suite, stack.suite.check(run.kernel))).filter(
+  const broken = Object.entries(outcomesByName(stackProtocol.suite, stackProtocol.suite.check(run.kernel))).filter(
     ([, outcome]) => outcome !== 'holds',
   )
   expect(broken).toEqual([])
-  const { gets, parts, machines } = stack.result(run.kernel)
+  const { gets, parts, machines } = stackProtocol.result(run.kernel)
   expect(gets).toMatchObject([{ key: 'rose', count: 4 }])
   expect(parts.mapreduce.output).toEqual(whole.parts.mapreduce.output)
   // A finished job holds no resources.
@@ -82,8 +82,11 @@ test('a crash is also survived with 4 to 8 machines and varying delays, whether 
 
 describe('each layer gives the same result as when it runs alone', () => {
   const alone = (part, actions, config = {}) => {
-    const scenario = partScenario(calm, part)
-    return simulate(PROTOCOLS[part], read({ ...scenario, config: { ...scenario.config, ...config }, actions }))
+    const scenario = stackPartScenario(calm, part)
+    return simulate(
+      STACK_PART_PROTOCOLS[part],
+      read({ ...scenario, config: { ...scenario.config, ...config }, actions }),
+    )
   }
 
   test('MapReduce has the same output and counters, and every map task is data-local', () => {
@@ -110,7 +113,7 @@ describe('each layer gives the same result as when it runs alone', () => {
   test('the quorum store has the same replicas, placed on each word’s successors', () => {
     const ring = whole.machines.toSorted((a, b) => a.ringId - b.ringId)
     const homes = (word) =>
-      [...ring.filter((one) => one.ringId >= ringId(word)), ...ring].slice(0, 3).map(({ name }) => name)
+      [...ring.filter((one) => one.ringId >= stackRingId(word)), ...ring].slice(0, 3).map(({ name }) => name)
     const puts = pairs.map(([key, count]) => ({ do: 'put', client: 'store', key, value: String(count) }))
     const { replicas } = alone('quorum', puts, {
       placement: Object.fromEntries(pairs.map(([word]) => [word, homes(word)])),
@@ -124,7 +127,8 @@ test('the job waits while another framework holds all resources', () => {
   const full = edited((_, { mesos }) =>
     Object.assign(mesos.frameworks[0], { tasks: [{ cpus: 4, mem_gb: 8, duration_s: 20, count: 6 }] }),
   )
-  const at = (until_ms) => simulate(stack, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
+  const at = (until_ms) =>
+    simulate(stackProtocol, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
   expect([at(19_000), at(30_000)]).toEqual([0, 26])
 })
 
@@ -138,7 +142,7 @@ test('a run that cannot recover ends, even if a heartbeat is always in flight', 
     mapreduce.heartbeat_s = 1
     one.actions = ['w2', 'w3', 'w4'].map((node) => ({ do: 'crash', node }))
   })
-  expect(new ScenarioRun(stack, read(busy)).toEnd(50_000)).toBe(true)
+  expect(new ScenarioRun(stackProtocol, read(busy)).toEnd(50_000)).toBe(true)
 })
 
 describe('the count is correct', { tags: ['slow'] }, () => {
@@ -174,7 +178,7 @@ describe('the count is correct', { tags: ['slow'] }, () => {
 
   test('for a job that takes minutes', () => {
     const long = edited((_, { mapreduce }) => Object.assign(mapreduce, { input: { text: 'a rose is\n'.repeat(200) } }))
-    expect(simulate(stack, read(long)).gets).toMatchObject([{ count: 200 }])
+    expect(simulate(stackProtocol, read(long)).gets).toMatchObject([{ count: 200 }])
   })
 })
 

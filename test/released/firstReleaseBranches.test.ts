@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { formatMigratedAction, migrateBranch } from '../../src/protocols/migrateBranch.ts'
-import { protocolOf } from '../../src/protocols/registry.ts'
+import { formatMigratedAction, migrateFirstReleaseBranch } from '../../src/protocols/migrateBranch.ts'
+import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { attached, read, recorded } from '../support/scenarios.ts'
 import { folder } from './support.ts'
 
@@ -26,10 +26,10 @@ const accept = (task, agent, at_step) => ({
 
 describe('a branch exported by release e3e8da9', () => {
   test.each(branches)('$name acts on $meant', { tags: ['slow'] }, async ({ name, actions, meant }) => {
-    const { scenario, migrated } = await migrateBranch(branchOf(name, actions))
+    const { scenario, migrated } = await migrateFirstReleaseBranch(branchOf(name, actions))
     expect(migrated.map(({ after }) => after.message_name)).toEqual(meant)
     let skipped: unknown
-    simulate(protocolOf(scenario.lab), scenario, {
+    simulate(getLoadedProtocol(scenario.lab), scenario, {
       onSkippedActions: (found) => {
         skipped = found.filter(({ action }) => action.at_step !== undefined)
       },
@@ -38,28 +38,32 @@ describe('a branch exported by release e3e8da9', () => {
   })
 
   test('drops the same message as in that release', async () => {
-    const { scenario, migrated } = await migrateBranch(branchOf('mapreduce-word-count', [DROP]))
-    const drops = recorded(protocolOf('mapreduce'), scenario).steps.filter(({ kind }) => kind === 'drop')
+    const { scenario, migrated } = await migrateFirstReleaseBranch(branchOf('mapreduce-word-count', [DROP]))
+    const drops = recorded(getLoadedProtocol('mapreduce'), scenario).steps.filter(({ kind }) => kind === 'drop')
     expect(drops).toMatchObject([{ from: 'w1', input: { kind: 'mapDone' } }])
     expect(migrated.map(formatMigratedAction)).toMatchSnapshot()
   })
 
   test('launches the same tasks as in that release', async () => {
     const actions = [accept('task 1', 'S1', 18), accept('task 2', 'S2', 48)]
-    const { scenario } = await migrateBranch(branchOf('mesos-answer-yourself', actions))
-    const { tasks } = simulate(protocolOf('mesos'), scenario)
+    const { scenario } = await migrateFirstReleaseBranch(branchOf('mesos-answer-yourself', actions))
+    const { tasks } = simulate(getLoadedProtocol('mesos'), scenario)
     expect(tasks.filter(({ framework }) => framework === 'Hadoop')).toMatchObject([{ agent: 'S1' }, { agent: 'S2' }])
   })
 
   test('is recognized with the defaults of that release spelled out', async () => {
     const { config } = readJson(new URL('mesos-answer-yourself.json', folder))
     const change = { config: { ...config, report_interval_s: 10 } }
-    const { migrated } = await migrateBranch(branchOf('mesos-answer-yourself', [accept('task 1', 'S1', 18)], change))
+    const { migrated } = await migrateFirstReleaseBranch(
+      branchOf('mesos-answer-yourself', [accept('task 1', 'S1', 18)], change),
+    )
     expect(migrated).toHaveLength(1)
   })
 
   test('is recognized under another title', async () => {
-    const { migrated } = await migrateBranch(branchOf('mapreduce-word-count', [DROP], { title: 'Mine', expect: [] }))
+    const { migrated } = await migrateFirstReleaseBranch(
+      branchOf('mapreduce-word-count', [DROP], { title: 'Mine', expect: [] }),
+    )
     expect(migrated).toHaveLength(1)
   })
 
@@ -74,6 +78,6 @@ describe('a branch exported by release e3e8da9', () => {
     ['the numbers have not moved', 'chord-join-50', [{ do: 'drop', message: 9, at_step: 2 }], {}],
   ])('is not migrated if %s', async (_, name, actions, change) => {
     const written = branchOf(name, actions, change)
-    expect(await migrateBranch(written)).toEqual({ scenario: written, migrated: [] })
+    expect(await migrateFirstReleaseBranch(written)).toEqual({ scenario: written, migrated: [] })
   })
 })

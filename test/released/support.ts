@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { realignUserActions } from '../../src/engine/run/placeActions.ts'
 import { parseScenario } from '../../src/engine/scenario/parse.ts'
-import { formats, protocolOf } from '../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry.ts'
 import { attached } from '../support/scenarios.ts'
 
 /** Files named `c050a76-*` were stored with that release, the others with release e3e8da9. */
@@ -9,8 +9,8 @@ export const folder = new URL('./scenarios/', import.meta.url)
 
 /** Opens a stored file as the command line does. */
 export function openStored(file: string) {
-  const parsed = parseScenario(readFileSync(new URL(file, folder), 'utf8'), formats)
+  const parsed = parseScenario(readFileSync(new URL(file, folder), 'utf8'), scenarioFormats)
   if (!parsed.ok) throw new Error(`${file} is refused: ${JSON.stringify(parsed.faults)}`)
-  const protocol = protocolOf(parsed.scenario.lab)
+  const protocol = getLoadedProtocol(parsed.scenario.lab)
   return { protocol, ...realignUserActions(protocol, attached(parsed.scenario)) }
 }

@@ -1,10 +1,10 @@
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { ChordMessage, ChordState } from '../../src/protocols/chord/messages.ts'
-import { chord } from '../../src/protocols/chord/protocol.ts'
-import { successorsOf } from '../../src/protocols/chord/state.ts'
-import { principals, type Survey, survey } from '../../src/protocols/chord/survey.ts'
-import type { Id } from '../../src/protocols/dht/identifiers.ts'
+import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
+import { successorListOf } from '../../src/protocols/chord/state.ts'
+import { type ChordRingSurvey, findPrincipalNodes, surveyRing } from '../../src/protocols/chord/survey.ts'
+import type { DhtId } from '../../src/protocols/dht/identifiers.ts'
 import { chordScenario } from './scenarios.ts'
 
 /** Zave's invariant and the properties that follow from it. They must hold after every step. */
@@ -33,7 +33,7 @@ export function correctedWalk(seed: number, steps: number): Walk {
   const dice = new RandomStream(seed, 'workload')
   const nodes = [5, 9, 17, 30, 41, 55, 70, 90]
   const run = new ScenarioRun(
-    chord,
+    chordProtocol,
     chordScenario([], {
       seed,
       network: { latency_ms: { kind: 'uniform', min: 1, max: 20 } },
@@ -42,11 +42,11 @@ export function correctedWalk(seed: number, steps: number): Walk {
   )
   const { kernel } = run
   const pick = <T>(items: readonly T[]): T => items[dice.below(items.length)] as T
-  const used = new Set<Id>(nodes)
+  const used = new Set<DhtId>(nodes)
   let joins = 0
   let failures = 0
 
-  function act(view: Survey): void {
+  function act(view: ChordRingSurvey): void {
     const verb = dice.below(10)
     const { members } = view
     if (verb < 7) kernel.execute({ do: 'command', node: pick(members), command: { do: 'stabilize' } })
@@ -69,10 +69,12 @@ export function correctedWalk(seed: number, steps: number): Walk {
   }
 
   while (kernel.steps < steps) {
-    if (kernel.pending === 0 || dice.below(4) === 0) act(survey(kernel))
+    if (kernel.pending === 0 || dice.below(4) === 0) act(surveyRing(kernel))
     else kernel.step()
-    const verdicts = chord.suite.check(kernel)
-    const broken = chord.suite.properties.find(({ name }, i) => ALWAYS.includes(name) && verdicts[i]?.holds === false)
+    const verdicts = chordProtocol.suite.check(kernel)
+    const broken = chordProtocol.suite.properties.find(
+      ({ name }, i) => ALWAYS.includes(name) && verdicts[i]?.holds === false,
+    )
     if (broken !== undefined) {
       return {
         broken: `${broken.name} is broken after step ${kernel.steps} of seed ${seed}`,
@@ -85,17 +87,17 @@ export function correctedWalk(seed: number, steps: number): Walk {
 }
 
 /** Returns the successor lists in messages that are in flight. Their receivers are about to depend on them. */
-function listsInFlight(messages: readonly ChordMessage[]): Id[][] {
+function listsInFlight(messages: readonly ChordMessage[]): DhtId[][] {
   return messages.flatMap((message) => {
     if (message.kind === 'predecessor' || message.kind === 'successors') return [[...(message.successors ?? [])]]
     return message.kind === 'joined' ? [[message.successor, ...(message.backups ?? [])]] : []
   })
 }
 
-function isRemembered(id: Id, view: Survey, messages: readonly ChordMessage[]): boolean {
+function isRemembered(id: DhtId, view: ChordRingSurvey, messages: readonly ChordMessage[]): boolean {
   const inLists = view.members.some((member) => {
     const state = view.states.get(member) as ChordState
-    return state.predecessor === id || successorsOf(state).includes(id)
+    return state.predecessor === id || successorListOf(state).includes(id)
   })
   return inLists || messages.length > 0
 }
@@ -104,13 +106,13 @@ function isRemembered(id: Id, view: Survey, messages: readonly ChordMessage[]): 
  * Checks Zave's assumption about failures: each member keeps a live node in its successor list, including any list in
  * flight to it, and r + 1 principals remain.
  */
-function mayFail(id: Id, view: Survey, messages: readonly ChordMessage[], r: number): boolean {
-  const isLeft = (other: Id) => other !== id && view.members.includes(other)
+function mayFail(id: DhtId, view: ChordRingSurvey, messages: readonly ChordMessage[], r: number): boolean {
+  const isLeft = (other: DhtId) => other !== id && view.members.includes(other)
   const lists = view.members
     .filter((member) => member !== id)
-    .map((member) => successorsOf(view.states.get(member) as ChordState))
+    .map((member) => successorListOf(view.states.get(member) as ChordState))
   // While a list is in flight, the receiver's future list is not known yet, so no failure is allowed.
   if (listsInFlight(messages).length > 0) return false
   if (!lists.every((list) => list.some(isLeft))) return false
-  return principals(view).filter((one) => one !== id).length > r
+  return findPrincipalNodes(view).filter((one) => one !== id).length > r
 }

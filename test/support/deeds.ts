@@ -2,7 +2,7 @@ import type { Address } from '../../src/engine/kernel/role.ts'
 import { evaluateChallengeGoal } from '../../src/engine/run/goal.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
-import { type AnyProtocol, protocolOf } from '../../src/protocols/registry.ts'
+import { type AnyProtocol, getLoadedProtocol } from '../../src/protocols/registry.ts'
 
 /** The extra fields of each variant of a node action that the page offers. */
 const WAYS: Readonly<Record<string, readonly Readonly<Record<string, unknown>>[]>> = {
@@ -14,7 +14,7 @@ const TO_MESSAGES = ['drop', 'deliver', 'duplicate', 'delay']
 
 /** Yields every move on a message or node that a challenge allows, at each step of the run from `start` on. */
 export function* deedsIn(scenario: Scenario, start = 0): Generator<ScenarioAction> {
-  const protocol: AnyProtocol = protocolOf(scenario.lab)
+  const protocol: AnyProtocol = getLoadedProtocol(scenario.lab)
   const run = new ScenarioRun(protocol, scenario)
   run.toEnd(start)
   const { kernel } = run
@@ -48,7 +48,7 @@ function* search(
   done: readonly ScenarioAction[],
 ): Generator<readonly ScenarioAction[]> {
   if (left === 0) {
-    if (evaluateChallengeGoal(protocolOf(scenario.lab), scenario, 20_000)?.met) yield done
+    if (evaluateChallengeGoal(getLoadedProtocol(scenario.lab), scenario, 20_000)?.met) yield done
     return
   }
   for (const deed of deedsIn(scenario, done.at(-1)?.at_step)) {

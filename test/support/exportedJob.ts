@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import { mapreduce } from '../../src/protocols/mapreduce/protocol.ts'
-import { streamingBundle } from '../../src/protocols/mapreduce/streaming/bundle.ts'
+import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
+import { createStreamingBundle } from '../../src/protocols/mapreduce/streaming/bundle.ts'
 
 /** A folder into which jobs are exported. */
 export interface JobFolder {
@@ -25,7 +25,7 @@ export function withExportedJob<T>(scenario: Scenario, action: (folder: JobFolde
       writeFileSync(join(root, path), content, { mode: 0o755 })
     },
     unpack(job) {
-      const { texts, input } = streamingBundle(job)
+      const { texts, input } = createStreamingBundle(job)
       for (const [path, text] of Object.entries(texts)) folder.write(path, text)
       for (const [path, data] of Object.entries(input)) folder.write(path, Buffer.from(data, 'latin1'))
     },
@@ -44,7 +44,7 @@ export const runPipe = (scenario: Scenario) => withExportedJob(scenario, ({ run 
 
 /** The output files of a simulated job, concatenated; undefined if the job fails. */
 export function simulatedOutput(scenario: Scenario): string | undefined {
-  const { status, output } = simulate(mapreduce, scenario) as unknown as {
+  const { status, output } = simulate(mapReduceProtocol, scenario) as unknown as {
     status: string
     output: { pairs: [string, string | number][] }[]
   }

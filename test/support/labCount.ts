@@ -1,23 +1,23 @@
-import { countersOf } from '../../src/protocols/mapreduce/counters.ts'
-import { endsWithinRecord, recordsIn } from '../../src/protocols/mapreduce/records.ts'
-import { type Range, splitRanges } from '../../src/protocols/mapreduce/splits.ts'
-import type { Bytes, Pair } from '../../src/protocols/mapreduce/state.ts'
-import { toText } from '../../src/protocols/mapreduce/text.ts'
-import { type JobShape, runMap, runReduce } from '../../src/protocols/mapreduce/wordCount.ts'
+import { hadoopTaskCounters } from '../../src/protocols/mapreduce/counters.ts'
+import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/records.ts'
+import { inputSplitRanges, type SplitRange } from '../../src/protocols/mapreduce/splits.ts'
+import type { ByteString, KeyValuePair } from '../../src/protocols/mapreduce/state.ts'
+import { decodeUtf8 } from '../../src/protocols/mapreduce/text.ts'
+import { executeMapTask, executeReduceTask, type JobPipeline } from '../../src/protocols/mapreduce/wordCount.ts'
 
 /**
  * Computes the expected output of `wordcount` by running the lab's map and reduce tasks sequentially, without a
  * cluster.
  */
-export function countWords(data: Buffer, shape: JobShape, splitBytes: number, top: number) {
-  const maps: ReturnType<typeof runMap>[] = []
-  for (const range of splitRanges(data.length, splitBytes)) {
-    maps.push(runMap(linesOf(data, range), shape))
+export function countWords(data: Buffer, shape: JobPipeline, splitBytes: number, top: number) {
+  const maps: ReturnType<typeof executeMapTask>[] = []
+  for (const range of inputSplitRanges(data.length, splitBytes)) {
+    maps.push(executeMapTask(linesOf(data, range), shape))
   }
   const reduces = Array.from({ length: shape.reducers }, (_, reducer) =>
-    runReduce(maps.flatMap(({ output }) => output[reducer] ?? [])),
+    executeReduceTask(maps.flatMap(({ output }) => output[reducer] ?? [])),
   )
-  const counters = countersOf(
+  const counters = hadoopTaskCounters(
     maps.map(({ report }) => report),
     reduces.map(({ report }) => report),
   )
@@ -29,7 +29,7 @@ export function countWords(data: Buffer, shape: JobShape, splitBytes: number, to
  * Returns the lines of a split. Reads past the split's end, doubling the distance each time, until the last line is
  * complete.
  */
-function linesOf(data: Buffer, { offset, length }: Range): Bytes[] {
+function linesOf(data: Buffer, { offset, length }: SplitRange): ByteString[] {
   const split = { offset, length, fileBytes: data.length }
   let more = 4096
   let text = data.toString('latin1', offset, offset + length)
@@ -37,13 +37,13 @@ function linesOf(data: Buffer, { offset, length }: Range): Bytes[] {
     text = data.toString('latin1', offset, offset + length + more)
     more *= 2
   }
-  return recordsIn(split, text)
+  return readSplitRecords(split, text)
 }
 
 /** Returns the most frequent words. Ties are ordered by their bytes. */
-function mostFrequent(words: readonly Pair[], top: number): [string, number][] {
+function mostFrequent(words: readonly KeyValuePair[], top: number): [string, number][] {
   return [...words]
     .sort(([a, m], [b, n]) => Number(n) - Number(m) || (a < b ? -1 : 1))
     .slice(0, top)
-    .map(([word, count]) => [toText(word), Number(count)])
+    .map(([word, count]) => [decodeUtf8(word), Number(count)])
 }

@@ -10,9 +10,9 @@ import { formatErrorLines } from '../../src/engine/scenario/fault.ts'
 import { parseScenario, validateScenario } from '../../src/engine/scenario/parse.ts'
 import { type Scenario, withScenarioFiles } from '../../src/engine/scenario/scenario.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
-import { chord } from '../../src/protocols/chord/protocol.ts'
+import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { loadSandbox } from '../../src/protocols/mapreduce/functions/sandbox.ts'
-import { formats } from '../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../src/protocols/registry.ts'
 
 // Some scenarios define their own functions, so load the interpreter first, as the page does.
 await loadSandbox()
@@ -42,7 +42,7 @@ export function chordDocument(
 
 /** Parses a document into a scenario. Throws if the document is invalid. */
 export function read(document: Document): Scenario {
-  const result = validateScenario(document, formats)
+  const result = validateScenario(document, scenarioFormats)
   if (!result.ok) throw new Error(`The scenario is refused:\n${formatErrorLines(result.faults).join('\n')}`)
   return result.scenario
 }
@@ -70,14 +70,14 @@ export function publicText(name: string): string {
 }
 
 export function publicScenario(name: string): Scenario {
-  const result = parseScenario(publicText(name), formats)
+  const result = parseScenario(publicText(name), scenarioFormats)
   if (!result.ok) throw new Error(`${name} is refused:\n${formatErrorLines(result.faults).join('\n')}`)
   return attached(result.scenario)
 }
 
 /** Adds the contents of the public files that a scenario refers to. */
 export function attached(scenario: Scenario): Scenario {
-  const names = formats[scenario.lab]?.files?.(scenario) ?? []
+  const names = scenarioFormats[scenario.lab]?.files?.(scenario) ?? []
   if (names.length === 0) return scenario
   const texts = names.map((one) => [one, readFileSync(new URL(`../${one}`, scenarios), 'utf8')] as const)
   return withScenarioFiles(scenario, Object.fromEntries(texts))
@@ -86,7 +86,7 @@ export function attached(scenario: Scenario): Scenario {
 /** Returns the validation errors of a document, one line each. Empty if the document is valid. */
 export function refusal(document: unknown): string[] {
   const text = typeof document === 'string' ? document : JSON.stringify(document)
-  const result = parseScenario(text, formats)
+  const result = parseScenario(text, scenarioFormats)
   return result.ok ? [] : formatErrorLines(result.faults)
 }
 
@@ -97,11 +97,11 @@ export function recorded<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: S
   return recorder.recording
 }
 
-export const recordedChord = (scenario: Scenario) => recorded(chord, scenario)
+export const recordedChord = (scenario: Scenario) => recorded(chordProtocol, scenario)
 
 /** Runs a Chord scenario without recording, to its end or for `steps` steps. */
 export function chordRun(scenario: Scenario, steps = Number.POSITIVE_INFINITY) {
-  const run = new ScenarioRun(chord, scenario)
+  const run = new ScenarioRun(chordProtocol, scenario)
   run.toEnd(steps)
   return run
 }
@@ -122,7 +122,7 @@ export interface ChordResult {
 }
 
 export function chordResult(scenario: Scenario) {
-  const result = simulate(chord, scenario)
+  const result = simulate(chordProtocol, scenario)
   const { nodes, operations } = result as unknown as ChordResult
   const node = (id: number) => {
     const found = nodes.find((one) => one.id === id)

@@ -4,7 +4,7 @@ import type { Thumbnail } from '../../labs/lab.ts'
 import { labs } from '../../labs/registry.ts'
 import { TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
-import { protocolOf } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { placeBeats } from '../../scene/beats.ts'
 import { lectures, pathOf, type Stop } from '../lecture/lectures.ts'
 import { MAX_THUMBNAILS, pickerSections } from '../pickerSections.ts'
@@ -87,7 +87,7 @@ async function pageOf({ place }: Pictured): Promise<StopPicture | undefined> {
 async function record(name: string) {
   const read = await readScenario((await texts[`/public/scenarios/${name}.json`]?.()) ?? '')
   if (!read.ok) throw new Error(`A thumbnail refers to an invalid scenario: ${name}`)
-  const recorder = new Recorder(protocolOf(read.scenario.lab), read.scenario)
+  const recorder = new Recorder(getLoadedProtocol(read.scenario.lab), read.scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   return { scenario: read.scenario, recording: recorder.recording }
 }

@@ -4,7 +4,7 @@ import { validateScenario } from '../../engine/scenario/parse.ts'
 import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
 import { labs } from '../../labs/registry.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { formats, loadProtocol } from '../../protocols/registry.ts'
+import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { usePlayer } from '../../store/player.ts'
 import { Brand } from '../Brand.tsx'
 import styles from '../embedded/RunPage.module.css'
@@ -28,7 +28,7 @@ async function start(): Promise<void> {
   if (run === undefined) throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
   const { lab } = run.scenario
   await loadProtocol(lab)
-  const checked = validateScenario(run.scenario, formats)
+  const checked = validateScenario(run.scenario, scenarioFormats)
   if (!checked.ok) throw new Error(formatErrorLines(checked.faults).join('\n'))
   const scenario = withScenarioFiles(checked.scenario, run.files)
   await prepareScenario(scenario, { now: () => performance.now() })

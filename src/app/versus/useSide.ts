@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Lab, LabViews, ListedLab } from '../../labs/lab.ts'
 import { labs } from '../../labs/registry.ts'
-import { protocolOf } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 import type { ComparedRun } from '../../scene/versus/pairing.ts'
 import { placeOf } from '../../store/linkedPlace.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -51,7 +51,7 @@ async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) 
   const target = await loadTarget(path, labs)
   if ('title' in target) return { error: target }
   const { link, source } = target
-  const protocol = protocolOf(target.scenario.lab)
+  const protocol = getLoadedProtocol(target.scenario.lab)
   refuseTooLarge(protocol, target.scenario)
   const named = labs.find(({ id }) => id === protocol.lab) as Lab
   const [lab, views, place] = await Promise.all([

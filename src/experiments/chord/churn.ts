@@ -1,7 +1,7 @@
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { SLICE } from '../../protocols/dht/distinct.ts'
-import { type Id, ownerIndex } from '../../protocols/dht/identifiers.ts'
+import { ITEMS_PER_SLICE } from '../../protocols/dht/distinct.ts'
+import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import { type Experiment, numberOf, type Reference, rests } from '../experiment.ts'
 import { aboveParameter } from '../parameterFault.ts'
 import { count, SEED } from '../parameters.ts'
@@ -192,16 +192,16 @@ class ChurningRing extends Ring {
   readonly #timeouts: number[] = []
   #correct = 0
   /** The unanswered lookups, each with its operation index, its key and the key's owners when the lookup started. */
-  #pending: { readonly index: number; readonly key: Id; readonly owners: readonly Id[] }[] = []
+  #pending: { readonly index: number; readonly key: DhtId; readonly owners: readonly DhtId[] }[] = []
   /** The nodes that have started to join, and the members that are handing over their keys before they leave. */
-  #joining: Id[] = []
-  #leaving: Id[] = []
+  #joining: DhtId[] = []
+  #leaving: DhtId[] = []
 
   /** Starts periodic maintenance on every node. */
   async start(rest: () => Promise<void>): Promise<void> {
     for (const [i, node] of this.live.entries()) {
       this.kernel.execute({ do: 'command', node, command: { do: 'start' } })
-      if (i % SLICE === 0) await rest()
+      if (i % ITEMS_PER_SLICE === 0) await rest()
     }
   }
 
@@ -213,7 +213,7 @@ class ChurningRing extends Ring {
       this.kernel.step()
       if (this.#joining.length > 0 || this.#leaving.length > 0) this.#updateMembers()
       if (this.#pending.length > 0) this.#collectAnswers()
-      if (++steps % SLICE === 0) await rest()
+      if (++steps % ITEMS_PER_SLICE === 0) await rest()
     }
     this.kernel.advanceTo(until_us)
     await rest()
@@ -234,7 +234,7 @@ class ChurningRing extends Ring {
     })
     this.#leaving = this.#leaving.filter((id) => {
       if (this.kernel.status(id) === 'up') return true
-      this.live.splice(ownerIndex(id, this.live), 1)
+      this.live.splice(findKeyOwnerIndex(id, this.live), 1)
       return false
     })
   }
@@ -258,14 +258,14 @@ class ChurningRing extends Ring {
    * Returns the nodes that count as a correct answer for a key: its owner, and the next node as long as the owner's
    * predecessor does not point to the owner yet.
    */
-  #ownersOf(key: Id): Id[] {
+  #ownersOf(key: DhtId): DhtId[] {
     const { live } = this
-    const index = ownerIndex(key, live)
-    const owners = [live[index] as Id]
+    const index = findKeyOwnerIndex(key, live)
+    const owners = [live[index] as DhtId]
     for (let i = 0; i < 5; i++) {
       const [before, at, after] = [index + i - 1, index + i, index + i + 1].map(
-        (place) => live[(place + live.length) % live.length] as Id,
-      ) as [Id, Id, Id]
+        (place) => live[(place + live.length) % live.length] as DhtId,
+      ) as [DhtId, DhtId, DhtId]
       if ((this.kernel.state(before) as ChordState).successor === at) break
       owners.push(after)
     }
@@ -293,7 +293,7 @@ class ChurningRing extends Ring {
 }
 
 /** Returns the index at which a new identifier belongs in the sorted list. */
-function placeOf(id: Id, sorted: readonly Id[]): number {
-  const index = ownerIndex(id, sorted)
-  return index === 0 && id > (sorted[sorted.length - 1] as Id) ? sorted.length : index
+function placeOf(id: DhtId, sorted: readonly DhtId[]): number {
+  const index = findKeyOwnerIndex(id, sorted)
+  return index === 0 && id > (sorted[sorted.length - 1] as DhtId) ? sorted.length : index
 }

@@ -1,6 +1,6 @@
-import { movedByModulo } from '../../protocols/chord/directory.ts'
+import { keysMovedByModuloHashing } from '../../protocols/chord/directory.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 import { mean } from '../statistics.ts'
@@ -87,7 +87,7 @@ export const keysMoved: Experiment = {
         (share) => rest((i + 0.8 * share) / rings),
       )
       const stored = ring.live.flatMap((id) => keysOf(ring, id))
-      modulo.push(movedByModulo(stored, nodes, nodes + 1).length / keys)
+      modulo.push(keysMovedByModuloHashing(stored, nodes, nodes + 1).length / keys)
       consistent.push(addNode(ring) / keys)
       await rest((i + 1) / rings)
     }
@@ -113,7 +113,7 @@ export const keysMoved: Experiment = {
   },
 }
 
-const keysOf = (ring: Ring, id: Id) => Object.keys((ring.kernel.state(id) as ChordState).keys).map(Number)
+const keysOf = (ring: Ring, id: DhtId) => Object.keys((ring.kernel.state(id) as ChordState).keys).map(Number)
 
 /** Lets a new node join and stabilize, and returns the number of keys that it received. */
 function addNode(ring: Ring): number {

@@ -1,5 +1,5 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { SLICE } from '../../protocols/dht/distinct.ts'
+import { ITEMS_PER_SLICE } from '../../protocols/dht/distinct.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { aboveLimit } from '../parameterFault.ts'
 import { count, SEED } from '../parameters.ts'
@@ -104,7 +104,7 @@ export const loadBalance: Experiment = {
       const { keys } = ring.kernel.state(ids[i] as number) as ChordState
       const machine = i % nodes
       loads[machine] = (loads[machine] as number) + Object.keys(keys).length
-      if (i % SLICE === 0) await rest(0.9 + (0.1 * i) / ids.length)
+      if (i % ITEMS_PER_SLICE === 0) await rest(0.9 + (0.1 * i) / ids.length)
     }
     const average = mean(loads)
     const sorted = ascending(loads).map((load) => load / average)

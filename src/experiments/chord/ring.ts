@@ -4,11 +4,11 @@ import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../protocols/chord/messages.ts'
-import { populationInSlices } from '../../protocols/chord/population.ts'
-import { chord } from '../../protocols/chord/protocol.ts'
-import type { Answer } from '../../protocols/dht/answers.ts'
-import { distinct, SLICE } from '../../protocols/dht/distinct.ts'
-import { type Id, ownerIndex } from '../../protocols/dht/identifiers.ts'
+import { chordInitialNodesInSlices } from '../../protocols/chord/population.ts'
+import { chordProtocol } from '../../protocols/chord/protocol.ts'
+import type { DhtLookupResult } from '../../protocols/dht/answers.ts'
+import { drawDistinctIntegers, ITEMS_PER_SLICE } from '../../protocols/dht/distinct.ts'
+import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 
 export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
@@ -43,7 +43,7 @@ export const NONE_ANSWERED = 'No lookup was answered, so the path length could n
 
 /** The result of one lookup. */
 export interface Lookup {
-  readonly owner: Id | null
+  readonly owner: DhtId | null
   /** The number of forwardings on the path to the key's predecessor. The last hop, to the owner, is not counted. */
   readonly forwardings: number
   /** The number of times that a dead node was contacted on that path. */
@@ -72,12 +72,12 @@ export async function populated(
     actions: [],
     expect: [],
   }
-  const kernel: ChordKernel = new Kernel(chord.behavior(scenario), scenario.network, seed)
+  const kernel: ChordKernel = new Kernel(chordProtocol.behavior(scenario), scenario.network, seed)
   const slices = slicesOf(whole)
   let done = 0
-  for (const member of populationInSlices(whole, new RandomStream(seed, 'workload'))) {
+  for (const member of chordInitialNodesInSlices(whole, new RandomStream(seed, 'workload'))) {
     if (member !== undefined) kernel.addNode(...member)
-    if (member === undefined || kernel.addresses.length % SLICE === 0) await rest(++done / slices)
+    if (member === undefined || kernel.addresses.length % ITEMS_PER_SLICE === 0) await rest(++done / slices)
   }
   return kernel
 }
@@ -88,7 +88,7 @@ export async function populated(
  */
 function slicesOf({ nodes, virtualNodes, keys }: ChordConfig): number {
   const ids = (nodes as ChordNodes).count * virtualNodes
-  return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / SLICE)
+  return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_PER_SLICE)
 }
 
 /** Builds a ring for an experiment to run on. */
@@ -101,46 +101,46 @@ export class Ring {
   readonly kernel: ChordKernel
   readonly random: RandomStream
   /** The live nodes in ascending order. */
-  live: Id[]
+  live: DhtId[]
 
   constructor(kernel: ChordKernel, seed: number) {
     this.kernel = kernel
     this.random = new RandomStream(seed, 'choices')
-    this.live = [...(kernel.addresses as readonly Id[])]
+    this.live = [...(kernel.addresses as readonly DhtId[])]
   }
 
   /** Returns a random live node. */
-  randomNode(): Id {
-    return this.live[this.random.below(this.live.length)] as Id
+  randomNode(): DhtId {
+    return this.live[this.random.below(this.live.length)] as DhtId
   }
 
-  randomIdentifier(bits = RING_DEFAULTS.bits): Id {
+  randomIdentifier(bits = RING_DEFAULTS.bits): DhtId {
     return this.random.below(2 ** bits)
   }
 
   /** Returns the live node that owns a key. */
-  ownerOf(key: Id): Id {
-    return this.live[ownerIndex(key, this.live)] as Id
+  ownerOf(key: DhtId): DhtId {
+    return this.live[findKeyOwnerIndex(key, this.live)] as DhtId
   }
 
-  crash(id: Id): void {
-    this.live.splice(ownerIndex(id, this.live), 1)
+  crash(id: DhtId): void {
+    this.live.splice(findKeyOwnerIndex(id, this.live), 1)
     this.kernel.execute({ do: 'crash', node: id })
   }
 
   /** Crashes `count` randomly chosen nodes. */
   async crashRandomNodes(count: number, rest: Rest): Promise<void> {
-    const places = distinct(count, this.live.length, this.random)
+    const places = drawDistinctIntegers(count, this.live.length, this.random)
     let crashed = 0
     for (const place of places) {
-      this.kernel.execute({ do: 'crash', node: this.live[place] as Id })
-      if (++crashed % SLICE === 0) await rest(crashed / count)
+      this.kernel.execute({ do: 'crash', node: this.live[place] as DhtId })
+      if (++crashed % ITEMS_PER_SLICE === 0) await rest(crashed / count)
     }
     this.live = this.live.filter((_, place) => !places.has(place))
   }
 
   /** Runs one lookup to completion. No other lookup may be in progress. */
-  lookup(from: Id, key: Id): Lookup {
+  lookup(from: DhtId, key: DhtId): Lookup {
     this.startLookup(from, key)
     const { kernel } = this
     while (!kernel.settled) kernel.step()
@@ -150,14 +150,14 @@ export class Ring {
   }
 
   /** Starts a lookup. It becomes the kernel's last operation. */
-  startLookup(from: Id, key: Id): void {
+  startLookup(from: DhtId, key: DhtId): void {
     this.kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
   }
 }
 
 /** Converts the result of a lookup operation. An unanswered lookup has no owner. */
 export function lookupOf(result: unknown): Lookup {
-  const answer = result as Answer | undefined
+  const answer = result as DhtLookupResult | undefined
   if (answer === undefined || answer.owner === null) {
     return { owner: null, forwardings: 0, timeouts: answer?.timeouts ?? 0 }
   }

@@ -1,8 +1,8 @@
-import { recordsIn } from '../../protocols/mapreduce/records.ts'
-import type { Bytes } from '../../protocols/mapreduce/state.ts'
-import { toBytes } from '../../protocols/mapreduce/text.ts'
-import type { JobShape } from '../../protocols/mapreduce/wordCount.ts'
-import { runMap } from '../../protocols/mapreduce/wordCount.ts'
+import { readSplitRecords } from '../../protocols/mapreduce/records.ts'
+import type { ByteString } from '../../protocols/mapreduce/state.ts'
+import { encodeUtf8 } from '../../protocols/mapreduce/text.ts'
+import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
+import { executeMapTask } from '../../protocols/mapreduce/wordCount.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count } from '../parameters.ts'
 
@@ -58,7 +58,7 @@ export const combiner: Experiment = {
     },
   ],
   async run(values, control) {
-    const text = toBytes((await control.read?.(values.file as string)) ?? '')
+    const text = encodeUtf8((await control.read?.(values.file as string)) ?? '')
     const [splits, reducers] = [numberOf(values, 'splits'), numberOf(values, 'reducers')]
     const rest = rests(control)
     const curves = [true, false].map((combines) => ({
@@ -68,7 +68,7 @@ export const combiner: Experiment = {
     for (let point = 1; point <= POINTS; point++) {
       const part = text.slice(0, Math.round((text.length * point) / POINTS))
       for (const [i, { points }] of curves.entries()) {
-        const shape: JobShape = { map: 'words', combiner: i === 0, partitioner: 'hash', reducers }
+        const shape: JobPipeline = { map: 'words', combiner: i === 0, partitioner: 'hash', reducers }
         points.push([part.length, await fetchedBytes(part, splits, shape, rest, point / POINTS)])
       }
     }
@@ -85,9 +85,9 @@ export const combiner: Experiment = {
 
 /** Returns the bytes that all reducers fetch when the text is divided into equal splits. */
 async function fetchedBytes(
-  text: Bytes,
+  text: ByteString,
   splits: number,
-  shape: JobShape,
+  shape: JobPipeline,
   rest: (share: number) => Promise<void>,
   share: number,
 ): Promise<number> {
@@ -95,8 +95,8 @@ async function fetchedBytes(
   let bytes = 0
   for (let i = 0; i < splits; i++) {
     const [offset, end] = [start(i), start(i + 1)]
-    const records = recordsIn({ offset, length: end - offset, fileBytes: text.length }, text.slice(offset))
-    for (const { fileBytes } of runMap(records, shape).report.partitions) bytes += fileBytes
+    const records = readSplitRecords({ offset, length: end - offset, fileBytes: text.length }, text.slice(offset))
+    for (const { fileBytes } of executeMapTask(records, shape).report.partitions) bytes += fileBytes
     await rest(share)
   }
   return bytes

@@ -4,15 +4,15 @@ import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { formatFailureCode } from '../../protocols/mapreduce/failureCodes.ts'
 import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
-import { mapreduce } from '../../protocols/mapreduce/protocol.ts'
-import type { Locality } from '../../protocols/mapreduce/state.ts'
-import { clusterOf } from '../../protocols/mapreduce/world.ts'
+import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
+import type { DataLocality } from '../../protocols/mapreduce/state.ts'
+import { mapReduceClusterOf } from '../../protocols/mapreduce/world.ts'
 import { type Experiment, numberOf, rests, type Values } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 
 const PLACES: readonly {
   readonly figure: string
-  readonly locality: Locality
+  readonly locality: DataLocality
   readonly name: string
   readonly label: string
 }[] = [
@@ -96,13 +96,13 @@ export const locality: Experiment = {
     },
   ],
   async run(values, control) {
-    const run = new ScenarioRun(mapreduce, scenarioOf(values))
+    const run = new ScenarioRun(mapReduceProtocol, scenarioOf(values))
     const rest = rests(control)
     const maps = numberOf(values, 'maps')
     while (!run.toEnd(run.kernel.steps + SLICE)) {
-      await rest((clusterOf(run.kernel).master.job?.mapsDone ?? 0) / maps)
+      await rest((mapReduceClusterOf(run.kernel).master.job?.mapsDone ?? 0) / maps)
     }
-    const { job } = clusterOf(run.kernel).master
+    const { job } = mapReduceClusterOf(run.kernel).master
     if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
     // Operations are numbered in the order in which the attempts start.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))

@@ -4,9 +4,9 @@ import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { formatFailureCode } from '../../protocols/mapreduce/failureCodes.ts'
 import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
-import { partitionOf } from '../../protocols/mapreduce/partition.ts'
-import { mapreduce } from '../../protocols/mapreduce/protocol.ts'
-import { clusterOf } from '../../protocols/mapreduce/world.ts'
+import { reducerForKey } from '../../protocols/mapreduce/partition.ts'
+import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
+import { mapReduceClusterOf } from '../../protocols/mapreduce/world.ts'
 import { type Control, type Experiment, numberOf, type Parameter, rests, type Values } from '../experiment.ts'
 import { aboveLimit, unmetRequirement } from '../parameterFault.ts'
 import { count, SEED } from '../parameters.ts'
@@ -140,14 +140,14 @@ interface SortOutcome {
 
 /** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
 async function sortRun(values: Values, control: Control): Promise<SortOutcome> {
-  const run = new ScenarioRun(mapreduce, sortScenario(values))
+  const run = new ScenarioRun(mapReduceProtocol, sortScenario(values))
   const rest = rests(control)
   const tasks = numberOf(values, 'maps') + numberOf(values, 'reducers')
   while (!run.toEnd(run.kernel.steps + SLICE)) {
-    const { job } = clusterOf(run.kernel).master
+    const { job } = mapReduceClusterOf(run.kernel).master
     await rest(job === null ? 0 : Math.min(1, (job.mapsDone + job.reducesDone) / tasks))
   }
-  const { job } = clusterOf(run.kernel).master
+  const { job } = mapReduceClusterOf(run.kernel).master
   if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
   const timesOf = (operation: number) => run.kernel.operations[operation - 1]
   const start_us = timesOf(job.operation)?.invoked_us ?? 0
@@ -214,7 +214,7 @@ const MIN_MAPS = Math.ceil((REDUCE_s - MAP_s) / (KEY_LETTERS + 4))
 function keysOf(reducers: number): readonly string[] {
   const keys = new Map<number, string>()
   for (let i = 10 ** (KEY_LETTERS - 1); keys.size < reducers; i++) {
-    const reducer = partitionOf(String(i), 'hash', reducers)
+    const reducer = reducerForKey(String(i), 'hash', reducers)
     if (!keys.has(reducer)) keys.set(reducer, String(i))
   }
   return [...keys.values()]

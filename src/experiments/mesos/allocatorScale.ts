@@ -1,8 +1,8 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { allocators } from '../../protocols/mesos/allocator/modules.ts'
-import { allocationRound } from '../../protocols/mesos/allocator/round.ts'
-import { type Claim, Sorter } from '../../protocols/mesos/allocator/sorter.ts'
-import { NOTHING, type Part, sum } from '../../protocols/mesos/resources.ts'
+import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
+import { runAllocationRound } from '../../protocols/mesos/allocator/round.ts'
+import { AllocationSorter, type SorterEntry } from '../../protocols/mesos/allocator/sorter.ts'
+import { type AgentResources, NO_RESOURCES, sumResources } from '../../protocols/mesos/resources.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 
@@ -95,10 +95,10 @@ export const allocatorScale: Experiment = {
   },
 }
 
-export const equalAgents = (count: number): Part[] =>
+export const equalAgents = (count: number): AgentResources[] =>
   Array.from({ length: count }, (_, i) => ({ agent: `S${i + 1}`, cpus: 8, mem_gb: 16 }))
 
-function drawnAgents(count: number, seed: number): Part[] {
+function drawnAgents(count: number, seed: number): AgentResources[] {
   const dice = new RandomStream(seed, 'workload')
   return equalAgents(count).map(({ agent }) => ({
     agent,
@@ -111,7 +111,7 @@ function drawnAgents(count: number, seed: number): Part[] {
  * Returns the time of one allocation round in milliseconds. It takes the fastest of several measurements to exclude
  * noise.
  */
-function timeOf(agents: readonly Part[], frameworks: number): number {
+function timeOf(agents: readonly AgentResources[], frameworks: number): number {
   const end_ms = performance.now() + TIMED_ms
   let fastest = Number.POSITIVE_INFINITY
   do {
@@ -129,23 +129,23 @@ function timeOf(agents: readonly Part[], frameworks: number): number {
 
 /** Runs one DRF allocation round for frameworks that hold no resources yet. */
 export function allocateAll(
-  parts: readonly Part[],
+  parts: readonly AgentResources[],
   frameworks: number,
 ): { comparisons: number; shares: readonly number[] } {
   const claims = Array.from(
     { length: frameworks },
-    (_, i): Claim => ({
+    (_, i): SorterEntry => ({
       framework: `F${i + 1}`,
       role: '*',
       topRole: '*',
       weight: 1,
-      allocated: NOTHING,
+      allocated: NO_RESOURCES,
       allocations: 0,
       rank: i,
     }),
   )
-  const free = sum(parts)
-  const sorter = new Sorter(allocators.drf, claims, () => 1, free)
-  const grants = allocationRound({ sorter, agents: parts, free, quotas: {}, skipReason: () => undefined })
+  const free = sumResources(parts)
+  const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, free)
+  const grants = runAllocationRound({ sorter, agents: parts, free, quotas: {}, skipReason: () => undefined })
   return { comparisons: sorter.comparisons, shares: grants.map(({ parts }) => parts.length) }
 }

@@ -4,8 +4,8 @@ import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/config.ts'
 import { mesosFormat } from '../../protocols/mesos/format.ts'
-import { mesos } from '../../protocols/mesos/protocol.ts'
-import type { Description } from '../../protocols/mesos/result.ts'
+import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 
 /** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
@@ -38,14 +38,14 @@ export async function attemptsOf(
   tasks: number,
   rest: (share: number) => Promise<void>,
 ): Promise<readonly Attempt[]> {
-  const run = new ScenarioRun(mesos, scenario)
+  const run = new ScenarioRun(mesosProtocol, scenario)
   while (!run.toEnd(run.kernel.steps + SLICE)) await rest(Math.min(1, attempts(run.kernel).length / tasks))
   return attempts(run.kernel)
 }
 
 function attempts({ operations }: World<MesosState>): Attempt[] {
   return operations.flatMap(({ description, invoked_us, returned_us }) => {
-    const told = description as Description
+    const told = description as MesosOperationDescription
     if (told.of !== 'task') return []
     const { framework, task, agent } = told
     const ended_s = returned_us === undefined ? Number.POSITIVE_INFINITY : returned_us / 1e6

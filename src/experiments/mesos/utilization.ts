@@ -1,4 +1,4 @@
-import type { SchedulerName } from '../../protocols/mesos/config.ts'
+import type { SchedulerArchitecture } from '../../protocols/mesos/config.ts'
 import { type Experiment, numberOf, rests, type Series } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 import { LOAD_NAMES, type LoadName } from './utilizationLoads.ts'
@@ -57,12 +57,12 @@ export const utilization: Experiment = {
       nodes: numberOf(values, 'nodes'),
       seed: numberOf(values, 'seed'),
     }
-    const outcomes = new Map<SchedulerName, Outcome>()
+    const outcomes = new Map<SchedulerArchitecture, Outcome>()
     for (const scheduler of ARCHITECTURES) {
       outcomes.set(scheduler, outcomeOf(scheduler, workload))
       await rest(outcomes.size / ARCHITECTURES.length)
     }
-    const { figures } = outcomes.get(values.scheduler as SchedulerName) as Outcome
+    const { figures } = outcomes.get(values.scheduler as SchedulerArchitecture) as Outcome
     return {
       name: utilization.name,
       parameters: values,

@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { SchedulerName } from '../../protocols/mesos/config.ts'
+import type { SchedulerArchitecture } from '../../protocols/mesos/config.ts'
 import { mesosFormat } from '../../protocols/mesos/format.ts'
 
 /** The frameworks that share the cluster. */
@@ -82,7 +82,7 @@ const LOAD_TITLES: Readonly<Record<Workload['load'], string>> = {
   even: 'Even load',
   slow: 'Bursty load with slow decisions',
 }
-const SCHEDULER_TITLES: Readonly<Record<SchedulerName, string>> = {
+const SCHEDULER_TITLES: Readonly<Record<SchedulerArchitecture, string>> = {
   static: 'static partitioning',
   global: 'global scheduler',
   mesos: 'Mesos offers',
@@ -99,7 +99,7 @@ export const arrivalsOf = ({ load }: Workload): ReadonlyMap<string, number> =>
  * Returns the workload as a scenario. Only the scheduler differs between the architectures. Each task occupies a whole
  * machine.
  */
-export function workloadUnder(scheduler: SchedulerName, { load, nodes, seed }: Workload): Scenario {
+export function workloadUnder(scheduler: SchedulerArchitecture, { load, nodes, seed }: Workload): Scenario {
   const { thinks_s, bursts, varies_s } = loadOf(load)
   const dice = new RandomStream(seed, 'workload')
   const jobs = bursts.flatMap(({ at_s, tasks, least_s }, i) =>

@@ -1,14 +1,14 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
-import type { MesosConfig, SchedulerName } from '../../protocols/mesos/config.ts'
-import { mesos } from '../../protocols/mesos/protocol.ts'
-import type { Description } from '../../protocols/mesos/result.ts'
-import { agentSpecs } from '../../protocols/mesos/specs.ts'
+import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/config.ts'
+import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
+import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
+import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 import type { FrameworkState } from '../../protocols/mesos/state.ts'
 import { arrivalsOf, loadOf, type Workload, workloadUnder } from './utilizationLoads.ts'
 
 /** The four architectures in the order of the lecture (CS162 slides 48 to 57). Shared state is a later addition. */
-export const ARCHITECTURES = ['static', 'global', 'mesos', 'sharedState'] as const satisfies SchedulerName[]
+export const ARCHITECTURES = ['static', 'global', 'mesos', 'sharedState'] as const satisfies SchedulerArchitecture[]
 
 /** A time interval during which a framework holds a machine. */
 export interface Span {
@@ -32,7 +32,7 @@ export interface Conflict {
 
 /** The result of running a workload under one architecture. */
 export interface Outcome {
-  readonly scheduler: SchedulerName
+  readonly scheduler: SchedulerArchitecture
   readonly load: Workload['load']
   readonly machines: readonly string[]
   readonly tasks: readonly TaskRun[]
@@ -59,9 +59,9 @@ export interface Figures {
 }
 
 /** Runs a workload in the simulation engine under one architecture. */
-export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome {
+export function outcomeOf(scheduler: SchedulerArchitecture, workload: Workload): Outcome {
   const scenario = workloadUnder(scheduler, workload)
-  const run = new ScenarioRun(mesos, scenario)
+  const run = new ScenarioRun(mesosProtocol, scenario)
   run.toEnd()
   const arrivals = arrivalsOf(workload)
   const tasks: TaskRun[] = []
@@ -69,7 +69,7 @@ export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome
   const conflicts: Conflict[] = []
   let answers = 0
   for (const { description, invoked_us, returned_us, result } of run.kernel.operations) {
-    const what = description as Description
+    const what = description as MesosOperationDescription
     const span = { from_us: invoked_us, to_us: returned_us ?? run.kernel.now_us }
     if (what.of === 'task') {
       const framework = run.kernel.state(what.framework) as FrameworkState
@@ -88,7 +88,7 @@ export function outcomeOf(scheduler: SchedulerName, workload: Workload): Outcome
   const decisions = { static: jobs, global: 1, mesos: answers, sharedState: answers }[scheduler]
   const { batch } = loadOf(workload.load)
   const awaited = tasks.filter(({ framework }) => framework !== batch)
-  const machines = agentSpecs((scenario.config as MesosConfig).agents).map(({ name }) => name)
+  const machines = toAgentSpecs((scenario.config as MesosConfig).agents).map(({ name }) => name)
   return {
     scheduler,
     load: workload.load,

@@ -5,29 +5,29 @@ import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordCommand, ChordState } from '../../protocols/chord/messages.ts'
-import { population } from '../../protocols/chord/population.ts'
-import { chord } from '../../protocols/chord/protocol.ts'
+import { chordInitialNodes } from '../../protocols/chord/population.ts'
+import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import { chordRouter } from '../../protocols/chord/reach.ts'
-import { settingsOf } from '../../protocols/chord/settings.ts'
-import { successorsOf } from '../../protocols/chord/state.ts'
-import { ascending, type Id, ownerIndex, ownerOf } from '../../protocols/dht/identifiers.ts'
-import type { Router } from '../../protocols/dht/walk.ts'
-import { OVERLAYS } from '../../protocols/overlays/byName.ts'
+import { chordSettingsOf } from '../../protocols/chord/settings.ts'
+import { successorListOf } from '../../protocols/chord/state.ts'
+import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import type { OverlayRouter } from '../../protocols/dht/walk.ts'
+import { OVERLAYS_BY_NAME } from '../../protocols/overlays/byName.ts'
 import { OVERLAY_NAMES, type OverlayConfig, type OverlayName } from '../../protocols/overlays/config.ts'
 import type { OverlayCommand } from '../../protocols/overlays/messages.ts'
-import type { Peer } from '../../protocols/overlays/peer.ts'
-import { behaviourOf } from '../../protocols/overlays/role.ts'
-import { rulesOf } from '../../protocols/overlays/rules.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
+import { createOverlayBehavior } from '../../protocols/overlays/role.ts'
+import { getOverlaySettings } from '../../protocols/overlays/rules.ts'
 import { RING_DEFAULTS } from '../chord/ring.ts'
 import type { Workload } from './workload.ts'
 
 export const FIVE = ['chord', ...OVERLAY_NAMES] as const
 export type Name = (typeof FIVE)[number]
 
-export const titleOf = (name: Name): string => (name === 'chord' ? 'Chord' : OVERLAYS[name].title)
+export const titleOf = (name: Name): string => (name === 'chord' ? 'Chord' : OVERLAYS_BY_NAME[name].title)
 
 type Command = ChordCommand | OverlayCommand
-export type Order = readonly [node: Id, command: Command]
+export type Order = readonly [node: DhtId, command: Command]
 export type AnyKernel = Kernel<object, unknown, unknown, Command>
 
 /** A common interface to one of the five DHTs, configured for a workload. `S` is the state of a node. */
@@ -37,16 +37,16 @@ export interface Contender<S extends object = object> {
   readonly scenario: Scenario
   readonly behavior: Behavior<S, unknown, unknown, Command>
   /** Absent if following the routing tables does not give the path that the protocol's messages take. */
-  readonly router?: Router<S>
-  computeTables(ids: readonly Id[]): Iterable<readonly [Id, S]>
+  readonly router?: OverlayRouter<S>
+  computeTables(ids: readonly DhtId[]): Iterable<readonly [DhtId, S]>
   /** Returns the commands, in order, that make a node join. */
-  join(id: Id, via: Id, members: readonly Id[]): Iterable<Order>
+  join(id: DhtId, via: DhtId, members: readonly DhtId[]): Iterable<Order>
   /** Returns the periodic maintenance commands, for a DHT in which a join does not update all members. */
-  maintenance(ids: readonly Id[]): Iterable<Order>
+  maintenance(ids: readonly DhtId[]): Iterable<Order>
   /** Returns the number of distinct other nodes in a node's routing tables. */
-  countEntries(n: S, self: Id): number
+  countEntries(n: S, self: DhtId): number
   /** Computes the owner of each key directly from the live nodes. */
-  groundTruth(members: ReadonlyMap<Id, S>): { ownerOf(key: Id): Id | undefined }
+  groundTruth(members: ReadonlyMap<DhtId, S>): { ownerOf(key: DhtId): DhtId | undefined }
 }
 
 export const contenderOf = (name: Name, workload: Workload): Contender =>
@@ -72,40 +72,40 @@ function ringOf({ nodes: count, placement, bits, successors, seed }: Workload): 
   return {
     name: 'chord',
     scenario,
-    behavior: chord.behavior(scenario),
-    router: chordRouter(settingsOf(scenario)),
-    computeTables: (ids) => population({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
+    behavior: chordProtocol.behavior(scenario),
+    router: chordRouter(chordSettingsOf(scenario)),
+    computeTables: (ids) => chordInitialNodes({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
     *join(id, via, members) {
-      const sorted = ascending(members)
+      const sorted = sortIdsAscending(members)
       yield [id, { do: 'join', via }]
       // The new node stabilizes by itself, but its predecessor learns about it only when the predecessor stabilizes.
-      yield [sorted.at(ownerIndex(id, sorted) - 1) as Id, { do: 'stabilize' }]
+      yield [sorted.at(findKeyOwnerIndex(id, sorted) - 1) as DhtId, { do: 'stabilize' }]
       yield [id, { do: 'fixFingers' }]
     },
     *maintenance(ids) {
       // A node copies its successor list from its successor, so go backward. Two passes are needed for the lists that
       // wrap around 0.
-      const backwards = ascending(ids).reverse()
+      const backwards = sortIdsAscending(ids).reverse()
       for (const verb of ['reconcile', 'reconcile', 'fixFingers'] as const)
         for (const id of backwards) yield [id, { do: verb }]
     },
-    countEntries: (n, self) => new Set([self, n.predecessor ?? self, ...successorsOf(n), ...n.fingers]).size - 1,
+    countEntries: (n, self) => new Set([self, n.predecessor ?? self, ...successorListOf(n), ...n.fingers]).size - 1,
     groundTruth(members) {
-      const sorted = ascending(members.keys())
-      return { ownerOf: (key) => ownerOf(key, sorted) }
+      const sorted = sortIdsAscending(members.keys())
+      return { ownerOf: (key) => findKeyOwner(key, sorted) }
     },
   }
 }
 
-function overlayOf(name: OverlayName, workload: Workload): Contender<Peer> {
+function overlayOf(name: OverlayName, workload: Workload): Contender<OverlayPeer> {
   const { nodes: count, placement, seed, successors: _successors, ...settings } = workload
   const scenario = scenarioOf('overlays', { ...settings, overlay: name, nodes: { count, placement }, keys: {} }, seed)
-  const rules = rulesOf(scenario)
-  const overlay = OVERLAYS[name]
+  const rules = getOverlaySettings(scenario)
+  const overlay = OVERLAYS_BY_NAME[name]
   return {
     name,
     scenario,
-    behavior: behaviourOf(rules),
+    behavior: createOverlayBehavior(rules),
     router: name === 'kademlia' ? undefined : overlay.router,
     computeTables: (ids) => overlay.computeStates(ids, rules, new RandomStream(seed, 'choices')),
     join: (id, via) => [[id, { do: 'join', via }]],

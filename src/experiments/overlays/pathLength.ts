@@ -1,4 +1,4 @@
-import { walk } from '../../protocols/dht/walk.ts'
+import { simulateDhtLookup } from '../../protocols/dht/walk.ts'
 import { type Experiment, numberOf } from '../experiment.ts'
 import { count } from '../parameters.ts'
 import { distribution, mean } from '../statistics.ts'
@@ -86,7 +86,8 @@ export const pathLength: Experiment = {
 
 function hopsOf(testbed: Testbed, lookup: Lookup): number {
   const { router, name } = testbed.adapter
-  const hops = (router ? walk(testbed.tables, lookup.from, lookup.key, router) : testbed.lookup(lookup))?.hops
+  const hops = (router ? simulateDhtLookup(testbed.tables, lookup.from, lookup.key, router) : testbed.lookup(lookup))
+    ?.hops
   if (typeof hops !== 'number') throw new Error(`${name} found no route from node ${lookup.from} to key ${lookup.key}`)
   return hops
 }

@@ -1,15 +1,15 @@
 import { noopObserver } from '../../engine/kernel/tap.ts'
-import { type Answer, hopsTo } from '../../protocols/dht/answers.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import { drawnToFail, liveNodes } from '../../protocols/dht/liveNodes.ts'
+import { countLookupHops, type DhtLookupResult } from '../../protocols/dht/answers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { drawNodesToCrash, liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
 import type { AnyKernel, Contender, Order } from './contenders.ts'
 import { carryOut, kernelWith, type Tables } from './tables.ts'
 import type { Lookup } from './workload.ts'
 
 /** A recorded message. `cause` is the message, timer or command that the sender was handling. */
 export interface Sent {
-  readonly from: Id
-  readonly to: Id
+  readonly from: DhtId
+  readonly to: DhtId
   readonly message: { readonly kind: string; readonly request?: number }
   readonly cause: { readonly request?: number }
 }
@@ -17,10 +17,10 @@ export interface Sent {
 /** The result of one lookup. */
 export interface Outcome {
   /** Null if the lookup gave up. `hops` is then null too. */
-  readonly owner: Id | null
+  readonly owner: DhtId | null
   readonly hops: number | null
   /** The correct owner. Undefined if no live node is responsible, as in the zone of a failed CAN node. */
-  readonly responsible: Id | undefined
+  readonly responsible: DhtId | undefined
   readonly isCorrect: boolean
   /** The number of messages to failed nodes. Each of them causes a timeout. */
   readonly timeouts: number
@@ -35,9 +35,9 @@ export interface Outcome {
 export class Testbed {
   readonly adapter: Contender
   readonly tables: Tables
-  readonly failed: ReadonlySet<Id>
+  readonly failed: ReadonlySet<DhtId>
   /** The live nodes in ascending order. */
-  readonly live: readonly Id[]
+  readonly live: readonly DhtId[]
   readonly #kernel: AnyKernel
   readonly #groundTruth: ReturnType<Contender['groundTruth']>
 
@@ -46,25 +46,25 @@ export class Testbed {
     this.adapter = contender
     this.tables = tables
     this.#kernel = kernelWith(contender, tables)
-    this.failed = new Set(percent === 0 ? [] : drawnToFail(this.#kernel, percent, contender.scenario.seed))
+    this.failed = new Set(percent === 0 ? [] : drawNodesToCrash(this.#kernel, percent, contender.scenario.seed))
     for (const node of this.failed) this.#kernel.execute({ do: 'crash', node })
-    this.live = liveNodes(this.#kernel)
+    this.live = liveDhtNodes(this.#kernel)
     this.#groundTruth = contender.groundTruth(new Map([...tables].filter(([id]) => !this.failed.has(id))))
   }
 
-  entriesOf(id: Id): number {
+  entriesOf(id: DhtId): number {
     return this.adapter.countEntries(this.tables.get(id) as object, id)
   }
 
   lookup({ from, key }: Lookup): Outcome {
     const sent = this.#runAndRestore([[from, { do: 'lookup', key }]])
-    const answer = this.#kernel.operations.at(-1)?.result as Answer
+    const answer = this.#kernel.operations.at(-1)?.result as DhtLookupResult
     this.#kernel.forgetOperations()
     const { owner } = answer
     const responsible = this.#groundTruth.ownerOf(key)
     return {
       owner,
-      hops: owner === null ? null : hopsTo(owner, answer),
+      hops: owner === null ? null : countLookupHops(owner, answer),
       responsible,
       isCorrect: owner === responsible,
       timeouts: sent.filter(({ to }) => this.failed.has(to)).length,
@@ -72,7 +72,7 @@ export class Testbed {
     }
   }
 
-  join(id: Id, via: Id): readonly Sent[] {
+  join(id: DhtId, via: DhtId): readonly Sent[] {
     return this.#runAndRestore(this.adapter.join(id, via, this.live))
   }
 

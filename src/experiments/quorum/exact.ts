@@ -1,4 +1,4 @@
-import { choose, missProbability } from '../../protocols/quorum/subsets.ts'
+import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/subsets.ts'
 import { integrate, type Scales } from '../integrate.ts'
 import { atLeast, roundTrip } from './exponential.ts'
 import type { Rates } from './fits.ts'
@@ -27,7 +27,7 @@ export interface ExactWars {
 export function exactWars({ n, w, r }: Sizes, rates: Rates): ExactWars {
   const scales = scalesOf(rates)
   const [write, read] = [roundTrip(rates.W, rates.A), roundTrip(rates.R, rates.S)]
-  const apart = missProbability(n, w, r)
+  const apart = quorumMissProbability(n, w, r)
   const staleAt0 =
     apart === 0 ? 0 : apart * afterTheAcks({ n, w, r }, rates, scales) * beforeTheWrite(n, r, rates, scales)
   return {
@@ -47,7 +47,7 @@ function afterTheAcks({ n, w, r }: Sizes, rates: Rates, scales: Scales): number 
     const later = longerThan(put)
     return density(put) * (1 - later) ** (w - 1) * later ** (n - w - r) * Math.exp(-rates.W * r * put)
   }
-  return w * choose(n, w) * integrate(chance, scales)
+  return w * binomialCoefficient(n, w) * integrate(chance, scales)
 }
 
 /**
@@ -61,7 +61,7 @@ function beforeTheWrite(n: number, r: number, rates: Rates, scales: Scales): num
   const share = rates.R / (rates.R + rates.W)
   const chance = (get: number) =>
     overtaking.density(get) * (1 - overtaking.longerThan(get)) ** (r - 1) * all.longerThan(get) ** (n - r)
-  return share ** r * r * choose(n, r) * integrate(chance, scales)
+  return share ** r * r * binomialCoefficient(n, r) * integrate(chance, scales)
 }
 
 function scalesOf(rates: Rates): Scales {

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { subsetsOf } from '../../protocols/quorum/subsets.ts'
+import { listSubsetMasks } from '../../protocols/quorum/subsets.ts'
 import { drawMisses } from './versions.ts'
 
 const TURN = 10_000
@@ -12,9 +12,9 @@ const MOST_DRAWS = 20_000_000
  * for any other choice of replicas.
  */
 export function countStale(n: number, w: number, r: number, lost: number): number {
-  const readSets = subsetsOf(n, r)
+  const readSets = listSubsetMasks(n, r)
   let stale = 0
-  for (const write of subsetsOf(n, w)) {
+  for (const write of listSubsetMasks(n, w)) {
     let held = write
     for (let i = 0; i < lost; i++) held &= held - 1
     for (const read of readSets) if ((held & read) === 0) stale++

@@ -1,5 +1,5 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { choose, missProbability } from '../../protocols/quorum/subsets.ts'
+import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/subsets.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 import { interval95 } from '../statistics.ts'
@@ -58,8 +58,8 @@ export const subsets: Experiment = {
     const rest = rests(control)
     const dice = new RandomStream(seed, 'choices')
     const held = w - lost
-    const probability = missProbability(n, held, r)
-    const pairs = choose(n, w) * choose(n, r)
+    const probability = quorumMissProbability(n, held, r)
+    const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
     const stale = n <= COUNTED ? countStale(n, w, r, lost) : pairs * probability
     const misses = await simulateMisses(n, held, r, trials, dice, (share) => rest(0.5 * share))
     const [simulatedLow, simulatedHigh] = interval95(misses, trials)
@@ -102,7 +102,7 @@ export const subsets: Experiment = {
         {
           name: SERIES.staleFormula,
           source: 'Bailis et al. 2012, section 3.1, with W − k replicas',
-          points: losses.map((k) => [k, missProbability(n, w - k, r)]),
+          points: losses.map((k) => [k, quorumMissProbability(n, w - k, r)]),
         },
       ],
     }

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { missProbability } from '../../protocols/quorum/subsets.ts'
+import { quorumMissProbability } from '../../protocols/quorum/subsets.ts'
 import type { Sizes } from './wars.ts'
 
 const TURN = 10_000
@@ -8,7 +8,7 @@ const TURN = 10_000
  * Returns the probability that a get returns one of the last k versions: 1 − miss^k (Bailis et al. 2012, section 3.1).
  */
 export function withinVersions({ n, w, r }: Sizes, k: number): number {
-  return 1 - missProbability(n, w, r) ** k
+  return 1 - quorumMissProbability(n, w, r) ** k
 }
 
 /**

@@ -1,4 +1,4 @@
-import { MOST_SERVERS } from '../../protocols/raft/config.ts'
+import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import { type Experiment, numberOf, rests, type Sweep } from '../experiment.ts'
 import { amount, count, SEED } from '../parameters.ts'
 import { atLeast } from '../quorum/exponential.ts'
@@ -24,7 +24,7 @@ export const availability: Experiment = {
   summary:
     'Measures the fraction of writes that succeed before a deadline while servers crash and recover. Compares it with the probability that a majority of the servers is up.',
   parameters: [
-    count('servers', 'Number of servers. They crash independently.', 5, MOST_SERVERS),
+    count('servers', 'Number of servers. They crash independently.', 5, MAX_RAFT_SERVERS),
     amount('down', 'Fraction of the time that each server is down.', 0.2, 0.9),
     amount('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
     amount(

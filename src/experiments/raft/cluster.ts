@@ -2,8 +2,8 @@ import * as v from 'valibot'
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type RaftConfig, raftConfigSchema } from '../../protocols/raft/config.ts'
-import { population } from '../../protocols/raft/population.ts'
-import { behaviour } from '../../protocols/raft/protocol.ts'
+import { raftInitialNodes } from '../../protocols/raft/population.ts'
+import { raftBehavior } from '../../protocols/raft/protocol.ts'
 import type { RaftCommand, RaftMessage, RaftState, RaftTimer } from '../../protocols/raft/state.ts'
 import { numberOf, type Parameter, type Values } from '../experiment.ts'
 import { amount } from '../parameters.ts'
@@ -38,10 +38,10 @@ export function clustersOf(values: Values, more: Partial<RaftConfig>): (seed: nu
   })
   const min = numberOf(values, 'delay_ms')
   const latency_ms = { kind: 'uniform', min, max: min + numberOf(values, 'jitter_ms') } as const
-  const roles = behaviour(config)
+  const roles = raftBehavior(config)
   return (seed) => {
     const cluster = new Kernel(roles, { latency_ms, loss: 0, duplication: 0 }, seed)
-    for (const [name, state] of population(config)) cluster.addNode(name, state)
+    for (const [name, state] of raftInitialNodes(config)) cluster.addNode(name, state)
     for (const node of config.servers) cluster.execute({ do: 'command', node, command: { do: 'start' } })
     return cluster
   }

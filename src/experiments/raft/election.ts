@@ -1,4 +1,4 @@
-import { MOST_SERVERS } from '../../protocols/raft/config.ts'
+import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import { type Experiment, numberOf, rests, type Sweep } from '../experiment.ts'
 import { count, SEED } from '../parameters.ts'
 import { ascending, mean, percentile } from '../statistics.ts'
@@ -26,7 +26,7 @@ export const election: Experiment = {
   summary:
     'Measures how long a cluster has no leader after its leader crashes, and how much randomness the election timeouts need.',
   parameters: [
-    count('servers', 'Number of servers, including the leader that crashes.', 5, MOST_SERVERS, 3),
+    count('servers', 'Number of servers, including the leader that crashes.', 5, MAX_RAFT_SERVERS, 3),
     ...timing(5),
     {
       kind: 'choice',

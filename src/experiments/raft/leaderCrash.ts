@@ -1,6 +1,6 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
-import type { Server } from '../../protocols/raft/state.ts'
+import type { RaftServerState } from '../../protocols/raft/state.ts'
 import { numberOf, type Values } from '../experiment.ts'
 import { clustersOf, runUntil, serverNames } from './cluster.ts'
 
@@ -27,7 +27,7 @@ export function leaderCrashes(values: Values): () => Downtime {
   const random = new RandomStream(numberOf(values, 'seed'), 'workload')
   return () => {
     const cluster = clusterOf(random.below(2 ** 31))
-    const servers = followers.map((name) => cluster.state(name) as Server)
+    const servers = followers.map((name) => cluster.state(name) as RaftServerState)
     cluster.execute({ do: 'fire', node: leader, timer: { kind: 'heartbeat' } })
     // Crash the leader immediately, so that it cannot make the logs equal. The downtime is measured from the random
     // crash time below.

@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
-import { leaderOf, withMajority } from '../../protocols/raft/cluster.ts'
-import type { Outcome } from '../../protocols/raft/state.ts'
+import { findRaftLeader, serversReachingMajority } from '../../protocols/raft/cluster.ts'
+import type { RaftRequestOutcome } from '../../protocols/raft/state.ts'
 import { numberOf, type Values } from '../experiment.ts'
 import { type Cluster, clustersOf, runUntil, serverNames } from './cluster.ts'
 
@@ -30,13 +30,13 @@ export function probes(values: Values): () => Probe {
     const run = withOutages(cluster, values, random)
     run(sent_us)
     const found = {
-      hasMajority: withMajority(cluster).length > 0,
-      hasLeader: leaderOf(cluster) !== undefined,
+      hasMajority: serversReachingMajority(cluster).length > 0,
+      hasLeader: findRaftLeader(cluster) !== undefined,
     }
     cluster.execute({ do: 'command', node: CLIENT, command: PUT })
     const isServed = run(
       sent_us + fromMilliseconds(of('patience_ms')),
-      () => (cluster.operations[0]?.result as Outcome | undefined)?.status === 'ok',
+      () => (cluster.operations[0]?.result as RaftRequestOutcome | undefined)?.status === 'ok',
     )
     return { ...found, time_ms: isServed ? (cluster.now_us - sent_us) / 1000 : undefined }
   }

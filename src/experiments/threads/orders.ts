@@ -1,10 +1,10 @@
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
-import { PROGRAMS } from '../../protocols/threads/code.ts'
-import { MOST_ROUNDS, PROGRAM_NAMES, type ProgramName } from '../../protocols/threads/config.ts'
+import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
+import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
 import { formatThreadRange, threadsFormat } from '../../protocols/threads/format.ts'
-import { ordersOf } from '../../protocols/threads/orders.ts'
-import { formatOutcome } from '../../protocols/threads/outcomeText.ts'
+import { threadInterleavingsOf } from '../../protocols/threads/orders.ts'
+import { formatThreadsOutcome } from '../../protocols/threads/outcomeText.ts'
 import { type Experiment, rests, type Values } from '../experiment.ts'
 import { unmetRequirement } from '../parameterFault.ts'
 import { count } from '../parameters.ts'
@@ -32,8 +32,8 @@ export const orders: Experiment = {
       name: 'program',
       meaning: 'The program and its variant.',
       default: 'counter-plain',
-      options: PROGRAM_NAMES.flatMap((name) =>
-        Object.keys(PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
+      options: THREAD_PROGRAM_NAMES.flatMap((name) =>
+        Object.keys(THREAD_PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
       ),
     },
     count(
@@ -43,7 +43,7 @@ export const orders: Experiment = {
       7,
       0,
     ),
-    count('rounds', 'How many times each thread repeats its work.', 1, MOST_ROUNDS),
+    count('rounds', 'How many times each thread repeats its work.', 1, MAX_THREAD_ROUNDS),
   ],
   figures: {
     states: 'Number of reachable states.',
@@ -65,12 +65,18 @@ export const orders: Experiment = {
     if (scenarioOf(values).ok) return []
     // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
     const [program] = String(values.program).split('-')
-    return [unmetRequirement('threads', formatThreadRange(PROGRAMS[program as ProgramName].threads), values.threads)]
+    return [
+      unmetRequirement(
+        'threads',
+        formatThreadRange(THREAD_PROGRAMS[program as ThreadProgramName].threads),
+        values.threads,
+      ),
+    ]
   },
   async run(values, control) {
     const read = scenarioOf(values)
     if (!read.ok) throw new RangeError(read.faults[0]?.text)
-    const search = ordersOf(read.scenario)
+    const search = threadInterleavingsOf(read.scenario)
     const rest = rests(control)
     const head = { name: orders.name, parameters: values, reference: [] }
     while (!search.search(100)) {
@@ -91,7 +97,7 @@ export const orders: Experiment = {
       wrongByChance: wrong.reduce((sum, one) => sum + Number(one.chance), 0),
     }
     const results = all.results.map(
-      (one) => `${formatOutcome(one.words)} (${one.count?.toLocaleString('en') ?? 'infinitely many'})`,
+      (one) => `${formatThreadsOutcome(one.words)} (${one.count?.toLocaleString('en') ?? 'infinitely many'})`,
     )
     return {
       ...head,

@@ -3,13 +3,13 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { NetworkConfig } from '../../engine/network/network.ts'
-import { type TiersConfig, USERS } from '../../protocols/tiers/config.ts'
-import { upTo } from '../../protocols/tiers/names.ts'
-import { population } from '../../protocols/tiers/population.ts'
-import { answerOf } from '../../protocols/tiers/properties.ts'
-import { behaviour } from '../../protocols/tiers/protocol.ts'
-import { type Counts, countsOf, latencyOf } from '../../protocols/tiers/result.ts'
-import { SLOW_ms } from '../../protocols/tiers/times.ts'
+import { TIERS_USERS, type TiersConfig } from '../../protocols/tiers/config.ts'
+import { rangeFromOne } from '../../protocols/tiers/names.ts'
+import { createInitialTiersNodes } from '../../protocols/tiers/population.ts'
+import { getTiersResponse } from '../../protocols/tiers/properties.ts'
+import { createTiersBehavior } from '../../protocols/tiers/protocol.ts'
+import { getTiersCacheStats, getTiersLatency, type TiersCacheStats } from '../../protocols/tiers/result.ts'
+import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
 import { ascending, percentile } from '../statistics.ts'
 
 /** The settings for sending many requests to one cloud service. */
@@ -24,7 +24,7 @@ export interface Crowd {
 }
 
 /** The results of the requests so far. */
-export interface Tally extends Counts {
+export interface Tally extends TiersCacheStats {
   readonly sent: number
   readonly answered: number
   /** The number of requests that were never answered. It is 0 until all requests have ended. */
@@ -49,8 +49,8 @@ export function startCrowd(crowd: Crowd): {
   /** Sends the next request. Returns false once all requests have ended. */ next(): boolean
   tally(): Tally
 } {
-  const kernel = new Kernel(behaviour(crowd), crowd.network, crowd.seed)
-  for (const [name, state] of population(crowd.config)) kernel.addNode(name, state)
+  const kernel = new Kernel(createTiersBehavior(crowd), crowd.network, crowd.seed)
+  for (const [name, state] of createInitialTiersNodes(crowd.config)) kernel.addNode(name, state)
   for (const node of crowd.down ?? []) kernel.execute({ do: 'crash', node })
   const nextKey = popularKeys(crowd)
   let sent = 0
@@ -62,7 +62,7 @@ export function startCrowd(crowd: Crowd): {
       }
       kernel.execute({
         do: 'command',
-        node: USERS[sent++ % USERS.length] as string,
+        node: TIERS_USERS[sent++ % TIERS_USERS.length] as string,
         command: { do: 'request', key: nextKey() },
       })
       while (kernel.nextDue_us <= sent * GAP_us) kernel.step()
@@ -71,18 +71,18 @@ export function startCrowd(crowd: Crowd): {
     },
     tally() {
       const times = timesOf(kernel.operations)
-      return { sent, lost: kernel.settled ? sent - times.answered : 0, ...countsOf(kernel), ...times }
+      return { sent, lost: kernel.settled ? sent - times.answered : 0, ...getTiersCacheStats(kernel), ...times }
     },
   }
 }
 
-function timesOf(operations: readonly UserOperation[]): Omit<Tally, keyof Counts | 'sent' | 'lost'> {
-  const times = ascending(operations.flatMap((one) => latencyOf(one) ?? []))
+function timesOf(operations: readonly UserOperation[]): Omit<Tally, keyof TiersCacheStats | 'sent' | 'lost'> {
+  const times = ascending(operations.flatMap((one) => getTiersLatency(one) ?? []))
   return {
     answered: times.length,
-    slow: times.filter((ms) => ms >= SLOW_ms).length,
-    incomplete: operations.filter((one) => answerOf(one)?.missing).length,
-    percentiles_ms: times.length === 0 ? [] : upTo(100).map((i) => percentile(times, i / 100)),
+    slow: times.filter((ms) => ms >= SLOW_REPLY_ms).length,
+    incomplete: operations.filter((one) => getTiersResponse(one)?.missing).length,
+    percentiles_ms: times.length === 0 ? [] : rangeFromOne(100).map((i) => percentile(times, i / 100)),
   }
 }
 
@@ -90,7 +90,7 @@ function timesOf(operations: readonly UserOperation[]): Omit<Tally, keyof Counts
 function popularKeys({ config: { keys, skew }, seed }: Crowd): () => number {
   const random = new RandomStream(seed, 'workload')
   let total = 0
-  const sums = upTo(keys).map((key) => {
+  const sums = rangeFromOne(keys).map((key) => {
     total += key ** -skew
     return total
   })

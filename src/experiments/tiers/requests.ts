@@ -1,5 +1,5 @@
-import { configWith, MOST } from '../../protocols/tiers/config.ts'
-import { SLOW_ms } from '../../protocols/tiers/times.ts'
+import { createTiersConfig, TIERS_LIMITS } from '../../protocols/tiers/config.ts'
+import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
 import { type Experiment, numberOf, rests } from '../experiment.ts'
 import { aboveLimit } from '../parameterFault.ts'
 import { amount, count, SEED } from '../parameters.ts'
@@ -17,9 +17,14 @@ export const requests: Experiment = {
   summary:
     'Measures the latency of requests that wait for k shards, the cache hit rate, and how evenly the load is spread over the shards.',
   parameters: [
-    count('k', 'Fan-out: the number of shards that each request reads.', 100, MOST.shards),
-    count('shards', 'The total number of shards. If k is larger than this number, k shards are used.', 8, MOST.shards),
-    count('replicas', 'The number of replicas of each shard.', 2, MOST.replicas),
+    count('k', 'Fan-out: the number of shards that each request reads.', 100, TIERS_LIMITS.shards),
+    count(
+      'shards',
+      'The total number of shards. If k is larger than this number, k shards are used.',
+      8,
+      TIERS_LIMITS.shards,
+    ),
+    count('replicas', 'The number of replicas of each shard.', 2, TIERS_LIMITS.replicas),
     count('cache', 'The number of keys that each replica can cache. There are 100 keys in total.', 100, 100, 0),
     amount(
       'skew',
@@ -38,7 +43,7 @@ export const requests: Experiment = {
     SEED,
   ],
   figures: {
-    slowShare: `The fraction of requests that take ${SLOW_ms} ms or more.`,
+    slowShare: `The fraction of requests that take ${SLOW_REPLY_ms} ms or more.`,
     formula: 'The predicted fraction of slow requests, 1 − (1 − slow)^k. The formula ignores cache misses and hedging.',
     p50_ms: 'The median request latency.',
     p99_ms: 'The 99th percentile of the request latency.',
@@ -70,7 +75,7 @@ export const requests: Experiment = {
   ],
   sweeps: [
     {
-      title: `Requests that take ${SLOW_ms} ms or more, by fan-out`,
+      title: `Requests that take ${SLOW_REPLY_ms} ms or more, by fan-out`,
       parameter: 'k',
       values: FAN_OUTS,
       fixed: { requests: 2000 },
@@ -104,7 +109,7 @@ export const requests: Experiment = {
   },
   async run(values, control) {
     const of = (name: string) => numberOf(values, name)
-    const config = configWith({
+    const config = createTiersConfig({
       fanOut: of('k'),
       shards: Math.max(of('k'), of('shards')),
       replicas: of('replicas'),

@@ -1,8 +1,8 @@
 import { use } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import type { Asked } from '../../protocols/chord/messages.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { ChordOperation } from '../../protocols/chord/messages.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { InLayer } from '../../ui/inLayer.ts'
@@ -30,7 +30,7 @@ export function ActionBar({
 }: {
   config: ChordConfig
   frame: Frame<unknown>
-  selected: Id | undefined
+  selected: DhtId | undefined
 }) {
   const live = useKept(joinedNodes(frame), isSameList)
   const control = useOneOpen()
@@ -57,7 +57,7 @@ export function ActionBar({
               label: 'Routing',
               kind: 'choice',
               options: BY,
-              initial: (latestLookup(frame) as Asked | undefined)?.routing ?? config.routing,
+              initial: (latestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing,
             },
             defaultValue: config.routing,
           }}

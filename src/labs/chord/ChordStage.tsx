@@ -2,7 +2,7 @@ import { type CSSProperties, useMemo, useRef } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { focusOf } from '../../scene/focus.ts'
 import { shownScenario } from '../../store/explore/bending.ts'
 import type { Opened } from '../../store/opened.ts'
@@ -61,7 +61,7 @@ function Stage({ opened }: { opened: Opened }) {
   const config = opened.scenario.config as ChordConfig
   const identifiers = 2 ** config.bits
   const presenting = useView((view) => view.presenting)
-  const clicked = useView((view) => view.selected) as Id | undefined
+  const clicked = useView((view) => view.selected) as DhtId | undefined
   const inspected = useInspectedNode()
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
@@ -144,7 +144,7 @@ function Stage({ opened }: { opened: Opened }) {
     () => <ActionBar config={config} frame={frame} selected={inspected} />,
     [config, frame, inspected],
   )
-  useInSight(stepFocus.nodes[0] as Id | undefined, layout)
+  useInSight(stepFocus.nodes[0] as DhtId | undefined, layout)
 
   const ids = scene?.snapshot.ids ?? []
   const drawn = layers.table ? undefined : marks
@@ -183,12 +183,12 @@ function Stage({ opened }: { opened: Opened }) {
       figureClass={`${hasSidePanel ? '' : styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
       label={`Ring of ${ids.length.toLocaleString('en')} nodes${newcomer === undefined ? '' : `; node ${newcomer} has not joined yet`}`}
       ids={ids}
-      selected={frame.status(selected as Id) === undefined ? undefined : selected}
-      menuOf={(id) => [...nodeActions(id as Id, world, opened.scenario), ...moveItems(drawn, id as Id)]}
+      selected={frame.status(selected as DhtId) === undefined ? undefined : selected}
+      menuOf={(id) => [...nodeActions(id as DhtId, world, opened.scenario), ...moveItems(drawn, id as DhtId)]}
       getDragBehavior={(thing) =>
         // If dragging pans the camera, only the selected node can be dragged.
         drawn && 'node' in thing && (!ring.movable || thing.node === clicked)
-          ? nodeHold(drawn, thing.node as Id)
+          ? nodeHold(drawn, thing.node as DhtId)
           : undefined
       }
       background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} layers={layers} />}

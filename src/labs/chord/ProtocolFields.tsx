@@ -1,4 +1,4 @@
-import { type ChordConfig, MAX_SUCCESSORS } from '../../protocols/chord/config.ts'
+import { type ChordConfig, MAX_SUCCESSOR_LIST_LENGTH } from '../../protocols/chord/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
@@ -52,7 +52,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         title="Number of successors that each node keeps"
         value={successors}
         min={fewest}
-        max={MAX_SUCCESSORS}
+        max={MAX_SUCCESSOR_LIST_LENGTH}
         // Replicas are stored on the nodes in the owner's successor list, so the list length limits their number.
         onChange={(length) =>
           edit('the successor list', (old) => ({
@@ -66,7 +66,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         title="Number of nodes that store each key"
         value={replicas}
         min={1}
-        max={Math.min(MAX_SUCCESSORS, successors + 1)}
+        max={Math.min(MAX_SUCCESSOR_LIST_LENGTH, successors + 1)}
         onChange={(count) => edit('replicas', () => ({ replicas: count }))}
       />
       {'count' in nodes && (

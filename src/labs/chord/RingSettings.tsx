@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { builtInNameOf, type Opened } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
@@ -33,7 +33,7 @@ export function RingSettings() {
 function Fields({ opened: { scenario, frame } }: { opened: Opened }) {
   const id = useId()
   const [draft, setDraft] = useState<Draft>()
-  const live = (frame.addresses as readonly Id[]).filter((node) => frame.status(node) === 'up')
+  const live = (frame.addresses as readonly DhtId[]).filter((node) => frame.status(node) === 'up')
   const isListed = live.length <= MAX_LISTED
   const current = isListed ? ascending(live).join(', ') : ''
   const apply = (bits = (scenario.config as ChordConfig).bits) => {

@@ -2,7 +2,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { Diff } from '../../ui/Diff.tsx'
@@ -26,12 +26,12 @@ export function RingTable({
 }: {
   frame: Frame<unknown>
   focus: Focus
-  ids: readonly Id[]
+  ids: readonly DhtId[]
   size: number
 }) {
   const config = useSession((session) => session.opened?.scenario.config) as ChordConfig | undefined
   const selected = useInspectedNode()
-  const shown = shownRows(ids, focus.nodes as readonly Id[], selected)
+  const shown = shownRows(ids, focus.nodes as readonly DhtId[], selected)
   const world = frame as World<ChordState>
   const standings = standingsOf(frame, shown)
   const hasLists = (config?.successors ?? 1) > 1
@@ -79,7 +79,7 @@ function captionOf(shown: number, all: number): string {
 }
 
 /** The finger table of a node, finger 0 first. */
-function Fingers({ id, world, focus, bits }: { id: Id; world: World<ChordState>; focus: Focus; bits: number }) {
+function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordState>; focus: Focus; bits: number }) {
   const state = world.state(id)
   if (state === undefined) return null
   return (
@@ -107,13 +107,13 @@ function Fingers({ id, world, focus, bits }: { id: Id; world: World<ChordState>;
 }
 
 /** Renders the successor list without its first entry. */
-function rest(id: Id, state: ChordState, focus: Focus) {
+function rest(id: DhtId, state: ChordState, focus: Focus) {
   const { before, after } = successorLists(id, state, focus)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]
   return old === now ? now : <Diff before={old || 'nil'} after={now || 'nil'} />
 }
 
-function pointer(state: ChordState, focus: Focus, id: Id, field: 'successor' | 'predecessor') {
+function pointer(state: ChordState, focus: Focus, id: DhtId, field: 'successor' | 'predecessor') {
   const change = changeOf(focus, id, field)
   if (change === undefined) return state[field] ?? 'nil'
   return <Diff before={pointerText(change.before)} after={pointerText(change.after)} />

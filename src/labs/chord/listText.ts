@@ -1,4 +1,4 @@
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /** The length of ", " and of " …", in characters. */
 const BETWEEN = 2
@@ -7,7 +7,7 @@ const BETWEEN = 2
  * Formats as many identifiers as fit in `maxLength` characters, but at least one: "15, 20, 32 …". Returns "nil" for an
  * empty list.
  */
-export function listText(list: readonly Id[], most: number): string {
+export function listText(list: readonly DhtId[], most: number): string {
   if (list.length === 0) return 'nil'
   const shown = countThatFits(
     list.map((id) => String(id).length + BETWEEN),

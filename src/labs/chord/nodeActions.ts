@@ -1,32 +1,38 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { Asked, ChordState, Maintenance, Routing } from '../../protocols/chord/messages.ts'
-import { roundOf, settingsOf } from '../../protocols/chord/settings.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type {
+  ChordMaintenanceProcedure,
+  ChordOperation,
+  ChordRouting,
+  ChordState,
+} from '../../protocols/chord/messages.ts'
+import { chordSettingsOf, maintenanceRoundOf } from '../../protocols/chord/settings.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { perform } from '../../store/perform.ts'
 import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** The maintenance operations besides stabilize. Each is offered only if the protocol variant has it. */
-const UPKEEP: Readonly<Partial<Record<Maintenance, { readonly label: string; readonly hint: string }>>> = {
-  fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
-  checkPredecessor: {
-    label: 'Check predecessor',
-    hint: 'Ping the predecessor. If it does not reply, set the predecessor pointer to nil.',
-  },
-  reconcile: {
-    label: 'Reconcile',
-    hint: 'Rebuild this node’s successor list from the list that its successor keeps',
-  },
-  update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
-}
+const UPKEEP: Readonly<Partial<Record<ChordMaintenanceProcedure, { readonly label: string; readonly hint: string }>>> =
+  {
+    fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
+    checkPredecessor: {
+      label: 'Check predecessor',
+      hint: 'Ping the predecessor. If it does not reply, set the predecessor pointer to nil.',
+    },
+    reconcile: {
+      label: 'Reconcile',
+      hint: 'Rebuild this node’s successor list from the list that its successor keeps',
+    },
+    update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
+  }
 
 /** Returns the items of a node's menu at the current step. */
-export function nodeActions(node: Id, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+export function nodeActions(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
   const buttons = nodeButtons(node, world)
   if (world.status(node) !== 'up') return buttons
   const alone = world.state(node)?.successor === null
-  const upkeep = [...new Set(roundOf(settingsOf(scenario)).flat())].flatMap((verb): MenuItem[] => {
+  const upkeep = [...new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())].flatMap((verb): MenuItem[] => {
     const words = UPKEEP[verb]
     if (words === undefined) return []
     return [{ ...words, disabled: alone, run: () => perform({ do: verb, node }) }]
@@ -40,11 +46,11 @@ export function nodeActions(node: Id, world: World<ChordState>, scenario: Scenar
  * Returns an item that repeats the node's latest lookup with the other routing method, so that the user can compare the
  * two.
  */
-function otherWays(node: Id, world: World<ChordState>, scenario: Scenario): MenuItem[] {
-  const latest = world.operations.findLast((one) => one.node === node)?.description as Asked | undefined
+function otherWays(node: DhtId, world: World<ChordState>, scenario: Scenario): MenuItem[] {
+  const latest = world.operations.findLast((one) => one.node === node)?.description as ChordOperation | undefined
   if (latest?.do !== 'lookup') return []
-  const { key, routing = settingsOf(scenario).routing } = latest
-  const other: Routing = routing === 'finger' ? 'successor' : 'finger'
+  const { key, routing = chordSettingsOf(scenario).routing } = latest
+  const other: ChordRouting = routing === 'finger' ? 'successor' : 'finger'
   return [
     {
       label: `Look up key ${key} with ${other}s`,
@@ -59,7 +65,7 @@ function otherWays(node: Id, world: World<ChordState>, scenario: Scenario): Menu
 }
 
 /** Returns the most common node actions, which the inspector shows as buttons. */
-export function nodeButtons(node: Id, world: World<ChordState>): MenuItem[] {
+export function nodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
   if (world.status(node) === 'stopped') return []
   if (world.status(node) !== 'up') {
     return [

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import { namesIn, withBits } from '../../protocols/dht/names.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { listNamedIdentifiers, withIdentifierBits } from '../../protocols/dht/names.ts'
 import { isPrefixedNumber } from '../../protocols/dht/naming.ts'
 import { fewestBits } from '../dht/fewestBits.ts'
 
@@ -10,11 +10,11 @@ export const MAX_BITS = 32
 const MAX_TITLE_LIST = 30
 
 /** Parses identifiers separated by commas, semicolons or spaces. Returns the nodes in ascending order. */
-export function parseNodeList(text: string, bits: number): { readonly nodes: Id[] } | { readonly error: string } {
+export function parseNodeList(text: string, bits: number): { readonly nodes: DhtId[] } | { readonly error: string } {
   const words = text.split(/[\s,;]+/).filter(Boolean)
   if (words.length === 0) return { error: 'Enter at least one node, for example 1, 4, 7.' }
   const range = `With m = ${bits}, identifiers range from 0 to ${2 ** bits - 1}.`
-  const nodes = new Set<Id>()
+  const nodes = new Set<DhtId>()
   for (const word of words) {
     const quoted = word.length > 20 ? `${word.slice(0, 20)}…` : word
     if (!/^\d+$/.test(word) && !isPrefixedNumber(word)) return { error: `“${quoted}” is not an identifier. ${range}` }
@@ -33,10 +33,10 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Id[
  * Creates a scenario with a ring of these nodes, correct pointers and no actions. It keeps the original keys and
  * protocol settings.
  */
-export function stableRing(scenario: Scenario, nodes: readonly Id[]): Scenario {
+export function stableRing(scenario: Scenario, nodes: readonly DhtId[]): Scenario {
   const { schema, lab, seed, network, without, instead } = scenario
   const { state: _state, names, ...config } = scenario.config as ChordConfig
-  const nodeNames = namesIn(scenario)
+  const nodeNames = listNamedIdentifiers(scenario)
     .filter(({ kind, identifier }) => kind === 'node' && nodes.includes(identifier))
     .map(({ name }) => name)
   const list = nodes.join(', ')
@@ -71,7 +71,7 @@ export const minRingBits = (scenario: Scenario): number =>
 
 /** Changes m, and drops the stored keys that no longer fit. */
 export function resizeRing(scenario: Scenario, bits: number): Scenario {
-  const resized = withBits(scenario, bits)
+  const resized = withIdentifierBits(scenario, bits)
   const config = resized.config as ChordConfig
   const size = 2 ** bits
   const keys =

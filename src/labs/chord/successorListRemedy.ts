@@ -2,7 +2,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { Opened } from '../../store/opened.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
@@ -22,7 +22,7 @@ const MAX_NODES = 64
 export function successorListRemedy({ frame, scenario }: Opened): LabRemedy | undefined {
   const { successors } = scenario.config as ChordConfig
   if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
-  const isCutOff = (id: Id) => pointsToCrashed(frame, id, 'successor')
+  const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
   if (frame.networkPartition !== undefined || !joinedNodes(frame).some(isCutOff)) return undefined
   const length = frame.addresses.filter((id) => frame.status(id) === 'crashed').length + 1
   return { label: 'Repair with successor lists', run: () => repair(length) }
@@ -61,7 +61,7 @@ function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): Scenari
 
 type Pointer = 'successor' | 'predecessor'
 
-function pointsToCrashed(frame: Frame<unknown>, node: Id, pointer: Pointer): boolean {
+function pointsToCrashed(frame: Frame<unknown>, node: DhtId, pointer: Pointer): boolean {
   const target = (frame.state(node) as ChordState)[pointer]
   return target !== null && frame.status(target) === 'crashed'
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
@@ -11,8 +11,8 @@ import { comparisonAt } from './picture/lookups.ts'
  * Returns the node that the inspector shows. The user's selection has priority. Otherwise it is the node that has just
  * chosen a next hop, if that node searched its fingers, retried after a timeout, or is part of a compared lookup.
  */
-export function useInspectedNode(): Id | undefined {
-  const selected = useSelectedNode() as Id | undefined
+export function useInspectedNode(): DhtId | undefined {
+  const selected = useSelectedNode() as DhtId | undefined
   const chosen = useView((view) => view.selected)
   const opened = useSession((session) => session.opened)
   const frame = opened?.frame
@@ -21,12 +21,12 @@ export function useInspectedNode(): Id | undefined {
   return chosen === selected && chosen !== undefined ? selected : (chooser ?? selected)
 }
 
-function chooserAt(frame: Frame<unknown>, config: ChordConfig): Id | undefined {
+function chooserAt(frame: Frame<unknown>, config: ChordConfig): DhtId | undefined {
   const { last } = frame
   if (last === undefined || last.node === null) return undefined
-  if (last.notes.some(({ line }) => line === 'timeout.retry')) return last.node as Id
+  if (last.notes.some(({ line }) => line === 'timeout.retry')) return last.node as DhtId
   const chose = (line: string | undefined) => line === 'lookup.forward' || line === 'lookup.last'
   if (last.sent.length === 0 || !last.notes.some(({ line }) => chose(line))) return undefined
   const searched = last.notes.some(({ line }) => line === 'closest.if')
-  return searched || comparisonAt(frame, config) !== undefined ? (last.node as Id) : undefined
+  return searched || comparisonAt(frame, config) !== undefined ? (last.node as DhtId) : undefined
 }

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { dhtCommands } from '../dht/commands.ts'
 import { lanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
@@ -38,7 +38,7 @@ export const chordViews: LabViews = {
   hiddenProperties,
   laneState(frame: Frame<unknown>, address: Address) {
     if (frame.status(address) === undefined) return 'absent'
-    const standing = standingsOf(frame, [address as Id]).get(address as Id)
+    const standing = standingsOf(frame, [address as DhtId]).get(address as DhtId)
     return standing === undefined || standing === 'left' ? 'absent' : standing
   },
 }

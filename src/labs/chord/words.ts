@@ -1,10 +1,10 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { NodeTone } from '../../ui/NodeId.tsx'
 import type { Standing } from './picture/ground.ts'
 
 /** Formats the range of keys between a node's predecessor and the node, such as "45 to 58" (CS162 slide 10). */
-export function ownedWords(id: Id, state: ChordState, size: number): string {
+export function ownedWords(id: DhtId, state: ChordState, size: number): string {
   if (state.predecessor === null) return 'unknown'
   if (state.predecessor === id) return 'all keys'
   const first = (state.predecessor + 1) % size

@@ -1,8 +1,8 @@
 import { type ReactNode, useMemo } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
-import type { Question } from '../../protocols/dht/answers.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import { inHalfOpen } from '../../protocols/dht/identifiers.ts'
+import type { DhtOperation } from '../../protocols/dht/answers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { ActionField } from '../../ui/ActionForm.tsx'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { MoreActions } from '../../ui/MoreActions.tsx'
@@ -26,10 +26,10 @@ export function DhtForms({
   bits: number
   world: World<unknown>
   /** The live nodes that have joined, in ascending order. */
-  live: readonly Id[]
-  selected: Id | undefined
+  live: readonly DhtId[]
+  selected: DhtId | undefined
   /** The initial values of the key fields. */
-  keys: { readonly sought: Id; readonly stored: Id }
+  keys: { readonly sought: DhtId; readonly stored: DhtId }
   /**
    * The routing field, if the lab has several routing methods. The action includes the method only if it is not the
    * default.
@@ -136,19 +136,20 @@ export function DhtForms({
   )
 }
 
-export function latestLookup({ operations }: World<unknown>): Question | undefined {
-  return operations.map(({ description }) => description as Question).findLast((one) => one.do === 'lookup')
+export function latestLookup({ operations }: World<unknown>): DhtOperation | undefined {
+  return operations.map(({ description }) => description as DhtOperation).findLast((one) => one.do === 'lookup')
 }
 
 /** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
-function freeIdentifier(world: World<unknown>, live: readonly Id[], last: number): Id {
+function freeIdentifier(world: World<unknown>, live: readonly DhtId[], last: number): DhtId {
   const size = last + 1
-  let best: { gap: number; id: Id } = { gap: 0, id: 0 }
+  let best: { gap: number; id: DhtId } = { gap: 0, id: 0 }
   live.forEach((id, i) => {
-    const next = live[(i + 1) % live.length] as Id
+    const next = live[(i + 1) % live.length] as DhtId
     const gap = (next - id + size) % size || size
     const middle = (id + Math.floor(gap / 2)) % size
-    if (gap > best.gap && inHalfOpen(middle, id, next) && world.status(middle) === undefined) best = { gap, id: middle }
+    if (gap > best.gap && inHalfOpenInterval(middle, id, next) && world.status(middle) === undefined)
+      best = { gap, id: middle }
   })
   return best.id
 }

@@ -1,4 +1,4 @@
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../scene/focus.ts'
 import { changeOf } from '../../scene/focus.ts'
 import pane from '../../ui/Inspector.module.css'
@@ -14,7 +14,7 @@ export function StoredKeys<K extends object>({
   focus,
   formatTooltip,
 }: {
-  id: Id
+  id: DhtId
   keys: K
   focus: Focus
   formatTooltip(keys: K): string

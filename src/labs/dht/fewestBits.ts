@@ -1,15 +1,15 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import { asWritten } from '../../protocols/dht/names.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { restoreScenarioNames } from '../../protocols/dht/names.ts'
 
 /**
  * Returns the smallest number of bits that fits every identifier of a scenario. Names are hashed, so they fit any
  * number of bits.
  */
 export function fewestBits(scenario: Scenario): number {
-  const { config, actions } = asWritten(scenario)
+  const { config, actions } = restoreScenarioNames(scenario)
   const { nodes, keys } = config as {
-    nodes: readonly Id[] | { count: number }
+    nodes: readonly DhtId[] | { count: number }
     keys: Record<string, unknown>
   }
   const named = actions.flatMap(({ node, via, from, key }) => [node, via, from, key])

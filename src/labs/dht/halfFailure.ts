@@ -1,4 +1,4 @@
-import { drawnToFail } from '../../protocols/dht/liveNodes.ts'
+import { drawNodesToCrash } from '../../protocols/dht/liveNodes.ts'
 import { perform } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 
@@ -7,5 +7,5 @@ export function failPart(percent: number, seed: number): boolean {
   const frame = useSession.getState().opened?.frame
   if (frame === undefined) return false
   // Each node crashes in its own step. Go to the last of these steps, when all of the nodes are down.
-  return perform({ do: 'failPart', percent, seed }, drawnToFail(frame, percent, seed).length)
+  return perform({ do: 'failPart', percent, seed }, drawNodesToCrash(frame, percent, seed).length)
 }

@@ -1,14 +1,14 @@
-import { type IdentifierNotation, identifierLookalike } from '../../protocols/dht/identifierLookalikes.ts'
-import { idOfName, isNumeral } from '../../protocols/dht/naming.ts'
+import { findIdentifierLookalike, type IdentifierNotation } from '../../protocols/dht/identifierLookalikes.ts'
+import { hashNameToId, isNumeral } from '../../protocols/dht/naming.ts'
 import type { FieldQuestion } from '../../ui/ActionForm.tsx'
 
 /** Returns the confirmation that a form shows before it hashes a name that looks like an identifier. */
 export function identifierQuestion(text: string, notation: IdentifierNotation): FieldQuestion | undefined {
-  const lookalike = isNumeral(text) ? undefined : identifierLookalike(text, notation)
+  const lookalike = isNumeral(text) ? undefined : findIdentifierLookalike(text, notation)
   if (lookalike === undefined) return undefined
   const { isList, intended } = lookalike
   const asName = { label: 'Use it as a name', value: text }
-  const hashing = `As a name, “${text}” hashes to identifier ${idOfName(text, notation.bits)}.`
+  const hashing = `As a name, “${text}” hashes to identifier ${hashNameToId(text, notation.bits)}.`
   if (intended !== undefined) {
     return {
       text: `Did you mean identifier ${intended.text}? ${hashing}`,

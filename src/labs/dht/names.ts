@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import { hashed, type Named, namesIn } from '../../protocols/dht/names.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { hashNamesInPart, listNamedIdentifiers, type NamedIdentifier } from '../../protocols/dht/names.ts'
 import { isNumeral, isPrefixedNumber } from '../../protocols/dht/naming.ts'
 import { shownScenario } from '../../store/explore/bending.ts'
 import { perform } from '../../store/perform.ts'
@@ -10,12 +10,12 @@ import type { FieldQuestion } from '../../ui/ActionForm.tsx'
 import { identifierQuestion } from './identifierQuestion.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
-export function useNames(): readonly Named[] {
+export function useNames(): readonly NamedIdentifier[] {
   const scenario: Scenario | undefined = useSession(({ opened }) => opened && shownScenario(opened))
-  return useMemo(() => (scenario === undefined ? [] : namesIn(scenario)), [scenario])
+  return useMemo(() => (scenario === undefined ? [] : listNamedIdentifiers(scenario)), [scenario])
 }
 
-export const nameOfNode = (names: readonly Named[], id: Id): string | undefined =>
+export const nameOfNode = (names: readonly NamedIdentifier[], id: DhtId): string | undefined =>
   names.find(({ kind, identifier }) => kind === 'node' && identifier === id)?.name
 
 /** Creates a form field that accepts an identifier or a name. */
@@ -30,12 +30,12 @@ export const identifierField = (bits: number) =>
 function askUnlessKnown(text: string, bits: number): FieldQuestion | undefined {
   const { opened } = useSession.getState()
   const scenario = opened && shownScenario(opened)
-  if (scenario !== undefined && namesIn(scenario).some(({ name }) => name === text)) return undefined
+  if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
   return identifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
 }
 
 /** Parses the text of an identifier field as a number, or else returns it as a name. */
-export const typed = (text = ''): Id | string => (isNumeral(text.trim()) ? Number(text) : text.trim())
+export const typed = (text = ''): DhtId | string => (isNumeral(text.trim()) ? Number(text) : text.trim())
 
 /** Error messages name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
 export function describeTypedNumber(text = ''): string[] {
@@ -49,4 +49,4 @@ export function describeTypedNumber(text = ''): string[] {
  * @param typedNode the action's node as the user typed it.
  */
 export const performNamed = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
-  perform(hashed(action, bits), 1, describeTypedNumber(typedNode))
+  perform(hashNamesInPart(action, bits), 1, describeTypedNumber(typedNode))

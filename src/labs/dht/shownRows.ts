@@ -1,5 +1,5 @@
 import { bisectLeft } from 'd3-array'
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /** A larger table takes too long to render at every step. */
 const MOST_ROWS = 200
@@ -10,7 +10,11 @@ const MOST_ROWS = 200
  *
  * @param ids all nodes, in ascending order.
  */
-export function shownRows(ids: readonly Id[], inFocus: readonly Id[], selected: Id | undefined): readonly Id[] {
+export function shownRows(
+  ids: readonly DhtId[],
+  inFocus: readonly DhtId[],
+  selected: DhtId | undefined,
+): readonly DhtId[] {
   if (ids.length <= MOST_ROWS) return ids
   const { length } = ids
   const places = (selected === undefined ? inFocus : [...inFocus, selected]).flatMap((id) => {
@@ -18,5 +22,5 @@ export function shownRows(ids: readonly Id[], inFocus: readonly Id[], selected: 
     const after = ids[at] === id ? at + 1 : at
     return [at - 1, ...(ids[at] === id ? [at] : []), after].map((place) => (place + length) % length)
   })
-  return [...new Set(places)].sort((a, b) => a - b).map((place) => ids[place] as Id)
+  return [...new Set(places)].sort((a, b) => a - b).map((place) => ids[place] as DhtId)
 }

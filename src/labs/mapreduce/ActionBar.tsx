@@ -4,9 +4,9 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { objections } from '../../protocols/mapreduce/objections.ts'
-import { outputOf } from '../../protocols/mapreduce/result.ts'
-import { CLIENT, type MapReduceState, NAMENODE } from '../../protocols/mapreduce/state.ts'
+import { mapReducePreconditionErrors } from '../../protocols/mapreduce/objections.ts'
+import { readJobOutput } from '../../protocols/mapreduce/result.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { perform } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
@@ -30,13 +30,13 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
   const first = live.find((name) => name === selected) ?? live[0]
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? Object.keys(namenode.files) : []
-  const client = world.state(CLIENT)
+  const client = world.state(MAPREDUCE_CLIENT)
   const hasJob = client?.role === 'client' && client.input.length > 0
   const scenario = useSession((session) => session.opened?.scenario)
   const hasResult = hasJob && client.phase === 'done'
   const { layers } = useStageLayers()
   const control = useOneOpen()
-  const canSubmit = objections({ do: 'submit' }, world).length === 0
+  const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   if (use(InLayer))
     return (
       <div className={styles.bar}>
@@ -124,7 +124,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
               },
             ]}
             onSubmit={({ file, offset, length }) =>
-              perform({ do: 'read', client: CLIENT, file, offset: Number(offset), length: Number(length) })
+              perform({ do: 'read', client: MAPREDUCE_CLIENT, file, offset: Number(offset), length: Number(length) })
             }
           />
         )}
@@ -141,7 +141,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
  */
 function addressOfResult(scenario: Scenario, world: World<MapReduceState>): string {
   if (countsWords(scenario.config as MapReduceConfig)) return addressOfJob(scenario)
-  const pairs = outputOf(world).flatMap(({ reducer, pairs }) =>
+  const pairs = readJobOutput(world).flatMap(({ reducer, pairs }) =>
     pairs.map(([key, value]) => [reducer, key, value] as const),
   )
   return addressOfWritten(scenario.title, pairs)

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { CLIENT, MASTER, type MapReduceState, NAMENODE } from '../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../../protocols/mapreduce/state.ts'
 import { focusOf } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -90,7 +90,9 @@ export function JobStage() {
   if (frame === undefined || focus === undefined || config === undefined) return null
 
   const world = frame as World<MapReduceState>
-  const ids = [CLIENT, NAMENODE, MASTER, ...workersIn(world)].filter((id) => world.status(id) !== undefined)
+  const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...workersIn(world)].filter(
+    (id) => world.status(id) !== undefined,
+  )
   return (
     <Figure
       box={box}

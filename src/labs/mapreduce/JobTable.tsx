@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
-import type { Pair } from '../../protocols/mapreduce/state.ts'
-import { formatPair } from '../../protocols/mapreduce/words.ts'
+import type { KeyValuePair } from '../../protocols/mapreduce/state.ts'
+import { formatKeyValuePair } from '../../protocols/mapreduce/words.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import type { MapPicture } from './picture/maps.ts'
 import type { JobPicture } from './picture/picture.ts'
@@ -76,11 +76,11 @@ function partitionsOf({ partitions = [] }: MapPicture): ReactNode {
 }
 
 /** A list such as `("be", 2), ("it", 2)`. Clicking a pair follows its word. */
-function Pairs({ pairs }: { pairs: readonly Pair[] }) {
+function Pairs({ pairs }: { pairs: readonly KeyValuePair[] }) {
   return pairs.map(([word, value], i) => (
     <Fragment key={i}>
       {i > 0 && ', '}
-      <WordButton word={word}>{formatPair(word, value)}</WordButton>
+      <WordButton word={word}>{formatKeyValuePair(word, value)}</WordButton>
     </Fragment>
   ))
 }

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { inputFiles } from '../../protocols/mapreduce/input.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { jobInputFiles } from '../../protocols/mapreduce/input.ts'
 import { builtInNamed } from '../../store/builtIn.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
@@ -26,7 +26,7 @@ export function MapReduceParameters() {
         title="The number of reducers. Each writes one output file."
         value={config.reducers}
         min={1}
-        max={LIMITS.reducers}
+        max={MAPREDUCE_LIMITS.reducers}
         onChange={(reducers) => edit('reducers', (old) => ({ ...old, reducers }))}
       />
       <WorkersStepper />
@@ -38,7 +38,7 @@ export function MapReduceParameters() {
 /** Sets the number of mappers. There is one mapper per split, so this control changes the split size. */
 function Mappers({ scenario }: { scenario: Scenario }) {
   const config = scenario.config as MapReduceConfig
-  const files = inputFiles(config, scenario.files).map(({ data }) => data)
+  const files = jobInputFiles(config, scenario.files).map(({ data }) => data)
   const bytes = splitBytesOf(config)
   const mappers = splitsOf(files, bytes)
   // Each list of pairs goes to exactly one mapper, regardless of its size.
@@ -55,7 +55,7 @@ function Mappers({ scenario }: { scenario: Scenario }) {
       }
       value={mappers}
       min={fewer === undefined ? mappers : 1}
-      max={more === undefined ? mappers : LIMITS.splits}
+      max={more === undefined ? mappers : MAPREDUCE_LIMITS.splits}
       onChange={(wanted) => {
         const split_bytes = wanted > mappers ? more : fewer
         if (split_bytes === undefined) return

@@ -1,9 +1,9 @@
 import { type ChangeEvent, type FormEvent, useState } from 'react'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { inputFiles } from '../../protocols/mapreduce/input.ts'
-import { mapOf } from '../../protocols/mapreduce/settings.ts'
-import { toBytes, toText } from '../../protocols/mapreduce/text.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { jobInputFiles } from '../../protocols/mapreduce/input.ts'
+import { mapInputModeOf } from '../../protocols/mapreduce/settings.ts'
+import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useNotices } from '../../store/notices.ts'
 import { readTextFile } from '../../store/readTextFile.ts'
@@ -36,7 +36,7 @@ export function TextMenu() {
   const openLargeFile = hasOwnFunctions ? refuseLargeFile : countAll
   const run = (title: string, text: string) => {
     setOpen(false)
-    if (toBytes(text).length > LIMITS.bytes) return openLargeFile(new File([text], title))
+    if (encodeUtf8(text).length > MAPREDUCE_LIMITS.bytes) return openLargeFile(new File([text], title))
     // Restart at step 0, because the steps for the new text are unrelated to the steps of the previous run.
     editScenario('text', (old) => scenarioOfText(title, text, old), 0)
   }
@@ -48,11 +48,11 @@ export function TextMenu() {
     const file = event.target.files?.[0]
     event.target.value = ''
     if (file === undefined) return
-    if (file.size > LIMITS.bytes) {
+    if (file.size > MAPREDUCE_LIMITS.bytes) {
       setOpen(false)
       return openLargeFile(file)
     }
-    readTextFile(file, LIMITS.bytes).then(
+    readTextFile(file, MAPREDUCE_LIMITS.bytes).then(
       (text) => run(file.name, text),
       (error: unknown) => refuse(file.name, error),
     )
@@ -77,7 +77,7 @@ export function TextMenu() {
             onChange={({ target }) => setEdited(target.value)}
           />
         </label>
-        {hasOwnFunctions && mapOf(config) === 'pairs' && (
+        {hasOwnFunctions && mapInputModeOf(config) === 'pairs' && (
           <p className={styles.hint}>
             If you enter text, your map function receives (file, line) instead of (key, value).
           </p>
@@ -131,9 +131,9 @@ const MAX_EDITABLE_BYTES = 20_000
 /** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
 function editableText(scenario: Scenario): string {
   const config = scenario.config as MapReduceConfig
-  const files = mapOf(config) === 'pairs' ? [] : inputFiles(config, scenario.files).map(({ data }) => data)
+  const files = mapInputModeOf(config) === 'pairs' ? [] : jobInputFiles(config, scenario.files).map(({ data }) => data)
   if (files.reduce((sum, { length }) => sum + length, 0) > MAX_EDITABLE_BYTES) return ''
-  return files.map((data) => toText(data).trimEnd()).join('\n')
+  return files.map((data) => decodeUtf8(data).trimEnd()).join('\n')
 }
 
 /** Opens a file that is too large to simulate step by step on the page that counts all its words. */
@@ -148,7 +148,7 @@ function refuseLargeFile({ name }: File): void {
     clearsOnNavigation: true,
     title: `${name} is too large for your functions`,
     lines: [
-      `In the browser, your functions can process up to ${LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the functions”, then “Download for Hadoop”.`,
+      `In the browser, your functions can process up to ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the functions”, then “Download for Hadoop”.`,
     ],
   })
 }

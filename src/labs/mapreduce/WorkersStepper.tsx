@@ -1,4 +1,4 @@
-import { LIMITS, type MapReduceConfig, workersOf } from '../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Stepper } from '../../ui/Stepper.tsx'
@@ -12,9 +12,9 @@ export function WorkersStepper() {
     <Stepper
       label="Workers"
       title="The number of worker machines. Each runs tasks and stores HDFS blocks."
-      value={workersOf(scenario.config as MapReduceConfig).length}
+      value={workerConfigsOf(scenario.config as MapReduceConfig).length}
       min={fewestWorkers(scenario)}
-      max={LIMITS.workers}
+      max={MAPREDUCE_LIMITS.workers}
       onChange={(count) =>
         editScenario('workers', (old) => ({
           ...old,

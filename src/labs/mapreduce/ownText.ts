@@ -1,8 +1,8 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
-import { LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { inputFiles } from '../../protocols/mapreduce/input.ts'
-import { toBytes, toText } from '../../protocols/mapreduce/text.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { jobInputFiles } from '../../protocols/mapreduce/input.ts'
+import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import { splitBytesFor, splitBytesOf, splitsOf } from './sizes.ts'
 
 /** A sample text that ships with the app. */
@@ -48,11 +48,11 @@ const CONFIG_BYTES = 81
  * Otherwise the job is word count.
  */
 export function scenarioOfText(name: string, text: string, open: Scenario | undefined): Scenario {
-  const data = toBytes(text)
+  const data = encodeUtf8(text)
   const bytes = sizeOf(text)
   const current = (open?.config as MapReduceConfig | undefined)?.input && open
   const base = current?.config as MapReduceConfig | undefined
-  const files = base === undefined ? [] : inputFiles(base, current?.files).map(({ data }) => data)
+  const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
   const splits = base === undefined ? MAPPERS : splitsOf(files, splitBytesOf(base))
   const part = splitBytesFor([data], Math.min(splits, MAPPERS * 2), 'fewer')
   const before = files.reduce((sum, { length }) => sum + length, 0) || CONFIG_BYTES
@@ -98,11 +98,11 @@ export function scenarioOfDroppedText(
  * its first words.
  */
 export function firstPart(text: string): string {
-  const data = toBytes(text)
+  const data = encodeUtf8(text)
   if (data.length <= SHOWN_BYTES) return text
   const lineEnd = Math.max(data.lastIndexOf('\n', SHOWN_BYTES), data.lastIndexOf('\r', SHOWN_BYTES))
   const end = [lineEnd, data.lastIndexOf(' ', SHOWN_BYTES)].find((at) => at > 0)
-  return toText(data.slice(0, end ?? SHOWN_BYTES))
+  return decodeUtf8(data.slice(0, end ?? SHOWN_BYTES))
 }
 
 /**
@@ -110,10 +110,10 @@ export function firstPart(text: string): string {
  * simulate.
  */
 function sizeOf(text: string): number {
-  const bytes = toBytes(text).length
-  if (bytes <= LIMITS.bytes) return bytes
+  const bytes = encodeUtf8(text).length
+  if (bytes <= MAPREDUCE_LIMITS.bytes) return bytes
   throw new RangeError(
-    `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts for a whole text”.`,
+    `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts for a whole text”.`,
   )
 }
 

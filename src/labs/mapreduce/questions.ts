@@ -1,12 +1,17 @@
 import { nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { pairsIn } from '../../protocols/mapreduce/pairs.ts'
-import { letterOf, lettersOf, stringHash, textHash } from '../../protocols/mapreduce/partition.ts'
-import { settingsOf } from '../../protocols/mapreduce/settings.ts'
-import type { Bytes, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { toText } from '../../protocols/mapreduce/text.ts'
-import type { JobShape } from '../../protocols/mapreduce/wordCount.ts'
+import { parsePairs } from '../../protocols/mapreduce/pairs.ts'
+import {
+  firstLetterIndex,
+  formatReducerLetterRange,
+  hadoopTextHash,
+  javaStringHash,
+} from '../../protocols/mapreduce/partition.ts'
+import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
+import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
+import { decodeUtf8 } from '../../protocols/mapreduce/text.ts'
+import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
 import type { Asker } from '../../scene/predict/question.ts'
 import { valuesIn } from './picture/trail.ts'
 
@@ -23,25 +28,25 @@ function doneMaps(state: unknown): MapAttempt[] {
 const doneIn = (world: World<unknown>) => world.addresses.flatMap((id) => doneMaps(world.state(id)))
 
 /** Returns the keys in the map outputs, sorted by how much of the text they take up, largest first. */
-function keysOf(maps: readonly MapAttempt[]): Bytes[] {
-  const weights = new Map<Bytes, number>()
+function keysOf(maps: readonly MapAttempt[]): ByteString[] {
+  const weights = new Map<ByteString, number>()
   for (const { data } of maps.flatMap(({ output }) => output))
-    for (const [key, value] of pairsIn(data.slice(0, data.lastIndexOf('\n', LOOKED_AT) + 1)))
+    for (const [key, value] of parsePairs(data.slice(0, data.lastIndexOf('\n', LOOKED_AT) + 1)))
       weights.set(key, (weights.get(key) ?? 0) + key.length * (Number(value) || 1))
   return [...weights].sort(([, a], [, b]) => b - a).map(([key]) => key)
 }
 
 /** Returns two texts: the partitioner's rule, and the result of that rule for the key. */
-function ruleOf(key: Bytes, reducer: number, { partitioner, reducers }: JobShape): [string, string] {
-  const word = toText(key)
+function ruleOf(key: ByteString, reducer: number, { partitioner, reducers }: JobPipeline): [string, string] {
+  const word = decodeUtf8(key)
   if (partitioner === 'firstLetter')
     return [
       `The partitioner divides the alphabet into ${reducers} equal ranges and uses the key’s first letter.`,
-      letterOf(key) === undefined
+      firstLetterIndex(key) === undefined
         ? 'Keys that do not start with a letter from a to z go to reducer 0'
-        : `“${word}” starts with ${word[0]}, and reducer ${reducer} gets the letters ${lettersOf(reducer, reducers)}`,
+        : `“${word}” starts with ${word[0]}, and reducer ${reducer} gets the letters ${formatReducerLetterRange(reducer, reducers)}`,
     ]
-  const hash = (partitioner === 'hash' ? stringHash(word) : textHash(key)) & 0x7fffffff
+  const hash = (partitioner === 'hash' ? javaStringHash(word) : hadoopTextHash(key)) & 0x7fffffff
   return [
     `The partitioner computes hash(key) mod ${reducers}. The hash of “${word}” is ${hash}.`,
     `${hash} mod ${reducers} = ${reducer}`,
@@ -61,10 +66,10 @@ const askReducer: Asker = (step, { recording, config }) => {
   )
   if (key === undefined) return undefined
   const has = map.output.map(({ data }) => valuesIn(data, key).length > 0)
-  const [given, why] = ruleOf(key, has.indexOf(true), settingsOf(config as MapReduceConfig).shape)
+  const [given, why] = ruleOf(key, has.indexOf(true), mapReduceSettingsOf(config as MapReduceConfig).shape)
   return {
     kind: 'reducer',
-    prompt: say`Worker ${nodeSegment(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${toText(key)}”?`,
+    prompt: say`Worker ${nodeSegment(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${decodeUtf8(key)}”?`,
     given,
     choices: has.map((isRight, i) => ({ label: `r${i}`, isRight, figureSelector: `[data-task=r${i}]` })),
     reason: `${why}. Every map task uses the same partitioner, so all pairs with this key reach the same reducer.`,

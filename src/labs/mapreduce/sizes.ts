@@ -1,13 +1,13 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { LIMITS, type MapReduceConfig, workersOf } from '../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { splitLines } from '../../protocols/mapreduce/lineEndings.ts'
-import { rangeRead } from '../../protocols/mapreduce/records.ts'
-import { splitCount, splitRanges } from '../../protocols/mapreduce/splits.ts'
-import type { Bytes } from '../../protocols/mapreduce/state.ts'
+import { rangeReadBySplit } from '../../protocols/mapreduce/records.ts'
+import { countInputSplits, inputSplitRanges } from '../../protocols/mapreduce/splits.ts'
+import type { ByteString } from '../../protocols/mapreduce/state.ts'
 
 /** Returns the total number of splits that the files are divided into. */
-export function splitsOf(files: readonly Bytes[], splitBytes: number): number {
-  return files.reduce((count, { length }) => count + splitCount(length, splitBytes), 0)
+export function splitsOf(files: readonly ByteString[], splitBytes: number): number {
+  return files.reduce((count, { length }) => count + countInputSplits(length, splitBytes), 0)
 }
 
 /**
@@ -15,10 +15,14 @@ export function splitsOf(files: readonly Bytes[], splitBytes: number): number {
  * each file is divided into equal parts. In that case the next larger or smaller count is used, as `otherwise` says.
  * Returns undefined if there is no such count.
  */
-export function splitBytesFor(files: readonly Bytes[], maps: number, otherwise: 'more' | 'fewer'): number | undefined {
+export function splitBytesFor(
+  files: readonly ByteString[],
+  maps: number,
+  otherwise: 'more' | 'fewer',
+): number | undefined {
   const bytes = files.reduce((sum, { length }) => sum + length, 0)
   const lines = files.reduce((sum, data) => sum + splitLines(data).length, 0)
-  const most = Math.min(LIMITS.splits, lines)
+  const most = Math.min(MAPREDUCE_LIMITS.splits, lines)
   const [first, step] = otherwise === 'more' ? [maps, 1] : [Math.min(maps, most), -1]
   for (let count = first; count >= files.length && count <= most; count += step) {
     const size = [Math.ceil(bytes / count) || 1, leastBytes(files, count)].find(
@@ -30,7 +34,7 @@ export function splitBytesFor(files: readonly Bytes[], maps: number, otherwise: 
 }
 
 /** Returns the smallest split size that gives at most `count` splits. */
-function leastBytes(files: readonly Bytes[], count: number): number {
+function leastBytes(files: readonly ByteString[], count: number): number {
   let [low, high] = [0, Math.max(1, ...files.map(({ length }) => length))]
   while (high - low > 1) {
     const middle = (low + high) >> 1
@@ -41,9 +45,9 @@ function leastBytes(files: readonly Bytes[], count: number): number {
 }
 
 /** Whether every map task of the file gets at least one line. Always true for a file with a single split. */
-function givesLines(data: Bytes, splitBytes: number): boolean {
-  const splits = splitRanges(data.length, splitBytes)
-  return splits.length === 1 || splits.every((split) => rangeRead(split, data).length > 0)
+function givesLines(data: ByteString, splitBytes: number): boolean {
+  const splits = inputSplitRanges(data.length, splitBytes)
+  return splits.length === 1 || splits.every((split) => rangeReadBySplit(split, data).length > 0)
 }
 
 /** Returns the split size of a scenario, which defaults to the block size. */
@@ -57,7 +61,7 @@ export function splitBytesOf(config: Pick<MapReduceConfig, 'split_bytes' | 'bloc
  */
 export function withWorkers(config: MapReduceConfig, count: number): MapReduceConfig {
   if (typeof config.workers === 'number') return { ...config, workers: count }
-  const workers = workersOf(config).slice(0, count)
+  const workers = workerConfigsOf(config).slice(0, count)
   const names = new Set(workers.map(({ name }) => name))
   const model = workers.at(-1) ?? { rack: 'rack1', slots: 2, speed: 1 }
   for (let i = 1; workers.length < count; i++) {
@@ -69,6 +73,6 @@ export function withWorkers(config: MapReduceConfig, count: number): MapReduceCo
 
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
 export function fewestWorkers({ config, actions }: Pick<Scenario, 'config' | 'actions'>): number {
-  const names = workersOf(config as MapReduceConfig).map(({ name }) => name)
+  const names = workerConfigsOf(config as MapReduceConfig).map(({ name }) => name)
   return actions.reduce((most, { node }) => Math.max(most, names.indexOf(String(node)) + 1), 1)
 }

@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { settingsOf } from '../../protocols/mapreduce/settings.ts'
+import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import type { FollowedWord } from './drawing/capsules.ts'
@@ -37,7 +37,7 @@ export function useTrail(): readonly Touch[] {
   const end = predicting ? cursor : length
   return useMemo(() => {
     if (recording === undefined || word === undefined || config === undefined) return NONE
-    return trailOf(recording, length, word, settingsOf(config).shape).filter(({ step }) => step <= end)
+    return trailOf(recording, length, word, mapReduceSettingsOf(config).shape).filter(({ step }) => step <= end)
   }, [recording, length, word, config, end])
 }
 

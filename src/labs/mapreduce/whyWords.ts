@@ -1,10 +1,15 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { letterOf, lettersOf, stringHash, textHash } from '../../protocols/mapreduce/partition.ts'
-import { settingsOf } from '../../protocols/mapreduce/settings.ts'
+import {
+  firstLetterIndex,
+  formatReducerLetterRange,
+  hadoopTextHash,
+  javaStringHash,
+} from '../../protocols/mapreduce/partition.ts'
+import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { toBytes } from '../../protocols/mapreduce/text.ts'
-import type { JobShape } from '../../protocols/mapreduce/wordCount.ts'
+import { encodeUtf8 } from '../../protocols/mapreduce/text.ts'
+import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
 import type { Link } from '../../scene/why/story.ts'
 import type { Explaining } from '../../ui/why/explaining.ts'
 import { keysOf } from './picture/keys.ts'
@@ -33,7 +38,7 @@ export const whyWords: NonNullable<Explaining['wordTracing']> = {
       .map(([word]) => word)
   },
   traceWord({ recording, length, scenario }, word, until) {
-    const { shape } = settingsOf(scenario.config as MapReduceConfig)
+    const { shape } = mapReduceSettingsOf(scenario.config as MapReduceConfig)
     const trail = trailOf(recording, length, word, shape).filter(({ step }) => step <= until)
     const way = trail
       .map(
@@ -55,14 +60,14 @@ export const whyWords: NonNullable<Explaining['wordTracing']> = {
   },
 }
 
-function reasonOf(word: string, reducer: number, { partitioner, reducers }: JobShape): string {
-  const key = toBytes(word)
+function reasonOf(word: string, reducer: number, { partitioner, reducers }: JobPipeline): string {
+  const key = encodeUtf8(word)
   if (reducers === 1) return 'there is only one reducer'
   if (partitioner === 'firstLetter') {
-    return letterOf(key) === undefined
+    return firstLetterIndex(key) === undefined
       ? 'it does not start with a letter from a to z'
-      : `it starts with ${word[0]} and this reducer gets the letters ${lettersOf(reducer, reducers)}`
+      : `it starts with ${word[0]} and this reducer gets the letters ${formatReducerLetterRange(reducer, reducers)}`
   }
-  const hash = (partitioner === 'hash' ? stringHash(word) : textHash(key)) & 0x7fffffff
+  const hash = (partitioner === 'hash' ? javaStringHash(word) : hadoopTextHash(key)) & 0x7fffffff
   return `its hash is ${hash}, there are ${reducers} reducers, and ${hash} mod ${reducers} = ${reducer}`
 }

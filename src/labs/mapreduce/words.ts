@@ -1,11 +1,11 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { formatFailureCode } from '../../protocols/mapreduce/failureCodes.ts'
 import {
-  type AttemptId,
-  MASTER,
+  MAPREDUCE_MASTER,
+  type MapReduceMasterState,
   type MapReduceState,
-  type MasterState,
-  type WorkerState,
+  type MapReduceWorkerState,
+  type TaskAttemptId,
 } from '../../protocols/mapreduce/state.ts'
 import { parseAttempt } from './picture/attempts.ts'
 
@@ -25,12 +25,12 @@ const DOING = {
 
 /** Returns a text such as "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
 export function workerWords(world: World<MapReduceState>, worker: string): WorkerWords {
-  const master = world.state(MASTER) as MasterState | undefined
+  const master = world.state(MAPREDUCE_MASTER) as MapReduceMasterState | undefined
   if (world.status(worker) !== 'up') {
     const known = master?.workers[worker]?.alive === false
     return { text: known ? 'marked dead' : 'crashed', status: 'failed' }
   }
-  const state = world.state(worker) as WorkerState
+  const state = world.state(worker) as MapReduceWorkerState
   const slow = state.slow > 1 ? ', slow' : ''
   const attempts = [...Object.values(state.maps), ...Object.values(state.reduces)]
   const running = attempts.flatMap(({ id, phase }) =>
@@ -43,7 +43,7 @@ export function workerWords(world: World<MapReduceState>, worker: string): Worke
 }
 
 /** Returns a name such as "map task 2", or "reducer 2 backup" for a backup attempt. */
-function nameOf(master: MasterState | undefined, id: AttemptId): string {
+function nameOf(master: MapReduceMasterState | undefined, id: TaskAttemptId): string {
   const name = parseAttempt(id)
   if (name === undefined) return id
   const job = master?.job

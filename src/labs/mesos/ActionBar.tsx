@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode, use } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/config.ts'
-import { leaderOf } from '../../protocols/mesos/leader.ts'
+import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { useNotices } from '../../store/notices.ts'
 import { perform } from '../../store/perform.ts'
@@ -155,7 +155,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
             })
           }
         />
-        {world.status(leaderOf(world)) === 'up' && (
+        {world.status(mesosLeaderOf(world)) === 'up' && (
           <Button onClick={() => perform({ do: 'allocate' })}>Allocate now</Button>
         )}
       </MoreActions>

@@ -1,7 +1,7 @@
 import { fromSeconds } from '../../engine/kernel/time.ts'
-import { allocators } from '../../protocols/mesos/allocator/modules.ts'
+import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { type AllocatorName, MESOS_LIMITS, type MesosConfig } from '../../protocols/mesos/config.ts'
-import { agentSpecs } from '../../protocols/mesos/specs.ts'
+import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
@@ -10,7 +10,7 @@ import { QuotaParameters } from './QuotaParameters.tsx'
 import { withAgents, withFrameworks } from './sizes.ts'
 
 const ALLOCATOR_TITLES = Object.fromEntries(
-  Object.entries(allocators).map(([name, { title }]) => [name, title]),
+  Object.entries(ALLOCATION_MODULES).map(([name, { title }]) => [name, title]),
 ) as Record<AllocatorName, string>
 
 /** The controls for the cluster's parameters. Each change runs the scenario again immediately. */
@@ -23,7 +23,7 @@ export function MesosParameters() {
       <Stepper
         label="Agents"
         title="Number of agents (machines) in the cluster"
-        value={agentSpecs(config.agents).length}
+        value={toAgentSpecs(config.agents).length}
         min={1}
         max={MESOS_LIMITS.agents}
         onChange={(count) => editConfig('agents', (old) => withAgents(old, count))}

@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { leaderOf } from '../../protocols/mesos/leader.ts'
+import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
 import { focusOf } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
@@ -89,7 +89,7 @@ function ClusterStage() {
 
   const world = frame as World<MesosState>
   const { frameworks, agents } = castOf(world)
-  const leader = leaderOf(world)
+  const leader = mesosLeaderOf(world)
   const ids = [...frameworks, leader, ...agents.map(({ name }) => name)]
   const squares = layout?.map
   return (

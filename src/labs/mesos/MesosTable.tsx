@@ -1,13 +1,13 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { bookOf } from '../../protocols/mesos/leader.ts'
-import { NOTHING, words } from '../../protocols/mesos/resources.ts'
+import { leadingMasterState } from '../../protocols/mesos/leader.ts'
+import { formatResources, NO_RESOURCES } from '../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { castOf } from './picture/cast.ts'
 
 /** The cluster as tables, for screen readers and for reading exact values. */
 export function MesosTable({ world }: { world: World<MesosState> }) {
-  const master = bookOf(world)
+  const master = leadingMasterState(world)
   const { agents, frameworks } = castOf(world)
   const hasJobs = frameworks.some((name) => {
     const state = world.state(name)
@@ -26,10 +26,10 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
             <tr key={name} data-row={name} data-status={world.status(name)}>
               <th scope="row">{name}</th>
               <td>{stands}</td>
-              <td>{words(total)}</td>
-              <td data-field="allocated">{words(entry?.allocated ?? NOTHING)}</td>
-              <td data-field="offered">{words(entry?.offered ?? NOTHING)}</td>
-              <td data-field="free">{words(entry?.free ?? NOTHING)}</td>
+              <td>{formatResources(total)}</td>
+              <td data-field="allocated">{formatResources(entry?.allocated ?? NO_RESOURCES)}</td>
+              <td data-field="offered">{formatResources(entry?.offered ?? NO_RESOURCES)}</td>
+              <td data-field="free">{formatResources(entry?.free ?? NO_RESOURCES)}</td>
               <td>{entry?.tasks.map(({ framework, task }) => `${framework} ${task}`).join(', ') || 'none'}</td>
             </tr>
           )
@@ -47,7 +47,7 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
               <th scope="row">{framework}</th>
               <td>{name}</td>
               {hasJobs && <td data-field="job">{task.job ?? ''}</td>}
-              <td>{words(task)}</td>
+              <td>{formatResources(task)}</td>
               <td data-field="state">{task.state}</td>
               <td>{task.agent ?? ''}</td>
             </tr>

@@ -1,7 +1,13 @@
 import { useState } from 'react'
 import type { MesosConfig } from '../../protocols/mesos/config.ts'
-import { amountOf, KINDS, type Resources, sum, words } from '../../protocols/mesos/resources.ts'
-import { agentSpecs } from '../../protocols/mesos/specs.ts'
+import {
+  formatResources,
+  RESOURCE_KINDS,
+  type Resources,
+  resourceAmount,
+  sumResources,
+} from '../../protocols/mesos/resources.ts'
+import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { changeQuota, quotasOf } from './frameworkSettings.ts'
@@ -9,7 +15,7 @@ import { changeQuota, quotasOf } from './frameworkSettings.ts'
 const EIGHTHS = [1, 2, 3, 4, 5, 6, 7, 8]
 
 const optionValue = (kept: Resources | undefined): string =>
-  kept === undefined ? 'none' : KINDS.map((kind) => amountOf(kept, kind)).join('/')
+  kept === undefined ? 'none' : RESOURCE_KINDS.map((kind) => resourceAmount(kept, kind)).join('/')
 
 /** Sets a role’s guaranteed resources, in eighths of the cluster. A change runs the scenario again. */
 export function QuotaParameters() {
@@ -18,7 +24,7 @@ export function QuotaParameters() {
   const quotas = scenario === undefined ? [] : quotasOf(scenario)
   const quota = quotas.find(({ role }) => role === chosen) ?? quotas.find(({ kept }) => kept !== undefined) ?? quotas[0]
   if (scenario === undefined || quota === undefined) return null
-  const total = sum(agentSpecs((scenario.config as MesosConfig).agents))
+  const total = sumResources(toAgentSpecs((scenario.config as MesosConfig).agents))
   const eighths = EIGHTHS.map((count) => partOf(total, count / 8))
   const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
   return (
@@ -32,7 +38,7 @@ export function QuotaParameters() {
       <Choice
         label="Quota"
         options={Object.fromEntries(
-          [...choices].map(([value, kept]) => [value, kept === undefined ? 'none' : words(kept)]),
+          [...choices].map(([value, kept]) => [value, kept === undefined ? 'none' : formatResources(kept)]),
         )}
         value={optionValue(quota.kept)}
         onChange={(value) => changeQuota(quota.role, choices.get(value))}

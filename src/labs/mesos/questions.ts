@@ -1,9 +1,9 @@
 import { nodeSegment, say, sentenceToText } from '../../engine/kernel/role.ts'
 import { narrateArrival } from '../../engine/record/narrate.ts'
-import { type MesosMessage, shortList } from '../../protocols/mesos/messages.ts'
-import { plus, usable, words } from '../../protocols/mesos/resources.ts'
+import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
+import { addResources, formatResources, isOfferable } from '../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
-import { theMaster } from '../../protocols/mesos/subjects.ts'
+import { masterAsSubject } from '../../protocols/mesos/subjects.ts'
 import { type Asker, nodeChoice, sentBy } from '../../scene/predict/question.ts'
 
 const askOffered: Asker = (step, trace) => {
@@ -13,12 +13,12 @@ const askOffered: Asker = (step, trace) => {
   return {
     kind: 'offered',
     reason: sentenceToText(narrateArrival(step, trace.names) ?? []),
-    prompt: say`${theMaster(step.node)} has free resources. Which framework gets the next offer?`,
+    prompt: say`${masterAsSubject(step.node)} has free resources. Which framework gets the next offer?`,
     choices: Object.entries(master.frameworks).map(([name, { allocated, offered, suppressed }]) => {
-      const held = plus(allocated, offered)
+      const held = addResources(allocated, offered)
       return {
         ...nodeChoice(name, name === offer.to),
-        detail: `holds ${usable(held) ? words(held) : 'nothing'}`,
+        detail: `holds ${isOfferable(held) ? formatResources(held) : 'nothing'}`,
         ...(suppressed && { whyNot: `${name} has asked not to receive offers, so the master skips it.` }),
       }
     }),
@@ -35,13 +35,13 @@ const askAgent: Asker = (step, trace) => {
   if (launch === undefined || room === undefined) return undefined
   const framework = step.before as MesosState
   const prefers = (framework.role === 'framework' && framework.tasks[launch.task]?.prefers) || []
-  const wish = prefers.length > 0 ? `The task prefers ${shortList(prefers)}` : 'The task has no preferred agent'
+  const wish = prefers.length > 0 ? `The task prefers ${formatShortList(prefers)}` : 'The task has no preferred agent'
   return {
     kind: 'agent',
     given: `${wish}. The framework picks the first agent with enough resources.`,
-    prompt: say`Framework ${nodeSegment(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${words(launch)}?`,
-    choices: offer.parts.map((part) => ({ ...nodeChoice(part.agent, part === room), detail: words(part) })),
-    reason: `The framework chooses the agent, not the master. ${room.agent} is the first ${prefers.includes(room.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${words(launch)} available.`,
+    prompt: say`Framework ${nodeSegment(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${formatResources(launch)}?`,
+    choices: offer.parts.map((part) => ({ ...nodeChoice(part.agent, part === room), detail: formatResources(part) })),
+    reason: `The framework chooses the agent, not the master. ${room.agent} is the first ${prefers.includes(room.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${formatResources(launch)} available.`,
   }
 }
 

@@ -1,12 +1,12 @@
-import type { AgentConfig, FrameworkConfig, MesosConfig } from '../../protocols/mesos/config.ts'
-import { agentSpecs } from '../../protocols/mesos/specs.ts'
+import type { FrameworkConfig, MesosAgentConfig, MesosConfig } from '../../protocols/mesos/config.ts'
+import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 
 /**
  * Returns the configuration with `count` agents, by removing agents from the end or adding copies of the last agent.
  */
 export function withAgents(config: MesosConfig, count: number): MesosConfig {
   if (!Array.isArray(config.agents)) return { ...config, agents: { ...config.agents, count } as MesosConfig['agents'] }
-  const agents = config.agents as AgentConfig[]
+  const agents = config.agents as MesosAgentConfig[]
   const last = agents.at(-1) ?? { name: '', cpus: 8, mem_gb: 8 }
   const kept = agents.slice(0, count)
   while (kept.length < count) kept.push({ ...last, name: freshName('S', config, kept) })
@@ -27,7 +27,7 @@ export function withFrameworks(config: MesosConfig, count: number): MesosConfig 
 }
 
 /** Removes agents that no longer exist from the tasks' preferred agents. */
-function knowingOnly(frameworks: readonly FrameworkConfig[], agents: readonly AgentConfig[]): FrameworkConfig[] {
+function knowingOnly(frameworks: readonly FrameworkConfig[], agents: readonly MesosAgentConfig[]): FrameworkConfig[] {
   const names = new Set(agents.map(({ name }) => name))
   return frameworks.map((framework) => ({
     ...framework,
@@ -40,7 +40,7 @@ function knowingOnly(frameworks: readonly FrameworkConfig[], agents: readonly Ag
 
 /** Returns a name such as `F3`, with the first unused number after the existing items. */
 function freshName(stem: string, config: MesosConfig, kept: readonly { readonly name: string }[]): string {
-  const taken = new Set([...agentSpecs(config.agents), ...config.frameworks, ...kept].map(({ name }) => name))
+  const taken = new Set([...toAgentSpecs(config.agents), ...config.frameworks, ...kept].map(({ name }) => name))
   let number = kept.length + 1
   while (taken.has(`${stem}${number}`)) number++
   return `${stem}${number}`

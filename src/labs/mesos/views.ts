@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { bookOf } from '../../protocols/mesos/leader.ts'
+import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { nodeOfStep } from '../../scene/laneFolding.ts'
 import { Checks } from '../../ui/Checks.tsx'
@@ -47,7 +47,7 @@ export const mesosViews: LabViews = {
     const status = frame.status(address)
     if (status === undefined || status === 'stopped') return 'absent'
     if (status === 'crashed') return 'down'
-    const { agents, frameworks, masters } = bookOf(frame as World<MesosState>)
+    const { agents, frameworks, masters } = leadingMasterState(frame as World<MesosState>)
     if (masters.includes(String(address))) return 'member'
     const isKnown = (agents[address] ?? frameworks[address])?.state === 'active'
     return isKnown ? 'member' : 'joining'

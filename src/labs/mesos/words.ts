@@ -1,8 +1,8 @@
-import { allocators } from '../../protocols/mesos/allocator/modules.ts'
+import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import type { AllocatorName } from '../../protocols/mesos/config.ts'
-import { type MesosMessage, shortList } from '../../protocols/mesos/messages.ts'
-import { kindsOf, words } from '../../protocols/mesos/resources.ts'
-import type { AgentState, Decision, FrameworkState, Task } from '../../protocols/mesos/state.ts'
+import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
+import { formatResources, resourceKindsOf } from '../../protocols/mesos/resources.ts'
+import type { AgentState, AllocationDecision, FrameworkState, FrameworkTask } from '../../protocols/mesos/state.ts'
 import { type Identity, taskLabel } from './identity.ts'
 
 /** Summarizes a framework's status in one line, such as "2 tasks: H1 on S1, H2 on S2". */
@@ -24,14 +24,16 @@ export function frameworkWords(
     const rest = queue.length === 0 ? '' : `, ${queue.length} waiting`
     const jobs = jobWords(tasks)
     if (jobs !== undefined) return `${jobs}${rest}`
-    return `${placed.length} tasks on ${shortList([...agents])}${rest}`
+    return `${placed.length} tasks on ${formatShortList([...agents])}${rest}`
   }
-  if (placed.length > 0 && queue.length === 0) return `${counted(placed.length, 'task')}: ${shortList(placed)}`
+  if (placed.length > 0 && queue.length === 0) return `${counted(placed.length, 'task')}: ${formatShortList(placed)}`
   if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
   if (next !== undefined) {
     // More than CPU and memory would not fit in the framework's box.
-    if (kindsOf(next).length > 2) return `${counted(queue.length, 'task')} waiting`
-    return queue.length === 1 ? `${first} waiting: ${words(next)}` : `${queue.length} waiting, next: ${words(next)}`
+    if (resourceKindsOf(next).length > 2) return `${counted(queue.length, 'task')} waiting`
+    return queue.length === 1
+      ? `${first} waiting: ${formatResources(next)}`
+      : `${queue.length} waiting, next: ${formatResources(next)}`
   }
   const done = Object.values(tasks).filter(({ state }) => state === 'finished').length
   return done === 0 ? 'no tasks' : `${counted(done, 'task')} finished`
@@ -48,10 +50,10 @@ function jobWords(tasks: FrameworkState['tasks']): string | undefined {
     if (job === null) return undefined
     counts.set(job, (counts.get(job) ?? 0) + 1)
   }
-  return shortList([...counts].map(([job, count]) => `${job}: ${counted(count, 'task')}`))
+  return formatShortList([...counts].map(([job, count]) => `${job}: ${counted(count, 'task')}`))
 }
 
-const isPlaced = (state: Task['state']) => state === 'staging' || state === 'running'
+const isPlaced = (state: FrameworkTask['state']) => state === 'staging' || state === 'running'
 
 /** Returns a short label for a message's capsule in the figure. */
 export function shortLabel(message: MesosMessage): string {
@@ -120,14 +122,14 @@ export function runningWords(tasks: AgentState['tasks']): string {
 export function executorWords({ executors, tasks }: AgentState): string {
   const words = Object.keys(executors).map((framework) => {
     const own = tasks.filter((task) => task.framework === framework)
-    return `${framework}: ${shortList(own.map(({ task }) => task)) || 'idle'}`
+    return `${framework}: ${formatShortList(own.map(({ task }) => task)) || 'idle'}`
   })
   return words.join('; ') || 'none'
 }
 
 /** Counts a framework's tasks by state: "1 waiting, 2 starting, 3 done". */
 export function taskCounts(tasks: FrameworkState['tasks']): string {
-  const count = (...states: readonly Task['state'][]) =>
+  const count = (...states: readonly FrameworkTask['state'][]) =>
     Object.values(tasks).filter(({ state }) => states.includes(state)).length
   const [waiting, starting, running] = [count('waiting'), count('staging'), count('running')]
   const [done, failed] = [count('finished'), count('killed', 'failed')]
@@ -153,8 +155,8 @@ export const PASSED = {
  * Names the framework that got an offer and compares it with the others: "to MPI (0%); Hadoop 20%". For a skipped
  * framework, gives the reason instead of its share.
  */
-export function decisionWords({ picked, standings, passed }: Decision, allocator: AllocatorName): string {
-  const module = allocators[allocator]
+export function decisionWords({ picked, standings, passed }: AllocationDecision, allocator: AllocatorName): string {
+  const module = ALLOCATION_MODULES[allocator]
   const own = standings
     .filter(({ framework }) => framework === picked)
     .map(({ figure }) => module.formatSortKey(figure))
@@ -165,17 +167,17 @@ export function decisionWords({ picked, standings, passed }: Decision, allocator
       return `${one.framework} ${because === undefined ? module.formatSortKey(one.figure) : PASSED[because]}`
     })
   const to = [`to ${picked}`, ...own.map((share) => `(${share})`)].join(' ')
-  return others.length === 0 ? to : `${to}; ${shortList(others)}`
+  return others.length === 0 ? to : `${to}; ${formatShortList(others)}`
 }
 
 /** Explains why the master chose this framework over the runner-up. */
-export function reasonWords({ reason, standings }: Decision, allocator: AllocatorName): string {
+export function reasonWords({ reason, standings }: AllocationDecision, allocator: AllocatorName): string {
   if (reason === null)
     return standings.length === 1
       ? 'No other framework had registered.'
       : 'All other frameworks ranked higher but were skipped.'
   const { by, first, second } = reason
-  const module = allocators[allocator]
+  const module = ALLOCATION_MODULES[allocator]
   const [one, other] = [first, second].map(({ name }) =>
     standings.some(({ framework }) => framework === name) ? name : `role ${name}`,
   )

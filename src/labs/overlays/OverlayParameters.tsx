@@ -1,4 +1,4 @@
-import { OVERLAYS } from '../../protocols/overlays/byName.ts'
+import { OVERLAYS_BY_NAME } from '../../protocols/overlays/byName.ts'
 import type { OverlayConfig, OverlayName } from '../../protocols/overlays/config.ts'
 import { OVERLAY_NAMES } from '../../protocols/overlays/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
@@ -32,7 +32,7 @@ const OWN: Readonly<Record<OverlayName, readonly (keyof typeof NUMBERS)[]>> = {
   kademlia: ['k', 'alpha'],
 }
 
-const TITLES = Object.fromEntries(OVERLAY_NAMES.map((name) => [name, OVERLAYS[name].title])) as Record<
+const TITLES = Object.fromEntries(OVERLAY_NAMES.map((name) => [name, OVERLAYS_BY_NAME[name].title])) as Record<
   OverlayName,
   string
 >

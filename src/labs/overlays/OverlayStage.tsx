@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import { OVERLAYS } from '../../protocols/overlays/byName.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { OVERLAYS_BY_NAME } from '../../protocols/overlays/byName.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
@@ -73,10 +73,10 @@ function Stage({ picture }: { picture: Picture }) {
     <Figure
       box={box}
       size={size}
-      label={`${OVERLAYS[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
+      label={`${OVERLAYS_BY_NAME[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
       ids={ids}
       selected={focusedNode}
-      menuOf={(id) => peerActions(id as Id, frame)}
+      menuOf={(id) => peerActions(id as DhtId, frame)}
       nodeUnder={
         drawn &&
         (({ x, y }) => {

@@ -1,9 +1,9 @@
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import { ascending } from '../../protocols/dht/identifiers.ts'
-import { OVERLAYS } from '../../protocols/overlays/byName.ts'
-import { errandLabel } from '../../protocols/overlays/messages.ts'
-import type { Peer } from '../../protocols/overlays/peer.ts'
-import { storedKeys } from '../../protocols/overlays/peer.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import { OVERLAYS_BY_NAME } from '../../protocols/overlays/byName.ts'
+import { formatOverlayTask } from '../../protocols/overlays/messages.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
+import { getPeerKeys } from '../../protocols/overlays/peer.ts'
 import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { shownRows } from '../dht/shownRows.ts'
 import { entriesOf, whereabouts } from './picture/entries.ts'
@@ -18,14 +18,14 @@ const MOST_LISTED = 16
 
 /** The table view of the figure, for screen readers and for reading exact values. */
 export function OverlayTables({ picture: { frame, rules, ids, request, focusedNode, focus } }: { picture: Picture }) {
-  const shown = shownRows(ids, focus.nodes as Id[], focusedNode)
-  const own = frame.state(focusedNode) as Peer
+  const shown = shownRows(ids, focus.nodes as DhtId[], focusedNode)
+  const own = frame.state(focusedNode) as OverlayPeer
   const progress = request && progressOf(request, rules)
   return (
     <TwinTables>
       {request && progress && (
         <PlainTable
-          caption={`Progress of ${errandLabel(request.task)}, started by node ${request.origin}`}
+          caption={`Progress of ${formatOverlayTask(request.task)}, started by node ${request.origin}`}
           {...progress}
         />
       )}
@@ -42,14 +42,14 @@ export function OverlayTables({ picture: { frame, rules, ids, request, focusedNo
         }
         titles={['Node', 'Status', whereabouts(focusedNode, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {
-          const state = frame.state(id) as Peer
-          const known = ascending(OVERLAYS[rules.overlay].contacts(state))
+          const state = frame.state(id) as OverlayPeer
+          const known = sortIdsAscending(OVERLAYS_BY_NAME[rules.overlay].contacts(state))
           return [
             id,
             standingOf(frame, id),
             whereabouts(id, state).text,
             known.length > MOST_LISTED ? `${known.length} nodes` : known.join(', '),
-            storedKeys(state).join(', '),
+            getPeerKeys(state).join(', '),
           ]
         })}
       />

@@ -1,5 +1,5 @@
 import type { Frame } from '../../engine/record/frame.ts'
-import type { Peer } from '../../protocols/overlays/peer.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Size } from '../../ui/useSize.ts'
@@ -60,7 +60,7 @@ function bare(picture: Picture, room: Box): Composition {
 
 /** Draws a frame at a small size and without text. */
 function OverlayThumbnail({ frame, width, height }: Size & { frame: Frame<unknown> }) {
-  const picture = pictureOf(frame as Frame<Peer>)
+  const picture = pictureOf(frame as Frame<OverlayPeer>)
   const { plan, background } = bare(picture, {
     x: 16,
     y: 16,

@@ -1,9 +1,9 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { asWritten, widened, withBits } from '../../protocols/dht/names.ts'
-import { hashedIdentifiers } from '../../protocols/dht/naming.ts'
+import { restoreScenarioNames, widenIdentifiers, withIdentifierBits } from '../../protocols/dht/names.ts'
+import { hashMachineIdentifiers } from '../../protocols/dht/naming.ts'
 import type { OverlayConfig, OverlayName } from '../../protocols/overlays/config.ts'
-import { joinOrder } from '../../protocols/overlays/population.ts'
+import { getOverlayJoinOrder } from '../../protocols/overlays/population.ts'
 
 export const hasDigits = (overlay: OverlayName): boolean => overlay === 'pastry' || overlay === 'tapestry'
 
@@ -17,7 +17,7 @@ export function withValues(scenario: Scenario, values: Partial<OverlayConfig>): 
   const config = { ...(scenario.config as OverlayConfig), ...values }
   const unit = hasDigits(config.overlay) ? config.digitBits : 1
   const bits = unit * Math.min(Math.ceil(config.bits / unit), Math.floor(32 / unit))
-  return withBits({ ...scenario, config: { ...config, bits: (scenario.config as OverlayConfig).bits } }, bits)
+  return withIdentifierBits({ ...scenario, config: { ...config, bits: (scenario.config as OverlayConfig).bits } }, bits)
 }
 
 /**
@@ -30,13 +30,13 @@ export function withNodes(scenario: Scenario, count: number): Scenario {
   const { bits } = withValues(scenario, {
     bits: 2 * count > 2 ** old.bits ? Math.ceil(Math.log2(count)) + 3 : old.bits,
   }).config as OverlayConfig
-  const listed = { ...old, nodes: joinOrder(old, new RandomStream(scenario.seed, 'workload')) }
-  const wide = widened({ ...scenario, config: listed }, bits)
+  const listed = { ...old, nodes: getOverlayJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }
+  const wide = widenIdentifiers({ ...scenario, config: listed }, bits)
   const { tables: _tables, nodes: first, ...config } = wide.config as typeof listed
   const named = new Set(wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)))
   const nodes = new Set(first)
   for (const id of first.toReversed()) if (nodes.size > count && !named.has(id)) nodes.delete(id)
-  for (const [, id] of hashedIdentifiers(Math.min(2 ** bits, count + named.size), 1, bits))
+  for (const [, id] of hashMachineIdentifiers(Math.min(2 ** bits, count + named.size), 1, bits))
     if (nodes.size < count && !named.has(id)) nodes.add(id)
-  return asWritten({ ...wide, config: { ...config, nodes: [...nodes] } })
+  return restoreScenarioNames({ ...wide, config: { ...config, nodes: [...nodes] } })
 }

@@ -1,12 +1,12 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { Id } from '../../protocols/dht/identifiers.ts'
-import type { Peer } from '../../protocols/overlays/peer.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { standingOf } from './picture/standing.ts'
 
 /** Returns the actions currently available for a node. They appear in its menu and as buttons in the inspector. */
-export function peerActions(node: Id, world: World<Peer>): MenuItem[] {
+export function peerActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] {
   const standing = standingOf(world, node)
   if (standing === 'down')
     return [

@@ -1,4 +1,4 @@
-import type { Id } from '../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { Sign } from '../lab.ts'
 import { diamondPath } from './drawing/curves.ts'
 import { digitBoxes } from './drawing/digitBoxes.ts'
@@ -6,7 +6,7 @@ import { DigitRow } from './figure/DigitRow.tsx'
 import styles from './figure/figure.module.css'
 import { Hops } from './figure/Hops.tsx'
 
-const digits = (marks: 'prefix' | 'difference', digitBits: number, id: Id, key: Id) => (
+const digits = (marks: 'prefix' | 'difference', digitBits: number, id: DhtId, key: DhtId) => (
   <DigitRow
     x={3}
     y={16}

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
-import type { Peer } from '../../protocols/overlays/peer.ts'
+import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import type { Picture } from './picture/picture.ts'
@@ -10,5 +10,5 @@ import { pictureOf } from './picture/picture.ts'
 export function usePicture(): Picture | undefined {
   const frame = useSession(({ opened }) => (opened?.scenario.lab === 'overlays' ? opened.frame : undefined))
   const selected = useView((view) => view.selected)
-  return useMemo(() => frame && pictureOf(frame as Frame<Peer>, selected), [frame, selected])
+  return useMemo(() => frame && pictureOf(frame as Frame<OverlayPeer>, selected), [frame, selected])
 }

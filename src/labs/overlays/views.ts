@@ -1,5 +1,5 @@
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
-import { foreignProperties } from '../../protocols/overlays/properties.ts'
+import { getOtherOverlayProperties } from '../../protocols/overlays/properties.ts'
 import { dhtCommands } from '../dht/commands.ts'
 import { lanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
@@ -28,6 +28,6 @@ export const overlayViews: LabViews = {
   legend: overlaySigns,
   commands: dhtCommands('overlays', 'Repair all nodes'),
   lanes,
-  hiddenProperties: (config) => foreignProperties((config as OverlayConfig).overlay),
+  hiddenProperties: (config) => getOtherOverlayProperties((config as OverlayConfig).overlay),
   laneState: standingOf,
 }

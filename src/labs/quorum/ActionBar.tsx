@@ -1,10 +1,10 @@
 import { use } from 'react'
 import { formatErrorSentences } from '../../engine/scenario/fault.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { askingFaults } from '../../protocols/quorum/asking.ts'
+import { validateQuorumRequest } from '../../protocols/quorum/asking.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import type { Name } from '../../protocols/quorum/messages.ts'
-import { placementOf } from '../../protocols/quorum/placement.ts'
+import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../protocols/quorum/placement.ts'
 import { useNotices } from '../../store/notices.ts'
 import { perform } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
@@ -28,15 +28,15 @@ export function ActionBar() {
   const config = scenario.config as QuorumConfig
   const shown = shownOf(frame)
   const key = shown.key ?? firstKey(config, scenario.actions) ?? 'K14'
-  const clients = (frame.addresses as readonly Name[]).filter((name) => !config.nodes.includes(name))
+  const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
   const writers = writersOf(frame, scenario.actions)
   const writer = shown.put?.client ?? clients[0] ?? 'writer'
   // If every client is a writer, default to a new reader, which gets its own box below the replicas.
   const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
-  const replicas = placementOf(config)(key)
+  const replicas = createReplicaPlacement(config)(key)
   const sides = sideFields(frame, config)
   const ask = (action: ScenarioAction): boolean => {
-    const faults = askingFaults(action, config)
+    const faults = validateQuorumRequest(action, config)
     if (faults.length === 0) return perform(action)
     const title = `Cannot run ${action.do}()`
     useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: formatErrorSentences(faults) })

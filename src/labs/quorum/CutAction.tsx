@@ -1,6 +1,6 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import type { Name } from '../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
 import { cutOff } from '../../store/cutOff.ts'
 import { perform } from '../../store/perform.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
@@ -32,7 +32,7 @@ export function CutAction({
         Heal the network
       </Button>
     )
-  const all = frame.addresses as readonly Name[]
+  const all = frame.addresses as readonly QuorumNodeName[]
   const half = config.nodes.slice(Math.ceil(config.nodes.length / 2))
   return (
     <ActionForm

@@ -1,6 +1,6 @@
 import { use, useMemo, useRef } from 'react'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import type { Name } from '../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
 import { focusOf } from '../../scene/focus.ts'
 import { violationsIn } from '../../scene/violations.ts'
 import { isEmbedded } from '../../store/embedded.ts'
@@ -89,7 +89,7 @@ export function QuorumStage() {
   // If the run has a violation, reserve the space for its explanation from the first step.
   const strip = isEverWrong && size && !isLow && !projection ? stripHeight(size) : 0
   const comparison = useMemo(
-    () => frame && comparisonAt(frame, selected as Name | undefined, storedByBoth(config)),
+    () => frame && comparisonAt(frame, selected as QuorumNodeName | undefined, storedByBoth(config)),
     [frame, config, selected],
   )
   const trees = useMemo(
@@ -176,7 +176,7 @@ export function QuorumStage() {
       selected={selected}
       menuTitle={(id) => String(id)}
       menuOf={(id) => [
-        ...nodeActions(id as Name, frame, config),
+        ...nodeActions(id as QuorumNodeName, frame, config),
         ...(hold && id === shown.get?.client ? [MOVE_READ_SET] : []),
       ]}
       getDragBehavior={(thing) => ('grip' in thing ? hold : undefined)}

@@ -1,7 +1,12 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { type Name, type QuorumState, type ReplicaState, valueText } from '../../protocols/quorum/messages.ts'
-import { counted } from '../../protocols/quorum/words.ts'
+import {
+  formatReplicaValue,
+  type QuorumNodeName,
+  type QuorumReplicaState,
+  type QuorumState,
+} from '../../protocols/quorum/messages.ts'
+import { formatQuorumCount } from '../../protocols/quorum/words.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { ComparisonTable } from './merkle/ComparisonTable.tsx'
 import type { ShownComparison } from './merkle/comparison.ts'
@@ -12,7 +17,7 @@ import { missedBy, whereText } from './picture/staleness.ts'
 import styles from './QuorumTable.module.css'
 import { answerText, outcomeText } from './words.ts'
 
-const hintsOf = (state: unknown) => (state as Partial<ReplicaState> | undefined)?.hints ?? []
+const hintsOf = (state: unknown) => (state as Partial<QuorumReplicaState> | undefined)?.hints ?? []
 
 /** The table view of the figure: each replica's value for the key, and the clients' operations. */
 export function QuorumTable({
@@ -25,9 +30,9 @@ export function QuorumTable({
 }: {
   frame: Frame<unknown>
   shown: Shown
-  replicas: readonly Name[]
+  replicas: readonly QuorumNodeName[]
   /** The replicas of the key. Undefined if there is no key yet. */
-  placed: readonly Name[] | undefined
+  placed: readonly QuorumNodeName[] | undefined
   scheme: QuorumConfig['scheme']
   comparison: ShownComparison | undefined
 }) {
@@ -57,14 +62,14 @@ export function QuorumTable({
             <tr key={name} data-row={name}>
               <th scope="row">{name}</th>
               <td>{frame.status(name) === 'up' ? 'up' : 'down'}</td>
-              <td data-field="value">{isOther ? '' : valueText(copy)}</td>
+              <td data-field="value">{isOther ? '' : formatReplicaValue(copy)}</td>
               <td>{isOther ? 'not in the replica set' : formatAge(ageOf(copy, latest))}</td>
               <td>{inWrite.includes(name) ? '✓' : ''}</td>
               <td>{inRead.includes(name) ? '✓' : ''}</td>
               {hasHints && (
                 <td data-field="hints">
                   {hintsOf(state)
-                    .map(({ home, copy }) => `${valueText(copy)} for ${home}`)
+                    .map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
                     .join(', ')}
                 </td>
               )}
@@ -81,7 +86,7 @@ export function QuorumTable({
             <td>
               put({put.key}, {put.value})
             </td>
-            <td>{counted(put.need, 'ack')} (W)</td>
+            <td>{formatQuorumCount(put.need, 'ack')} (W)</td>
             <td>{put.acks.join(', ')}</td>
             <td>{outcomeText(put.status)}</td>
           </tr>
@@ -90,8 +95,8 @@ export function QuorumTable({
           <tr>
             <th scope="row">{get.client}</th>
             <td>get({get.key})</td>
-            <td>{counted(get.need, 'response')} (R)</td>
-            <td>{get.answers.map(({ from, copy }) => `${valueText(copy)} from ${from}`).join(', ')}</td>
+            <td>{formatQuorumCount(get.need, 'response')} (R)</td>
+            <td>{get.answers.map(({ from, copy }) => `${formatReplicaValue(copy)} from ${from}`).join(', ')}</td>
             <td>
               {answerText(get.status, get.copy)}
               {missed && ` (stale: ${whereText(missed)})`}

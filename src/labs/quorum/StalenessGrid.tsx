@@ -1,4 +1,4 @@
-import { missProbability } from '../../protocols/quorum/subsets.ts'
+import { quorumMissProbability } from '../../protocols/quorum/subsets.ts'
 import { percentText } from './picture/chances.ts'
 import { type GridCell, MAX_WIDE_COLUMNS, SizesGrid } from './SizesGrid.tsx'
 import { MAX_SLIDER_N } from './sizes.ts'
@@ -13,7 +13,7 @@ export function StalenessGrid({
   onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
 }) {
   const cellOf = (w: number, r: number): GridCell => {
-    const risk = missProbability(sizes.n, w, r)
+    const risk = quorumMissProbability(sizes.n, w, r)
     const label = percentText(risk)
     return { text: sizes.n > MAX_WIDE_COLUMNS ? label.replace('%', '') : label, label, risk }
   }

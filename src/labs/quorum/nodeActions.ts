@@ -1,7 +1,7 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import type { ClientState, Name, ReplicaState } from '../../protocols/quorum/messages.ts'
-import { placementOf } from '../../protocols/quorum/placement.ts'
+import type { QuorumClientState, QuorumNodeName, QuorumReplicaState } from '../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../protocols/quorum/placement.ts'
 import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
@@ -11,7 +11,7 @@ const MOST_PEERS = 4
 const SKEW_ms = 50
 
 /** Returns the menu items for a replica or client. The inspector also shows the first two as buttons. */
-export function nodeActions(node: Name, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
+export function nodeActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
   const isReplica = config.nodes.includes(node)
   if (frame.status(node) !== 'up') {
     return [
@@ -27,14 +27,14 @@ export function nodeActions(node: Name, frame: Frame<unknown>, config: QuorumCon
   return isReplica ? replicaActions(node, frame, config) : clientActions(node, frame)
 }
 
-const crash = (node: Name, hint: string): MenuItem => ({
+const crash = (node: QuorumNodeName, hint: string): MenuItem => ({
   label: 'Crash',
   hint,
   run: () => perform({ do: 'crash', node }),
 })
 
-function replicaActions(node: Name, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
-  const state = frame.state(node) as ReplicaState | undefined
+function replicaActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
+  const state = frame.state(node) as QuorumReplicaState | undefined
   const isRefusing = (state?.refusing ?? 0) > 0
   return [
     {
@@ -57,8 +57,8 @@ function replicaActions(node: Name, frame: Frame<unknown>, config: QuorumConfig)
 }
 
 /** Returns the replicas that share at least one known key with the node. */
-function peersOf(node: Name, frame: Frame<unknown>, config: QuorumConfig): Name[] {
-  const replicasOf = placementOf(config)
+function peersOf(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): QuorumNodeName[] {
+  const replicasOf = createReplicaPlacement(config)
   const asked = frame.operations.map(({ description }) => (description as { key: string }).key)
   const keys = [...new Set([...asked, ...Object.keys(config.placement)])]
   const homes = keys.map(replicasOf).filter((names) => names.includes(node))
@@ -67,8 +67,8 @@ function peersOf(node: Name, frame: Frame<unknown>, config: QuorumConfig): Name[
     .slice(0, MOST_PEERS)
 }
 
-function clientActions(node: Name, frame: Frame<unknown>): MenuItem[] {
-  const skew_us = (frame.state(node) as ClientState | undefined)?.skew_us ?? 0
+function clientActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] {
+  const skew_us = (frame.state(node) as QuorumClientState | undefined)?.skew_us ?? 0
   const clock = (label: string, hint: string, ms: number): MenuItem => ({
     label,
     hint,

@@ -1,28 +1,38 @@
 import { callSegment, say } from '../../engine/kernel/role.ts'
-import { type Judgement, newestPut, putOf, returnedOk } from '../../protocols/quorum/judgement.ts'
-import { type Asked, type GetResult, type PutResult, valueText } from '../../protocols/quorum/messages.ts'
-import { theClient } from '../../protocols/quorum/words.ts'
+import {
+  findNewestPut,
+  findPutByVersion,
+  hasReturnedOk,
+  type QuorumOperationVerdict,
+} from '../../protocols/quorum/judgement.ts'
+import {
+  formatReplicaValue,
+  type QuorumGetResult,
+  type QuorumPutResult,
+  type QuorumRequest,
+} from '../../protocols/quorum/messages.ts'
+import { mentionClientAtStart } from '../../protocols/quorum/words.ts'
 import { type Asker, nodeChoice, occasionOf, sentBy } from '../../scene/predict/question.ts'
 
 const askOverlap: Asker = (step, trace) => {
   const { recording } = trace
   const invoked = recording.operationRecords.find(({ invokedStep }) => invokedStep === step.index)
-  const get = invoked?.operation.description as Asked | undefined
+  const get = invoked?.operation.description as QuorumRequest | undefined
   if (get?.do !== 'get') return undefined
-  const put = newestPut(
+  const put = findNewestPut(
     recording.operationsAt(step.index).filter((operation) => {
-      const { do: verb, key } = operation.description as Asked
-      return verb === 'put' && key === get.key && returnedOk(operation)
+      const { do: verb, key } = operation.description as QuorumRequest
+      return verb === 'put' && key === get.key && hasReturnedOk(operation)
     }),
   )
   const read = [...new Set(sentBy(step, trace).map(({ to }) => String(to)))].sort()
   if (put === undefined || read.length === 0) return undefined
-  const { acks } = put.result as PutResult
-  const { value } = put.description as Asked & { do: 'put' }
+  const { acks } = put.result as QuorumPutResult
+  const { value } = put.description as QuorumRequest & { do: 'put' }
   const both = read.filter((name) => acks.includes(name))
   return {
     kind: 'overlap',
-    prompt: say`${theClient(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${callSegment(`put(${get.key}, ${value})`)}?`,
+    prompt: say`${mentionClientAtStart(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${callSegment(`put(${get.key}, ${value})`)}?`,
     choices: [
       ...read.map((name) => nodeChoice(name, both.includes(name))),
       { label: 'None of them', isRight: both.length === 0 },
@@ -34,10 +44,10 @@ const askOverlap: Asker = (step, trace) => {
 const askStale: Asker = (step, trace) => {
   const { recording } = trace
   const get = recording.operationRecords.find(({ returnedStep }) => returnedStep === step.index)?.operation
-  const judged = (get?.judgement as Judgement | undefined)?.get
+  const judged = (get?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || judged === undefined) return undefined
-  const { answers, copy } = get.result as GetResult
-  const last = putOf(judged.newest, recording.operationsAt(step.index))
+  const { answers, copy } = get.result as QuorumGetResult
+  const last = findPutByVersion(judged.newest, recording.operationsAt(step.index))
   const before = last ? `The write of ${last.value} had` : 'No write had'
   return {
     kind: 'stale',
@@ -47,7 +57,7 @@ const askStale: Asker = (step, trace) => {
       { label: 'Fresh', isRight: judged.fresh },
       { label: 'Stale', isRight: !judged.fresh },
     ],
-    reason: `${before} completed before the read began. The newest value from ${answers.map(({ from }) => from).join(', ')} was ${valueText(copy)}.`,
+    reason: `${before} completed before the read began. The newest value from ${answers.map(({ from }) => from).join(', ')} was ${formatReplicaValue(copy)}.`,
   }
 }
 

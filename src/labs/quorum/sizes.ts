@@ -1,6 +1,6 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { placementOf } from '../../protocols/quorum/placement.ts'
+import { createReplicaPlacement } from '../../protocols/quorum/placement.ts'
 
 /** The largest N that a slider offers, unless the scenario has more nodes. The W by R table is complete up to it. */
 export const MAX_SLIDER_N = 12
@@ -71,7 +71,7 @@ export function withReplicas(scenario: Scenario, n: number): Scenario {
     r: Math.min(old.r, n),
     placement,
   }
-  const replicasOf = placementOf(config)
+  const replicasOf = createReplicaPlacement(config)
   const actions = scenario.actions.map((action) => withinPlacement(action, replicasOf))
   return { ...scenario, config, actions }
 }

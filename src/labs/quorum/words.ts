@@ -1,6 +1,11 @@
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { label, type QuorumMessage, type Status, valueText } from '../../protocols/quorum/messages.ts'
-import { type Copy, clockText, type Version } from '../../protocols/quorum/versions.ts'
+import {
+  formatQuorumMessage,
+  formatReplicaValue,
+  type QuorumMessage,
+  type QuorumOperationStatus,
+} from '../../protocols/quorum/messages.ts'
+import { formatVectorClock, type ReplicaValue, type WriteVersion } from '../../protocols/quorum/versions.ts'
 
 /** Shortens a text to at most `length` characters, ending in an ellipsis. */
 export function cut(text: string, length: number): string {
@@ -18,23 +23,23 @@ export type ReadPolicy = QuorumConfig['read']
 
 /** Returns a label that is short enough for a message capsule. */
 export function shortLabel(message: QuorumMessage, read: ReadPolicy = 'none'): string {
-  const text = cut(label(message), 10)
+  const text = cut(formatQuorumMessage(message), 10)
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`
   if (message.kind === 'write' && message.home !== undefined) return `${text} for ${cut(message.home, 8)}`
   return message.kind === 'handoff' ? `hint ${text}` : text
 }
 
-export function outcomeText(status: Status): string {
+export function outcomeText(status: QuorumOperationStatus): string {
   return status === 'pending' ? 'waiting' : status
 }
 
 /** Returns the value that a get returned, or else its status. */
-export function answerText(status: Status, copy: Copy | null | undefined): string {
-  if (status === 'ok') return valueText(copy)
+export function answerText(status: QuorumOperationStatus, copy: ReplicaValue | null | undefined): string {
+  if (status === 'ok') return formatReplicaValue(copy)
   return status === 'pending' ? 'waiting' : status
 }
 
 /** Formats a version for the inspector: its vector clock, or its timestamp in milliseconds of virtual time. */
-export function versionText({ clock, timestamp_us, writer }: Version): string {
-  return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : clockText(clock)
+export function versionText({ clock, timestamp_us, writer }: WriteVersion): string {
+  return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : formatVectorClock(clock)
 }

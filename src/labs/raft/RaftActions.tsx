@@ -1,4 +1,4 @@
-import { leaderOf } from '../../protocols/raft/cluster.ts'
+import { findRaftLeader } from '../../protocols/raft/cluster.ts'
 import { cutOff } from '../../store/cutOff.ts'
 import { perform } from '../../store/perform.ts'
 import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
@@ -34,7 +34,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
   ) => <ActionForm label={words} fields={fields} onSubmit={onSubmit} submitLabel={submitLabel} {...opening(words)} />
   const doing = (verb: string) => (values: object) => perform({ do: verb, ...values })
   const leader =
-    servers.find(({ name }) => name === leaderOf(frame)?.[0]) ??
+    servers.find(({ name }) => name === findRaftLeader(frame)?.[0]) ??
     servers.find(({ isUp }) => isUp) ??
     (servers[0] as Seen)
   const down = servers.find(({ isUp }) => !isUp) ?? leader

@@ -1,4 +1,4 @@
-import { MOST_SERVERS, type RaftConfig } from '../../protocols/raft/config.ts'
+import { MAX_RAFT_SERVERS, type RaftConfig } from '../../protocols/raft/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { shownScenario } from '../../store/explore/bending.ts'
 import { useSession } from '../../store/session.ts'
@@ -40,7 +40,7 @@ export function RaftParameters() {
         title="The number of servers at the start of the run. You cannot remove a server that appears in the scenario’s actions. To change the voting members during the run, use “Change the members”."
         value={config.servers.length}
         min={fewestServers(scenario)}
-        max={MOST_SERVERS}
+        max={MAX_RAFT_SERVERS}
         onChange={(count) => editScenario('servers', (old) => withServers(old, count))}
       />
       {AMOUNTS.map(([field, what, usual, words]) => (

@@ -1,4 +1,4 @@
-import { formatCommand } from '../../protocols/raft/words.ts'
+import { formatRaftCommand } from '../../protocols/raft/words.ts'
 import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
 import type { Picture, Seen } from './picture/picture.ts'
 import { machineWords, membersWords, requestsOf, roleWords } from './picture/words.ts'
@@ -43,5 +43,7 @@ export function RaftTables({ picture: { servers, frame } }: { picture: Picture }
 function entryWords({ s, log }: Seen, i: number): string {
   const entry = log[i]
   if (i < s.snapshot.lastIncludedIndex) return 'in the snapshot'
-  return entry ? `term ${entry.term}: ${formatCommand(entry.command)}${i < s.commitIndex ? ', committed' : ''}` : '–'
+  return entry
+    ? `term ${entry.term}: ${formatRaftCommand(entry.command)}${i < s.commitIndex ? ', committed' : ''}`
+    : '–'
 }

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { isHeld } from '../../protocols/raft/cluster.ts'
+import { areRaftTimersFrozen } from '../../protocols/raft/cluster.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
 import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
@@ -74,7 +74,7 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
 /** Returns the actions that affect the timers of all nodes. */
 export function timeActions({ frame, config }: Picture): MenuItem[] {
   const steps = frame.addresses.length
-  if (isHeld(frame))
+  if (areRaftTimersFrozen(frame))
     return [item('Unfreeze timers', 'Resume heartbeats and election timeouts', { do: 'release' }, steps)]
   const ms = config.timeout_ms + config.spread_ms
   return [

@@ -1,4 +1,4 @@
-import { wordsPut } from '../../protocols/stack/layers.ts'
+import { writtenWordCounts } from '../../protocols/stack/layers.ts'
 import { perform } from '../../store/perform.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
@@ -30,7 +30,7 @@ export function StackActions({ picture }: { picture: Picture }) {
       />
     )
   }
-  const [word = ''] = wordsPut(frame).keys()
+  const [word = ''] = writtenWordCounts(frame).keys()
   return (
     <div className={styles.actions}>
       {ofMachine('Crash a machine', 'crash')}

@@ -1,5 +1,5 @@
 import type { StackConfig } from '../../protocols/stack/config.ts'
-import type { PartName } from '../../protocols/stack/names.ts'
+import type { StackPartName } from '../../protocols/stack/names.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
@@ -7,7 +7,7 @@ import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { fewestMachines, withMachines, withPart } from './edits.ts'
 
-const setting = (what: string, part: PartName, field: string) => (value: number | string) =>
+const setting = (what: string, part: StackPartName, field: string) => (value: number | string) =>
   editScenario(`“${what}”`, (old) => withPart(old, part, { [field]: Number(value) }))
 
 /** Form fields for the stack's parameters. A change reruns the scenario immediately. */

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import { nodesOn } from '../../protocols/stack/parts.ts'
+import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { pair } from '../../scene/geometry.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -58,7 +58,7 @@ export function StackStage() {
       label={`${machines.length} machines as columns, five layers as rows`}
       box={box}
       size={size}
-      ids={[...new Set([...machines.flatMap(({ name }) => nodesOn(name).reverse()), ...frame.addresses])]}
+      ids={[...new Set([...machines.flatMap(({ name }) => nodesOnMachine(name).reverse()), ...frame.addresses])]}
       selected={selected}
       menuTitle={(node) => machineOf(node, config) ?? String(node)}
       menuOf={(node) => nodeActions(node, picture)}

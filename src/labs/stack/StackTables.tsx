@@ -1,4 +1,4 @@
-import { LAYERS } from '../../protocols/stack/layers.ts'
+import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
 import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { costsOf } from './picture/costs.ts'
 import type { Picture } from './picture/picture.ts'
@@ -12,10 +12,10 @@ export function StackTables({ picture }: { picture: Picture }) {
     <TwinTables>
       <PlainTable
         caption="Machines"
-        titles={['Machine', ...LAYERS.map((layer) => TITLES[layer])]}
+        titles={['Machine', ...STACK_LAYERS.map((layer) => TITLES[layer])]}
         rows={picture.machines.map((one) => [
           one.isUp ? one.name : `${one.name} (crashed)`,
-          ...LAYERS.map((layer) => cellWords(layer, one)),
+          ...STACK_LAYERS.map((layer) => cellWords(layer, one)),
         ])}
       />
       {picture.failure && (
@@ -35,7 +35,7 @@ export function StackTables({ picture }: { picture: Picture }) {
       <PlainTable
         caption="Layers"
         titles={['Layer', 'Status']}
-        rows={LAYERS.map((layer) => [TITLES[layer], lines[layer].join(', ')])}
+        rows={STACK_LAYERS.map((layer) => [TITLES[layer], lines[layer].join(', ')])}
       />
     </TwinTables>
   )

@@ -1,6 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { StackConfig } from '../../protocols/stack/config.ts'
-import { isMachine } from '../../protocols/stack/names.ts'
+import { isStackMachineName } from '../../protocols/stack/names.ts'
 
 type Parts = StackConfig['parts']
 
@@ -33,4 +33,4 @@ export function withPart<P extends keyof Parts>(scenario: Scenario, part: P, val
 
 /** Returns the smallest machine count that includes every machine named by the scenario's actions. It is at least 4. */
 export const fewestMachines = ({ actions }: Scenario): number =>
-  Math.max(4, ...actions.map(({ node }) => (isMachine(node) ? Number(String(node).slice(1)) : 0)))
+  Math.max(4, ...actions.map(({ node }) => (isStackMachineName(node) ? Number(String(node).slice(1)) : 0)))

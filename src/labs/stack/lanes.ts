@@ -1,4 +1,4 @@
-import { LAYERS } from '../../protocols/stack/layers.ts'
+import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
 import { plainLanes } from '../../scene/plainLanes.ts'
 import type { LaneSource } from '../../scene/spaceTime.ts'
 import { isUnnoticed, outagesOf } from './picture/outages.ts'
@@ -10,11 +10,13 @@ const LANES = { ...TITLES, mapreduce: 'Job' }
 /** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */
 export const layerLanes: LaneSource = {
   ...plainLanes,
-  lanes: () => LAYERS.map((layer) => LANES[layer]),
+  lanes: () => STACK_LAYERS.map((layer) => LANES[layer]),
   shared: {
     laneOf: (node, input) => LANES[layerOf(node, input)],
     stateAt: (recording, step, lane) =>
-      LAYERS.some((layer) => LANES[layer] === lane && outagesOf(recording).some((one) => isUnnoticed(one, layer, step)))
+      STACK_LAYERS.some(
+        (layer) => LANES[layer] === lane && outagesOf(recording).some((one) => isUnnoticed(one, layer, step)),
+      )
         ? 'down'
         : 'member',
   },

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { isUp, jobIn, wordsPut } from '../../protocols/stack/layers.ts'
-import { nodesOn } from '../../protocols/stack/parts.ts'
+import { isStackMachineUp, mapReduceClusterIn, writtenWordCounts } from '../../protocols/stack/layers.ts'
+import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { perform } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import type { Picture } from './picture/picture.ts'
@@ -9,9 +9,9 @@ import { zoomInto } from './zoom/zoomInto.ts'
 
 /** Crashes or recovers a machine. This takes one step for each node on the machine. */
 export const switchMachine = (verb: 'crash' | 'recover', node: string): boolean =>
-  perform({ do: verb, node }, nodesOn(node).length)
+  perform({ do: verb, node }, nodesOnMachine(node).length)
 
-export const maySubmit = ({ frame }: Picture): boolean => jobIn(frame).client.phase === 'idle'
+export const maySubmit = ({ frame }: Picture): boolean => mapReduceClusterIn(frame).client.phase === 'idle'
 
 const MOST_WORDS = 4
 
@@ -22,7 +22,7 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
   const items: MenuItem[] = []
   if (name !== undefined)
     items.push(
-      isUp(frame, name)
+      isStackMachineUp(frame, name)
         ? {
             label: `Crash ${name}`,
             hint: 'Stops everything that runs on this machine, in all layers',
@@ -41,7 +41,7 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
       run: () => perform({ do: 'submit' }),
     })
   if (layer === 'quorum') {
-    const words = machines.find((one) => one.name === name)?.words ?? wordsPut(frame)
+    const words = machines.find((one) => one.name === name)?.words ?? writtenWordCounts(frame)
     for (const key of [...words.keys()].slice(0, MOST_WORDS))
       items.push({ label: `Read “${key}”`, hint: '', run: () => perform({ do: 'get', key }) })
   }

@@ -1,4 +1,4 @@
-import type { Thread } from '../../protocols/threads/state.ts'
+import type { ThreadState } from '../../protocols/threads/state.ts'
 import { pair } from '../../scene/geometry.ts'
 import type { Picture } from './picture.ts'
 import styles from './StatePane.module.css'
@@ -23,7 +23,7 @@ export function PathGrid({
     y: TOP + HEIGHT - (b * HEIGHT) / ids.length,
   })
   const passed = (name: string, step: number) => {
-    const { line } = frame.recording.stateAt(name, step) as Thread
+    const { line } = frame.recording.stateAt(name, step) as ThreadState
     return line === null ? ids.length : ids.indexOf(line)
   }
   const stops = [0]

@@ -1,15 +1,16 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { setupOf } from '../../protocols/threads/code.ts'
-import type { Setup } from '../../protocols/threads/state.ts'
+import { programSetupOf } from '../../protocols/threads/code.ts'
+import type { ThreadProgramSetup } from '../../protocols/threads/state.ts'
 import { NodeId } from '../../ui/NodeId.tsx'
 import { PathGrid } from './PathGrid.tsx'
 import { standingWords } from './picture.ts'
 import styles from './StatePane.module.css'
 import { usePicture } from './usePicture.ts'
 
-const fitsGrid = ({ program, threads, rounds }: Setup) => program === 'counter' && threads === 2 && rounds === 1
+const fitsGrid = ({ program, threads, rounds }: ThreadProgramSetup) =>
+  program === 'counter' && threads === 2 && rounds === 1
 
-export const hasPathGrid = (scenario: Scenario): boolean => fitsGrid(setupOf(scenario))
+export const hasPathGrid = (scenario: Scenario): boolean => fitsGrid(programSetupOf(scenario))
 
 /**
  * Lists the locks and the next line of each thread. For two threads that each add once, shows the interleaving grid

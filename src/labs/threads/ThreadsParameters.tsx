@@ -1,6 +1,11 @@
-import { Code, PROGRAMS, setupOf } from '../../protocols/threads/code.ts'
-import { MOST_ROUNDS, PROGRAM_NAMES, type ProgramName, type ThreadsConfig } from '../../protocols/threads/config.ts'
-import { MEMORY, type Memory } from '../../protocols/threads/state.ts'
+import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from '../../protocols/threads/code.ts'
+import {
+  MAX_THREAD_ROUNDS,
+  THREAD_PROGRAM_NAMES,
+  type ThreadProgramName,
+  type ThreadsConfig,
+} from '../../protocols/threads/config.ts'
+import { SHARED_MEMORY_ADDRESS, type SharedMemoryState } from '../../protocols/threads/state.ts'
 import { editedRun, editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
@@ -8,8 +13,8 @@ import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { turnsOf } from './picture.ts'
 
-const TITLES = Object.fromEntries(PROGRAM_NAMES.map((name) => [name, PROGRAMS[name].title])) as Record<
-  ProgramName,
+const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
+  ThreadProgramName,
   string
 >
 
@@ -22,10 +27,10 @@ function edit(what: string, change: (config: ThreadsConfig) => ThreadsConfig): v
     const recording = editedRun()?.recording
     if (recording === undefined) return old
     const before = old.config as ThreadsConfig
-    const { scheduler } = recording.stateAt(MEMORY, recording.length) as Memory
+    const { scheduler } = recording.stateAt(SHARED_MEMORY_ADDRESS, recording.length) as SharedMemoryState
     const config = change({ ...before, scheduler })
     if (config.program !== before.program) return { ...old, config, actions: [], without: [] }
-    const { threads } = Code.of(setupOf({ config }))
+    const { threads } = ThreadProgramCode.of(programSetupOf({ config }))
     const { steps } = recording
     const kills = steps
       .filter(({ kind }) => kind === 'crash')
@@ -47,11 +52,11 @@ function edit(what: string, change: (config: ThreadsConfig) => ThreadsConfig): v
 export function ThreadsParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario?.lab !== 'threads') return null
-  const setup = setupOf(scenario)
+  const setup = programSetupOf(scenario)
   const {
     variants,
     threads: { noun, min, max },
-  } = PROGRAMS[setup.program]
+  } = THREAD_PROGRAMS[setup.program]
   return (
     <>
       <Choice
@@ -76,13 +81,13 @@ export function ThreadsParameters() {
           onChange={(threads) => edit(noun, (old) => ({ ...old, threads }))}
         />
       )}
-      {Code.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
+      {ThreadProgramCode.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
         <Stepper
           label="Rounds"
           title="How many times each thread repeats its work"
           value={setup.rounds}
           min={1}
-          max={MOST_ROUNDS}
+          max={MAX_THREAD_ROUNDS}
           onChange={(rounds) => edit('rounds', (old) => ({ ...old, rounds }))}
         />
       )}

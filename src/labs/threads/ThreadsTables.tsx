@@ -1,9 +1,9 @@
-import type { Survey } from '../../protocols/threads/survey.ts'
+import type { ThreadsSnapshot } from '../../protocols/threads/survey.ts'
 import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { cellWords, localWords, standingWords } from './picture.ts'
 
 /** The table view of the figure, for screen readers and for reading exact values. */
-export function ThreadsTables({ survey }: { survey: Survey }) {
+export function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
   return (
     <TwinTables>
       <PlainTable

@@ -1,5 +1,5 @@
 import type { Frame } from '../../engine/record/frame.ts'
-import type { ThreadsState } from '../../protocols/threads/state.ts'
+import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Size } from '../../ui/useSize.ts'
 import type { Thumbnail } from '../lab.ts'
@@ -11,7 +11,7 @@ import { pictureOf } from './picture.ts'
 /** A small drawing of a frame, without text. */
 function ThreadsThumbnail({ frame, width, height }: Size & { frame: Frame<unknown> }) {
   const zoom = height / 320
-  const picture = pictureOf(frame as Frame<ThreadsState>)
+  const picture = pictureOf(frame as Frame<ThreadsNodeState>)
   const room = { x: 12, y: 12, width: width / zoom - 24, height: height / zoom - 24 }
   const plan = planOf(picture.survey, room)
   return (

@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { foreignProperties } from '../../protocols/threads/properties.ts'
+import { invariantsOfOtherPrograms } from '../../protocols/threads/properties.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Checks } from '../../ui/Checks.tsx'
@@ -29,7 +29,10 @@ export function ThreadsChecks() {
     NoRace: `Data race on ${survey.race?.on}`,
   }
   return (
-    <Checks hidden={foreignProperties(survey.memory.setup.program)} formatViolation={(property) => named[property]} />
+    <Checks
+      hidden={invariantsOfOtherPrograms(survey.memory.setup.program)}
+      formatViolation={(property) => named[property]}
+    />
   )
 }
 

@@ -1,29 +1,29 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
-import type { Access, Answer, Thread, ThreadsState } from '../../protocols/threads/state.ts'
-import { waitWords } from '../../protocols/threads/stuck.ts'
-import { type Seen, Survey } from '../../protocols/threads/survey.ts'
+import type { MemoryAccess, MemoryAccessResult, ThreadState, ThreadsNodeState } from '../../protocols/threads/state.ts'
+import { describeThreadWait } from '../../protocols/threads/stuck.ts'
+import { type ThreadStatus, ThreadsSnapshot } from '../../protocols/threads/survey.ts'
 
 /** The view model of one frame in the threads lab. */
 export interface Picture {
-  readonly frame: Frame<ThreadsState>
-  readonly survey: Survey
+  readonly frame: Frame<ThreadsNodeState>
+  readonly survey: ThreadsSnapshot
   /** The thread whose line has just run. */
   readonly actor: string | undefined
   /** The memory access that this line made. */
-  readonly lastAccess: (Access & { readonly answer: Answer }) | undefined
+  readonly lastAccess: (MemoryAccess & { readonly answer: MemoryAccessResult }) | undefined
 }
 
-export function pictureOf(frame: Frame<ThreadsState>): Picture {
-  const survey = new Survey(frame)
+export function pictureOf(frame: Frame<ThreadsNodeState>): Picture {
+  const survey = new ThreadsSnapshot(frame)
   const { last } = frame
   if (last?.before?.role !== 'thread' || isRoutineStep(last))
     return { frame, survey, actor: undefined, lastAccess: undefined }
   const actor = last.node as string
-  const answer = last.input as Answer | null
+  const answer = last.input as MemoryAccessResult | null
   const access = answer?.kind === 'answer' ? survey.code.accessOf(actor, last.before) : undefined
-  return { frame, survey, actor, lastAccess: access && { ...access, answer: answer as Answer } }
+  return { frame, survey, actor, lastAccess: access && { ...access, answer: answer as MemoryAccessResult } }
 }
 
 /** A step in which a thread is scheduled, with the line that it runs. */
@@ -35,7 +35,7 @@ export interface Turn {
 
 export function turnsOf(steps: readonly Step<unknown>[]): Turn[] {
   return steps.flatMap(({ kind, index, node, before }) =>
-    kind === 'timer' ? { step: index, name: node as string, line: (before as Thread).line as string } : [],
+    kind === 'timer' ? { step: index, name: node as string, line: (before as ThreadState).line as string } : [],
   )
 }
 
@@ -54,12 +54,12 @@ export const PHASES = {
 } as const
 
 /** Describes a thread's status, such as "waits for fork 2 (held by P2)". For a ready thread, returns its next line. */
-export function standingWords(survey: Survey, seen: Seen): string {
-  if (seen.phase === 'waiting') return `waits for ${waitWords(survey, seen)}`
+export function standingWords(survey: ThreadsSnapshot, seen: ThreadStatus): string {
+  if (seen.phase === 'waiting') return `waits for ${describeThreadWait(survey, seen)}`
   return seen.phase === 'ready' ? (survey.code.lineAt(seen.state)?.text.trim() ?? '') : PHASES[seen.phase]
 }
 
-export function localWords({ state: { locals, inbox } }: Seen): string[] {
+export function localWords({ state: { locals, inbox } }: ThreadStatus): string[] {
   return [
     ...Object.entries(locals)
       .map(([name, value]) => `${name} = ${value}`)
@@ -69,7 +69,7 @@ export function localWords({ state: { locals, inbox } }: Seen): string[] {
 }
 
 /** Formats the current value of a shared variable, lock, condition variable or barrier. */
-export function cellWords({ code, memory }: Survey, name: string): string {
+export function cellWords({ code, memory }: ThreadsSnapshot, name: string): string {
   const { value = 0, holder, queue = [] } = memory.cells[name] ?? {}
   switch (code.shared[name]?.kind) {
     case 'lock':

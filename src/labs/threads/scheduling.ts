@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { Code, setupOf } from '../../protocols/threads/code.ts'
-import type { Survey } from '../../protocols/threads/survey.ts'
+import { programSetupOf, ThreadProgramCode } from '../../protocols/threads/code.ts'
+import type { ThreadsSnapshot } from '../../protocols/threads/survey.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { perform } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
@@ -15,7 +15,7 @@ function betweenLines(action: ScenarioAction): boolean {
   const { opened } = useSession.getState()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
-  const started = Code.of(setupOf(scenario)).threads.length
+  const started = ThreadProgramCode.of(programSetupOf(scenario)).threads.length
   const at_step = endOfLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
   if (!perform({ ...action, at_step })) return false
@@ -42,7 +42,7 @@ export function takeOrder(order: readonly Address[]): void {
   editScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }
 
-export function threadMenu({ threads }: Survey, name: string): MenuItem[] {
+export function threadMenu({ threads }: ThreadsSnapshot, name: string): MenuItem[] {
   const phase = threads.find((one) => one.name === name)?.phase
   return [
     {

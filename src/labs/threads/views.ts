@@ -1,6 +1,6 @@
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
-import { foreignProperties } from '../../protocols/threads/properties.ts'
-import { MEMORY } from '../../protocols/threads/state.ts'
+import { invariantsOfOtherPrograms } from '../../protocols/threads/properties.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { lessons } from './lessons.ts'
@@ -41,7 +41,7 @@ export const threadsViews: LabViews = {
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true, examples: { disable: 'threads-counter-lock' } },
   glossary,
   legend: threadsSigns,
-  lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== MEMORY),
+  lanes: (recording, length) => recording.addressesAt(length).filter((name) => name !== SHARED_MEMORY_ADDRESS),
   laneState: (frame, name) => (frame.status(name) === 'up' ? 'member' : 'down'),
-  hiddenProperties: (config) => foreignProperties((config as ThreadsConfig).program),
+  hiddenProperties: (config) => invariantsOfOtherPrograms((config as ThreadsConfig).program),
 }

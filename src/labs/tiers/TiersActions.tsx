@@ -1,5 +1,5 @@
-import { type TiersConfig, USERS } from '../../protocols/tiers/config.ts'
-import { allCopies } from '../../protocols/tiers/names.ts'
+import { TIERS_USERS, type TiersConfig } from '../../protocols/tiers/config.ts'
+import { getAllCacheReplicas } from '../../protocols/tiers/names.ts'
 import { perform } from '../../store/perform.ts'
 import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
@@ -13,10 +13,10 @@ export function TiersActions({ config }: { config: TiersConfig }) {
   const opening = useOneOpen()
   const asking: ActionField[] = [
     { name: 'key', label: 'Page', kind: 'integer', min: 1, max: config.keys, initial: '1' },
-    { name: 'user', label: 'User', kind: 'choice', options: USERS, initial: 'u2' },
+    { name: 'user', label: 'User', kind: 'choice', options: TIERS_USERS, initial: 'u2' },
   ]
   const copy: ActionField[] = [
-    { name: 'node', label: 'Replica', kind: 'choice', options: allCopies(config), initial: '1a' },
+    { name: 'node', label: 'Replica', kind: 'choice', options: getAllCacheReplicas(config), initial: '1a' },
   ]
   const userAction = (verb: 'request' | 'update', label: string) => (
     <ActionForm

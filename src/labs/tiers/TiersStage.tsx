@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { latencyOf } from '../../protocols/tiers/result.ts'
+import { getTiersLatency } from '../../protocols/tiers/result.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
@@ -59,7 +59,9 @@ function useSpan(): number {
   return useMemo(
     () =>
       120 *
-      Math.ceil(Math.max(1, ...(recording?.frame(length).operations ?? []).map((one) => latencyOf(one) ?? 0)) / 120),
+      Math.ceil(
+        Math.max(1, ...(recording?.frame(length).operations ?? []).map((one) => getTiersLatency(one) ?? 0)) / 120,
+      ),
     [recording, length],
   )
 }

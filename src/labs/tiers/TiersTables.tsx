@@ -1,6 +1,6 @@
 import type { TiersState } from '../../protocols/tiers/messages.ts'
-import { askedOf } from '../../protocols/tiers/properties.ts'
-import { SLOW_ms } from '../../protocols/tiers/times.ts'
+import { getTiersRequest } from '../../protocols/tiers/properties.ts'
+import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
 import { useCrowds } from './crowd/crowds.ts'
 import type { Picture } from './picture/picture.ts'
@@ -14,7 +14,7 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
     <TwinTables>
       {operation && waits.length > 0 && (
         <TwinTable
-          caption={`Replies needed for ${askedOf(operation).do}(${askedOf(operation).key}) from user ${operation.node}`}
+          caption={`Replies needed for ${getTiersRequest(operation).do}(${getTiersRequest(operation).key}) from user ${operation.node}`}
           titles={['Sent to', 'Result', 'Start (ms)', 'End (ms)', 'Status']}
         >
           {waits.map((one, i) => (
@@ -46,7 +46,7 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
           titles={[
             'Requests',
             'Completed',
-            `Took ≥ ${SLOW_ms} ms`,
+            `Took ≥ ${SLOW_REPLY_ms} ms`,
             'Median (ms)',
             '90th percentile (ms)',
             '99th percentile (ms)',

@@ -1,6 +1,12 @@
 import type { Role } from '../../engine/kernel/role.ts'
 import { forwardingContext } from '../dht/forwardingContext.ts'
-import { type ChordCommand, type ChordMessage, type ChordState, type ChordTimer, MAINTENANCE } from './messages.ts'
+import {
+  CHORD_MAINTENANCE_PROCEDURES,
+  type ChordCommand,
+  type ChordMessage,
+  type ChordState,
+  type ChordTimer,
+} from './messages.ts'
 import type { ChordContext } from './requests.ts'
 
 type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
@@ -18,11 +24,11 @@ export function withAwaitedMaintenance(role: ChordRole): ChordRole {
   return {
     ...role,
     onCommand(n, command, ctx) {
-      const isMaintenance = MAINTENANCE.some((verb) => verb === command.do)
-      role.onCommand(n, command, awaitedIf(isMaintenance, ctx))
+      const isMaintenance = CHORD_MAINTENANCE_PROCEDURES.some((verb) => verb === command.do)
+      role.onCommand(n, command, contextAwaitedIf(isMaintenance, ctx))
     },
-    onMessage: (n, message, from, ctx) => role.onMessage(n, message, from, awaitedIf(message.isAwaited, ctx)),
-    onTimer: (n, timer, ctx) => role.onTimer(n, timer, awaitedIf(timer.isAwaited, ctx)),
+    onMessage: (n, message, from, ctx) => role.onMessage(n, message, from, contextAwaitedIf(message.isAwaited, ctx)),
+    onTimer: (n, timer, ctx) => role.onTimer(n, timer, contextAwaitedIf(timer.isAwaited, ctx)),
   }
 }
 
@@ -32,7 +38,7 @@ export function isAwaitedContext(ctx: ChordContext): ctx is AwaitedContext {
 }
 
 /** The same context, marking its messages and timers only if `isAwaited` is true. */
-export function awaitedIf(isAwaited: boolean | undefined, ctx: ChordContext): ChordContext {
+export function contextAwaitedIf(isAwaited: boolean | undefined, ctx: ChordContext): ChordContext {
   const original = isAwaitedContext(ctx) ? ctx.original : ctx
   if (!isAwaited) return original
   const awaited: AwaitedContext = {

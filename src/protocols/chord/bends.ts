@@ -4,7 +4,7 @@ import type { CodeMutation } from '../../engine/scenario/bends.ts'
  * The lines of Chord's pseudocode that the user can disable or replace. The model checker finds what breaks as a
  * result.
  */
-export const bends: readonly CodeMutation[] = [
+export const chordMutations: readonly CodeMutation[] = [
   // If the successor's predecessor is the node itself, this mutation makes the node its own successor, forming a
   // separate ring.
   { line: 'stabilize.if', instead: { withSelf: 'if x ∈ [n, succ)' } },

@@ -1,15 +1,15 @@
 import type { Address, Behavior, HandlerContext, OperationId } from '../../engine/kernel/role.ts'
-import { type Id, ownerOf } from '../dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../dht/identifiers.ts'
 
-export const DIRECTORY = 'directory'
+export const CENTRAL_DIRECTORY_ADDRESS = 'directory'
 
 /** The node identifiers in ascending order. With consistent hashing, one entry per node is enough (slide 11). */
-export interface DirectoryState {
-  readonly entries: readonly Id[]
+export interface CentralDirectoryState {
+  readonly entries: readonly DhtId[]
 }
 
-interface Question {
-  readonly key: Id
+interface DirectoryQuery {
+  readonly key: DhtId
   /** The node where the lookup started, which receives the answer. */
   readonly origin: Address
   readonly operation: OperationId
@@ -17,28 +17,28 @@ interface Question {
 
 /** A query goes to the directory, which forwards it to the key's owner. The owner sends the answer. */
 export type DirectoryMessage =
-  | { readonly kind: 'query'; readonly query: Question }
-  | { readonly kind: 'answer'; readonly query: Question; readonly owner: Id }
+  | { readonly kind: 'query'; readonly query: DirectoryQuery }
+  | { readonly kind: 'answer'; readonly query: DirectoryQuery; readonly owner: DhtId }
 
 export interface DirectoryCommand {
   readonly do: 'lookup'
-  readonly key: Id
+  readonly key: DhtId
 }
 
 /**
  * The design that Chord replaces (CS162 slide 11): nodes store the keys, and every lookup goes through one central
  * directory. If the directory fails, all lookups fail.
  */
-export const centralDirectory: Behavior<DirectoryState, DirectoryMessage, never, DirectoryCommand> = {
+export const centralDirectoryBehavior: Behavior<CentralDirectoryState, DirectoryMessage, never, DirectoryCommand> = {
   role: () => ({
     onCommand(_, { key }, ctx) {
       const operation = ctx.begin({ do: 'lookup', key, from: ctx.self })
-      ctx.send(DIRECTORY, { kind: 'query', query: { key, origin: ctx.self, operation } })
+      ctx.send(CENTRAL_DIRECTORY_ADDRESS, { kind: 'query', query: { key, origin: ctx.self, operation } })
     },
     onMessage(n, message, _, ctx) {
       const { query } = message
       if (message.kind === 'answer') ctx.reply(query.operation, { owner: message.owner })
-      else if (ctx.self === DIRECTORY) ctx.send(ownerOf(query.key, n.entries) as Id, message)
+      else if (ctx.self === CENTRAL_DIRECTORY_ADDRESS) ctx.send(findKeyOwner(query.key, n.entries) as DhtId, message)
       else answer(query, ctx)
     },
     onTimer() {},
@@ -46,12 +46,12 @@ export const centralDirectory: Behavior<DirectoryState, DirectoryMessage, never,
   spawn: () => undefined,
 }
 
-function answer(query: Question, ctx: HandlerContext<DirectoryMessage, never>): void {
-  ctx.send(query.origin, { kind: 'answer', query, owner: ctx.self as Id })
+function answer(query: DirectoryQuery, ctx: HandlerContext<DirectoryMessage, never>): void {
+  ctx.send(query.origin, { kind: 'answer', query, owner: ctx.self as DhtId })
 }
 
 /** Yields the directory and the storage nodes. The nodes know only the directory. */
-export function* directoryPopulation(ids: readonly Id[]): Generator<[Address, DirectoryState]> {
-  yield [DIRECTORY, { entries: ids }]
+export function* centralDirectoryNodes(ids: readonly DhtId[]): Generator<[Address, CentralDirectoryState]> {
+  yield [CENTRAL_DIRECTORY_ADDRESS, { entries: ids }]
   for (const id of ids) yield [id, { entries: [] }]
 }

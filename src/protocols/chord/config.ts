@@ -2,32 +2,35 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/shapes.ts'
 import {
-  failPart,
-  from,
-  get,
-  id,
-  join,
-  key,
-  keys,
-  keyText,
-  names,
-  nodeOrAll,
-  nodes,
-  numericId,
-  put,
-  type ToAll,
-  withNames,
+  type AllNodesFaultAction,
+  addNamesToActionSchemas,
+  dhtGetActionSchema,
+  dhtIdSchema,
+  dhtJoinActionSchema,
+  dhtKeySchema,
+  dhtKeysSchema,
+  dhtNodesSchema,
+  dhtPutActionSchema,
+  failPartActionSchema,
+  hashedNamesSchema,
+  keyTextSchema,
+  nodeOrAllSchema,
+  numericIdSchema,
+  startNodeSchema,
 } from '../dht/schema.ts'
 
 /** In one round, every node runs all of its maintenance procedures. */
 const MAX_ROUNDS = 10_000
-export const MAX_SUCCESSORS = 64
+export const MAX_SUCCESSOR_LIST_LENGTH = 64
 const nodeState = strictObjectSchema({
   successors: withDescription(
     'The node’s successor list, nearest successor first.',
-    v.pipe(v.array(numericId), v.minLength(1, 'at least one successor'), v.maxLength(MAX_SUCCESSORS)),
+    v.pipe(v.array(numericIdSchema), v.minLength(1, 'at least one successor'), v.maxLength(MAX_SUCCESSOR_LIST_LENGTH)),
   ),
-  predecessor: v.optional(withDescription('The node’s predecessor. The default is nil.', v.nullable(numericId)), null),
+  predecessor: v.optional(
+    withDescription('The node’s predecessor. The default is nil.', v.nullable(numericIdSchema)),
+    null,
+  ),
 })
 
 const ms = numberSchema(1, 1e9)
@@ -73,24 +76,24 @@ export const chordConfigSchema = strictObjectSchema({
   ),
   nodes: withDescription(
     'The nodes in the ring at the start. Their pointers are correct unless `state` overrides them.',
-    nodes,
+    dhtNodesSchema,
   ),
-  keys: v.optional(withDescription('The keys that the ring stores at the start.', keys), {}),
-  names,
+  keys: v.optional(withDescription('The keys that the ring stores at the start.', dhtKeysSchema), {}),
+  names: hashedNamesSchema,
   state: v.optional(
     withDescription(
       'Sets the initial pointers of individual nodes. Use it to start with a ring whose pointers are wrong.',
-      v.record(keyText, nodeState),
+      v.record(keyTextSchema, nodeState),
     ),
   ),
   successors: v.optional(
-    withDescription('The length of each node’s successor list (r).', integerSchema(1, MAX_SUCCESSORS)),
+    withDescription('The length of each node’s successor list (r).', integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH)),
     1,
   ),
   replicas: v.optional(
     withDescription(
       'The number of replicas of each key. They are stored on the key’s owner and its successors.',
-      integerSchema(1, MAX_SUCCESSORS),
+      integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),
     ),
     1,
   ),
@@ -122,35 +125,37 @@ export const chordConfigSchema = strictObjectSchema({
   ),
 })
 
-const node = withDescription('The node that performs the action.', id)
+const node = withDescription('The node that performs the action.', dhtIdSchema)
 const ownActions = [
-  join,
+  dhtJoinActionSchema,
   defineActionSchema('create', 'A new node creates a ring with itself as the only member.', { node }),
   defineActionSchema(
     'stabilize',
     'The node asks its successor, “Who is your predecessor?” If that predecessor lies between the two nodes, it becomes the new successor. The node then notifies its successor.',
     {
-      node: nodeOrAll,
+      node: nodeOrAllSchema,
     },
   ),
   defineActionSchema('reconcile', 'The node rebuilds its successor list from its successor’s list.', {
-    node: nodeOrAll,
+    node: nodeOrAllSchema,
   }),
   defineActionSchema('update', 'The node removes dead nodes from the front of its successor list.', {
-    node: nodeOrAll,
+    node: nodeOrAllSchema,
   }),
-  defineActionSchema('fixFingers', 'The node refreshes its finger table, one entry at a time.', { node: nodeOrAll }),
+  defineActionSchema('fixFingers', 'The node refreshes its finger table, one entry at a time.', {
+    node: nodeOrAllSchema,
+  }),
   defineActionSchema(
     'checkPredecessor',
     'The node pings its predecessor. If there is no reply, the node sets its predecessor pointer to nil.',
     {
-      node: nodeOrAll,
+      node: nodeOrAllSchema,
     },
   ),
   defineActionSchema('leave', 'The node transfers its keys to its successor and leaves the ring permanently.', {
-    node: nodeOrAll,
+    node: nodeOrAllSchema,
   }),
-  failPart,
+  failPartActionSchema,
   defineActionSchema(
     'maintain',
     'Every live node runs stabilize() and its other maintenance procedures. The nodes take turns in identifier order.',
@@ -159,8 +164,8 @@ const ownActions = [
     },
   ),
   defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
-    from,
-    key,
+    from: startNodeSchema,
+    key: dhtKeySchema,
     routing: v.optional(
       withDescription(
         'Whether this lookup follows successor pointers or uses finger tables. The default is `config.routing`.',
@@ -168,11 +173,14 @@ const ownActions = [
       ),
     ),
   }),
-  get,
-  put,
+  dhtGetActionSchema,
+  dhtPutActionSchema,
 ] as const
 
-export const chordActionSchema = v.variant('do', withNames([...ownActions, ...commonActionSchemas(id, nodeOrAll)]))
+export const chordActionSchema = v.variant(
+  'do',
+  addNamesToActionSchemas([...ownActions, ...commonActionSchemas(dhtIdSchema, nodeOrAllSchema)]),
+)
 
 export type ChordConfig = v.InferOutput<typeof chordConfigSchema>
-export type ChordAction = v.InferOutput<(typeof ownActions)[number]> | ToAll
+export type ChordAction = v.InferOutput<(typeof ownActions)[number]> | AllNodesFaultAction

@@ -1,29 +1,35 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import { type Id, inOpen } from '../dht/identifiers.ts'
-import { endWait, idOf } from '../dht/requests.ts'
-import { awaitedIf, isAwaitedContext } from './awaitedMaintenance.ts'
-import type { MaintenanceRules } from './maintenance.ts'
-import { type ChordState, type Deferred, formatList, listOfNodes, type Waiting } from './messages.ts'
-import { milestones, successorChanged } from './milestones.ts'
-import { type ChordContext, expectAnswer, isWaitingFor } from './requests.ts'
+import { type DhtId, inOpenInterval } from '../dht/identifiers.ts'
+import { endDhtRequest, ownDhtId } from '../dht/requests.ts'
+import { contextAwaitedIf, isAwaitedContext } from './awaitedMaintenance.ts'
+import type { ChordMaintenanceRules } from './maintenance.ts'
+import {
+  type ChordState,
+  type DeferredChordRequest,
+  formatNodeIds,
+  formatSuccessorList,
+  type PendingChordRequest,
+} from './messages.ts'
+import { chordMilestones, successorChangedMilestone } from './milestones.ts'
+import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
 import type { ChordSettings } from './settings.ts'
-import { setSuccessors, successorsOf } from './state.ts'
-import { replicateOwned } from './storage.ts'
+import { setSuccessorList, successorListOf } from './state.ts'
+import { replicateOwnedKeys } from './storage.ts'
 
 /** The requests of the two phases of stabilize. */
-const STABILIZE_REQUESTS: readonly Waiting['for'][] = ['stabilize', 'better']
+const STABILIZE_REQUESTS: readonly PendingChordRequest['for'][] = ['stabilize', 'better']
 
-export interface CorrectedRules extends MaintenanceRules {
+export interface CorrectedMaintenanceRules extends ChordMaintenanceRules {
   /**
    * Whether the node is in the middle of stabilize. If so, it must `defer` requests for its state until it has
    * finished.
    */
   isBusy(n: ChordState): boolean
-  defer(n: ChordState, question: Deferred, ctx: ChordContext): void
+  defer(n: ChordState, question: DeferredChordRequest, ctx: ChordContext): void
   /** Removes the entries before `successor` from the successor list, because they did not answer a query. */
-  dropUntil(n: ChordState, successor: Id, ctx: ChordContext): void
+  dropUntil(n: ChordState, successor: DhtId, ctx: ChordContext): void
   /** Abandons an unanswered request without concluding that its receiver is dead. */
-  abandon(n: ChordState, waiting: Waiting, ctx: ChordContext): void
+  abandon(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void
 }
 
 /**
@@ -35,17 +41,17 @@ export interface CorrectedRules extends MaintenanceRules {
  * While a node waits for another node's state, it defers requests for its own state. This makes reading and updating a
  * list appear atomic.
  */
-export function correctedMaintenance(
-  rules: MaintenanceRules,
+export function createCorrectedMaintenance(
+  rules: ChordMaintenanceRules,
   settings: ChordSettings,
-  resumeJoin: (n: ChordState, joining: Id, ctx: ChordContext) => void,
-): CorrectedRules {
+  resumeJoin: (n: ChordState, joining: DhtId, ctx: ChordContext) => void,
+): CorrectedMaintenanceRules {
   const { successors: length, size } = settings
   const notifies = settings.code.has('stabilize.notify')
-  const looksForDead = settings.code.has('rectify.query')
+  const checksPredecessor = settings.code.has('rectify.query')
   const routine = settings.periods === undefined ? {} : ({ routine: true } as const)
 
-  const isBusy = (n: ChordState) => isWaitingFor(n, STABILIZE_REQUESTS)
+  const isBusy = (n: ChordState) => hasPendingChordRequest(n, STABILIZE_REQUESTS)
 
   /** Stabilize from the successor: requests the successor's list and predecessor. */
   function stabilize(n: ChordState, ctx: ChordContext): void {
@@ -65,11 +71,11 @@ export function correctedMaintenance(
   /** An action restarts a stabilize in progress, because the script cannot wait for one that runs in the background. */
   function cancelStabilize(n: ChordState, ctx: ChordContext): void {
     const pending = n.waiting?.find((waiting) => STABILIZE_REQUESTS.includes(waiting.for))
-    endWait(n, pending?.request, ctx)
+    endDhtRequest(n, pending?.request, ctx)
   }
 
-  function query(n: ChordState, successor: Id, tries: number, ctx: ChordContext): void {
-    const request = expectAnswer(n, successor, { for: 'stabilize', tries }, settings, ctx)
+  function query(n: ChordState, successor: DhtId, tries: number, ctx: ChordContext): void {
+    const request = beginChordRequest(n, successor, { for: 'stabilize', tries }, settings, ctx)
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'sfs.query',
@@ -77,14 +83,14 @@ export function correctedMaintenance(
     })
   }
 
-  const predecessorTold: MaintenanceRules['predecessorTold'] = (n, message, from, ctx) => {
-    if (endWait(n, message.request, ctx) === undefined) return
+  const predecessorTold: ChordMaintenanceRules['predecessorTold'] = (n, message, from, ctx) => {
+    if (endDhtRequest(n, message.request, ctx) === undefined) return
     const x = message.predecessor
     adoptList(n, [from, ...(message.successors ?? [])], 'sfs.copy', ctx)
-    const closer = x !== null && inOpen(x, idOf(ctx), from)
+    const closer = x !== null && inOpenInterval(x, ownDhtId(ctx), from)
     ctx.explain?.({ line: 'sfs.if', value: `${x ?? 'nil'} ∈ (${ctx.self}, ${from})`, outcome: closer })
     if (!closer) return finish(n, ctx)
-    const request = expectAnswer(n, x, { for: 'better' }, settings, ctx)
+    const request = beginChordRequest(n, x, { for: 'better' }, settings, ctx)
     ctx.send(x, { kind: 'askSuccessors', request })
     ctx.explain?.({
       line: 'sfp.query',
@@ -94,36 +100,36 @@ export function correctedMaintenance(
   }
 
   /** Stabilize from the successor's predecessor: that node has replied, so it becomes the new successor. */
-  const successorsTold: MaintenanceRules['successorsTold'] = (n, message, from, ctx) => {
-    if (endWait(n, message.request, ctx) === undefined) return
+  const successorsTold: ChordMaintenanceRules['successorsTold'] = (n, message, from, ctx) => {
+    if (endDhtRequest(n, message.request, ctx) === undefined) return
     adoptList(n, [from, ...message.successors], 'sfp.adopt', ctx)
     finish(n, ctx)
   }
 
   /** Replaces the successor list with `list`, truncated to the configured length. */
-  function adoptList(n: ChordState, list: readonly Id[], line: string, ctx: ChordContext): void {
-    const before = successorsOf(n)
-    setSuccessors(n, list, length)
-    const after = successorsOf(n)
+  function adoptList(n: ChordState, list: readonly DhtId[], line: string, ctx: ChordContext): void {
+    const before = successorListOf(n)
+    setSuccessorList(n, list, length)
+    const after = successorListOf(n)
     const changed = after.some((id, i) => id !== before[i])
     const adopted = after[0] !== before[0]
     ctx.announce?.({
       line,
-      value: listOfNodes(after),
+      value: formatNodeIds(after),
       says: changed
-        ? say`Node ${nodeSegment(ctx.self)} changes its successor list ${changeSegment(`to ${formatList(after)}`)}`
-        : say`Node ${nodeSegment(ctx.self)} keeps its successor list ${formatList(after)}`,
-      ...(adopted ? { milestone: successorChanged(idOf(ctx), after[0] as Id) } : {}),
+        ? say`Node ${nodeSegment(ctx.self)} changes its successor list ${changeSegment(`to ${formatSuccessorList(after)}`)}`
+        : say`Node ${nodeSegment(ctx.self)} keeps its successor list ${formatSuccessorList(after)}`,
+      ...(adopted ? { milestone: successorChangedMilestone(ownDhtId(ctx), after[0] as DhtId) } : {}),
       ...(changed ? {} : routine),
     })
-    if (changed) replicateOwned(n, settings, ctx)
+    if (changed) replicateOwnedKeys(n, settings, ctx)
   }
 
   /** Ends stabilize: notifies the successor, and answers the deferred requests. */
   function finish(n: ChordState, ctx: ChordContext): void {
-    const successor = n.successor as Id
+    const successor = n.successor as DhtId
     if (notifies) {
-      ctx.send(successor, { kind: 'notify', node: idOf(ctx) })
+      ctx.send(successor, { kind: 'notify', node: ownDhtId(ctx) })
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.rectify(${ctx.self})`,
@@ -139,14 +145,14 @@ export function correctedMaintenance(
     n.deferred = []
     for (const { from, about, request, isAwaited } of waiting) {
       // A reply belongs to the operation that sent the request, not to the operation that has just ended.
-      const answering = awaitedIf(isAwaited, ctx)
+      const answering = contextAwaitedIf(isAwaited, ctx)
       if (about === 'predecessor') rules.tellPredecessor(n, from, request, answering)
       else if (about === 'successors') rules.tellSuccessors(n, from, request, answering)
       else resumeJoin(n, from, answering)
     }
   }
 
-  function defer(n: ChordState, question: Deferred, ctx: ChordContext): void {
+  function defer(n: ChordState, question: DeferredChordRequest, ctx: ChordContext): void {
     const deferred = isAwaitedContext(ctx) ? { ...question, isAwaited: true } : question
     n.deferred = [...(n.deferred ?? []).map((one) => ({ ...one })), deferred]
     ctx.explain?.({
@@ -158,34 +164,34 @@ export function correctedMaintenance(
     ctx.explain?.({ sends: say`asks node ${nodeSegment(question.from)} to wait` })
   }
 
-  function abandon(n: ChordState, waiting: Waiting, ctx: ChordContext): void {
+  function abandon(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     ctx.explain?.({
       says: say`Node ${nodeSegment(ctx.self)} stops waiting for node ${nodeSegment(waiting.to)} and will try again later`,
     })
     answerDeferred(n, ctx)
   }
 
-  const tellPredecessor: MaintenanceRules['tellPredecessor'] = (n, to, request, ctx) => {
+  const tellPredecessor: ChordMaintenanceRules['tellPredecessor'] = (n, to, request, ctx) => {
     if (isBusy(n) && to !== ctx.self) defer(n, { from: to, about: 'predecessor', request }, ctx)
     else rules.tellPredecessor(n, to, request, ctx)
   }
 
-  const tellSuccessors: MaintenanceRules['tellSuccessors'] = (n, to, request, ctx) => {
+  const tellSuccessors: ChordMaintenanceRules['tellSuccessors'] = (n, to, request, ctx) => {
     if (isBusy(n) && to !== ctx.self) defer(n, { from: to, about: 'successors', request }, ctx)
     else rules.tellSuccessors(n, to, request, ctx)
   }
 
   /** Rectify: adopts the candidate as predecessor if it is closer, or if the current predecessor is dead. */
-  function rectify(n: ChordState, candidate: Id, ctx: ChordContext): void {
+  function rectify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
     const old = n.predecessor
-    const closer = old === null || inOpen(candidate, old, idOf(ctx))
+    const closer = old === null || inOpenInterval(candidate, old, ownDhtId(ctx))
     ctx.explain?.({
       line: 'rectify.if',
       value: `${candidate} ∈ (${old ?? 'nil'}, ${ctx.self})`,
       outcome: closer,
     })
     if (closer) return rules.adoptPredecessor(n, candidate, ctx)
-    if (old === candidate || old === ctx.self || !looksForDead) {
+    if (old === candidate || old === ctx.self || !checksPredecessor) {
       ctx.announce?.({
         says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old)} as its predecessor, because the notify message did not come from a closer node`,
         ...routine,
@@ -200,7 +206,7 @@ export function correctedMaintenance(
     })
   }
 
-  function timedOut(n: ChordState, waiting: Waiting, ctx: ChordContext): void {
+  function timedOut(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     const { to } = waiting
     const says = say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}`
     switch (waiting.for) {
@@ -225,41 +231,41 @@ export function correctedMaintenance(
 
   /** Removes the dead successor, and appends an artificial entry to keep the list full. */
   function dropSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
-    const list = successorsOf(n)
+    const list = successorListOf(n)
     const next = dropHead(n)
     ctx.announce?.({
       line: 'sfs.dead',
-      value: listOfNodes(next),
-      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(list[0] as Id)}, so its successor list ${changeSegment(`becomes ${formatList(next)}`)}`,
-      milestone: milestones.drop(idOf(ctx), list[0] as Id),
+      value: formatNodeIds(next),
+      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(list[0] as DhtId)}, so its successor list ${changeSegment(`becomes ${formatSuccessorList(next)}`)}`,
+      milestone: chordMilestones.drop(ownDhtId(ctx), list[0] as DhtId),
     })
     // If the list contains a live node, it is found within `length` tries. Further tries could not succeed.
-    if (tries < length) query(n, next[0] as Id, tries, ctx)
+    if (tries < length) query(n, next[0] as DhtId, tries, ctx)
     else answerDeferred(n, ctx)
   }
 
-  function dropHead(n: ChordState): Id[] {
-    const list = successorsOf(n)
-    const artificial = ((list[list.length - 1] as Id) + 1) % size
+  function dropHead(n: ChordState): DhtId[] {
+    const list = successorListOf(n)
+    const artificial = ((list[list.length - 1] as DhtId) + 1) % size
     const next = [...list.slice(1), artificial]
-    setSuccessors(n, next, length)
+    setSuccessorList(n, next, length)
     return next
   }
 
-  function dropUntil(n: ChordState, successor: Id, ctx: ChordContext): void {
-    const before = successorsOf(n)
+  function dropUntil(n: ChordState, successor: DhtId, ctx: ChordContext): void {
+    const before = successorListOf(n)
     const dead = before.indexOf(successor)
     if (dead <= 0) return
     for (let i = 0; i < dead; i++) dropHead(n)
     ctx.explain?.({
       line: 'sfs.dead',
-      says: say`Node ${nodeSegment(ctx.self)} removes dead nodes from its successor list, which ${changeSegment(`becomes ${formatList(successorsOf(n))}`)}`,
+      says: say`Node ${nodeSegment(ctx.self)} removes dead nodes from its successor list, which ${changeSegment(`becomes ${formatSuccessorList(successorListOf(n))}`)}`,
     })
   }
 
-  const isDone = (what: string) => (_: ChordState, ctx: ChordContext) => {
+  const skipProcedure = (procedure: string) => (_: ChordState, ctx: ChordContext) => {
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} skips ${what}, because in the corrected protocol stabilize() does this work`,
+      says: say`Node ${nodeSegment(ctx.self)} skips ${procedure}, because in the corrected protocol stabilize() does this work`,
       ...routine,
     })
   }
@@ -267,9 +273,9 @@ export function correctedMaintenance(
   return {
     ...rules,
     stabilize,
-    reconcile: isDone('reconcile()'),
-    update: isDone('update()'),
-    checkPredecessor: isDone('check_predecessor()'),
+    reconcile: skipProcedure('reconcile()'),
+    update: skipProcedure('update()'),
+    checkPredecessor: skipProcedure('check_predecessor()'),
     tellPredecessor,
     tellSuccessors,
     predecessorTold,

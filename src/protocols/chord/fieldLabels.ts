@@ -1,5 +1,5 @@
 /** Display names of the fields in `ChordState`, at any depth. */
-export const fieldLabels: Readonly<Record<string, string>> = {
+export const chordFieldLabels: Readonly<Record<string, string>> = {
   backups: 'further successors',
   fingers: 'finger table',
   keys: 'stored keys',

@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { type Id, inHalfOpen } from '../dht/identifiers.ts'
+import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
-import type { IdCircle } from './idCircle.ts'
+import type { CircularIdSet } from './idCircle.ts'
 import type { ChordState } from './messages.ts'
 
 /**
@@ -10,15 +10,15 @@ import type { ChordState } from './messages.ts'
  */
 export class FingerTracker {
   readonly #world: World<ChordState>
-  readonly #live: IdCircle
+  readonly #live: CircularIdSet
   readonly #bits: number
   readonly #size: number
   /** The last seen table of each live node. Nodes replace their tables as a whole, so identity shows a change. */
-  readonly #tables = new Map<Id, readonly Id[]>()
-  readonly #wrongNodes: Set<Id>
+  readonly #tables = new Map<DhtId, readonly DhtId[]>()
+  readonly #wrongNodes: Set<DhtId>
 
   /** @param live the live nodes. The caller updates them before each call of `update`. */
-  constructor(world: World<ChordState>, live: IdCircle, bits: number) {
+  constructor(world: World<ChordState>, live: CircularIdSet, bits: number) {
     this.#world = world
     this.#live = live
     this.#bits = bits
@@ -32,8 +32,8 @@ export class FingerTracker {
   }
 
   /** @param touched the nodes that may have changed since the last call. */
-  update(touched: Iterable<Id>): void {
-    let affected: Set<Id> | undefined
+  update(touched: Iterable<DhtId>): void {
+    let affected: Set<DhtId> | undefined
     for (const id of touched) {
       const before = this.#tables.get(id)
       const table = this.#world.status(id) === 'up' ? this.#world.state(id)?.fingers : undefined
@@ -52,7 +52,7 @@ export class FingerTracker {
   }
 
   /** Adds each live node n with a finger start n + 2^i in (the live node before `id`, `id`]. */
-  #addNodesPointingAt(id: Id, nodes: Set<Id>): void {
+  #addNodesPointingAt(id: DhtId, nodes: Set<DhtId>): void {
     const live = this.#live
     const predecessor = live.before(id)
     if (predecessor === undefined) return
@@ -61,19 +61,19 @@ export class FingerTracker {
       const high = (id - distance + this.#size) % this.#size
       const first = live.indexAtOrAfter(low + 1)
       for (let offset = 0; offset < live.size; offset++) {
-        const node = live.at(first + offset) as Id
-        if (!inHalfOpen(node, low, high)) break
+        const node = live.at(first + offset) as DhtId
+        if (!inHalfOpenInterval(node, low, high)) break
         nodes.add(node)
       }
     }
   }
 
-  #isCorrect(id: Id, table: readonly Id[]): boolean {
-    let owner = this.#live.after(id) as Id
+  #isCorrect(id: DhtId, table: readonly DhtId[]): boolean {
+    let owner = this.#live.after(id) as DhtId
     for (let i = 0, distance = 1; i < this.#bits; i++, distance *= 2) {
       const start = (id + distance) % this.#size
       // Most entries equal the previous one and need no search.
-      if (!inHalfOpen(start, id, owner)) owner = this.#live.atOrAfter(start) as Id
+      if (!inHalfOpenInterval(start, id, owner)) owner = this.#live.atOrAfter(start) as DhtId
       if (table[i] !== owner) return false
     }
     return true

@@ -1,13 +1,13 @@
 import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import { type Id, inHalfOpen } from '../dht/identifiers.ts'
-import { idOf } from '../dht/requests.ts'
-import { fingerNote } from './fingerNote.ts'
-import type { ChordState, Query } from './messages.ts'
+import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
+import { ownDhtId } from '../dht/requests.ts'
+import { asFingerNote } from './fingerNote.ts'
+import type { ChordQuery, ChordState } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 import type { ChordSettings } from './settings.ts'
 
 /** Returns the start of finger `i` of node `id`: n + 2^i (slide 29; Stoica et al. 2003, table I). */
-export function fingerStart(id: Id, i: number, size: number): Id {
+export function fingerStart(id: DhtId, i: number, size: number): DhtId {
   return (id + 2 ** i) % size
 }
 
@@ -15,9 +15,9 @@ export function fingerStart(id: Id, i: number, size: number): Id {
  * `n.fix_fingers()` (Stoica et al. 2003, figure 6): sets finger[i] = find_successor(n + 2^i), one entry at a time. If
  * an entry starts at or before the previous entry's node, it gets the same node without a lookup.
  */
-export function fingerFixing(
+export function createFingerMaintenance(
   { bits, size, routing }: ChordSettings,
-  find: (n: ChordState, query: Query, ctx: ChordContext) => void,
+  find: (n: ChordState, query: ChordQuery, ctx: ChordContext) => void,
 ) {
   /** Rebuilds the whole table, in response to an action. */
   function fixAll(n: ChordState, ctx: ChordContext): void {
@@ -37,12 +37,12 @@ export function fingerFixing(
       })
       return
     }
-    const i = first === 0 ? setNear(n, 0, successor, ctx) : Math.min(first, n.fingers.length)
+    const i = first === 0 ? setFingerRun(n, 0, successor, ctx) : Math.min(first, n.fingers.length)
     n.nextFinger = (i + 1) % bits
     if (i >= bits) return
-    const start = fingerStart(idOf(ctx), i, size)
+    const start = fingerStart(ownDhtId(ctx), i, size)
     ctx.explain?.(
-      fingerNote({
+      asFingerNote({
         line: 'fix.ask',
         fingerIndex: i,
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
@@ -50,12 +50,12 @@ export function fingerFixing(
         says: say`${pass || first === 0 ? 'It' : say`Node ${nodeSegment(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
       }),
     )
-    const query: Query = {
+    const query: ChordQuery = {
       do: 'finger',
       key: start,
       finger: i,
       pass,
-      origin: idOf(ctx),
+      origin: ownDhtId(ctx),
       operation: 0,
       path: [],
     }
@@ -68,12 +68,12 @@ export function fingerFixing(
    * Sets finger `i`, and all later fingers that start at or before `finger`, to that node. Returns the index of the
    * first finger that was not set.
    */
-  function setNear(n: ChordState, i: number, finger: Id, ctx: ChordContext): number {
-    const self = idOf(ctx)
+  function setFingerRun(n: ChordState, i: number, finger: DhtId, ctx: ChordContext): number {
+    const self = ownDhtId(ctx)
     const table = [...n.fingers]
     let next = i
     do table[next++] = finger
-    while (next < bits && inHalfOpen(fingerStart(self, next, size), self, finger))
+    while (next < bits && inHalfOpenInterval(fingerStart(self, next, size), self, finger))
     const changed = table.length !== n.fingers.length || table.some((one, j) => one !== n.fingers[j])
     const old = [...new Set(n.fingers.slice(i, next))].filter((one) => one !== finger)
     n.fingers = Object.freeze(table)
@@ -91,7 +91,7 @@ export function fingerFixing(
   }
 
   /** Handles the result of find_successor for a finger. */
-  function found(n: ChordState, query: Query, finger: Id, ctx: ChordContext): void {
+  function found(n: ChordState, query: ChordQuery, finger: DhtId, ctx: ChordContext): void {
     const i = query.finger as number
     if (i > n.fingers.length) {
       ctx.explain?.({
@@ -99,7 +99,7 @@ export function fingerFixing(
       })
       return
     }
-    const next = setNear(n, i, finger, ctx)
+    const next = setFingerRun(n, i, finger, ctx)
     n.nextFinger = next % bits
     if (query.pass && next < bits) fix(n, next, true, ctx)
   }

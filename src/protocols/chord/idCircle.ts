@@ -1,16 +1,16 @@
-import { type Id, ownerIndex } from '../dht/identifiers.ts'
+import { type DhtId, findKeyOwnerIndex } from '../dht/identifiers.ts'
 
 /** A sorted set of identifiers that wraps around. A search takes O(log n) time, and an insertion O(n). */
-export class IdCircle {
-  readonly #ids: Id[]
+export class CircularIdSet {
+  readonly #ids: DhtId[]
 
   /** @param ids must be in ascending order. */
-  constructor(ids: Iterable<Id> = []) {
+  constructor(ids: Iterable<DhtId> = []) {
     this.#ids = [...ids]
   }
 
   /** The identifiers in ascending order. */
-  get ids(): readonly Id[] {
+  get ids(): readonly DhtId[] {
     return this.#ids
   }
 
@@ -18,45 +18,45 @@ export class IdCircle {
     return this.#ids.length
   }
 
-  has(id: Id): boolean {
+  has(id: DhtId): boolean {
     return this.#ids[this.indexAtOrAfter(id)] === id
   }
 
-  add(id: Id): void {
-    const place = this.indexAtOrAfter(id)
-    if (this.#ids[place] === id) return
-    const isLast = place === 0 && this.size > 0 && id > (this.#ids[0] as Id)
-    this.#ids.splice(isLast ? this.size : place, 0, id)
+  add(id: DhtId): void {
+    const index = this.indexAtOrAfter(id)
+    if (this.#ids[index] === id) return
+    const isLast = index === 0 && this.size > 0 && id > (this.#ids[0] as DhtId)
+    this.#ids.splice(isLast ? this.size : index, 0, id)
   }
 
-  delete(id: Id): void {
-    const place = this.indexAtOrAfter(id)
-    if (this.#ids[place] === id) this.#ids.splice(place, 1)
+  delete(id: DhtId): void {
+    const index = this.indexAtOrAfter(id)
+    if (this.#ids[index] === id) this.#ids.splice(index, 1)
   }
 
   /** Returns the index of `id`, or of the first identifier after it. */
-  indexAtOrAfter(id: Id): number {
-    return ownerIndex(id, this.#ids)
+  indexAtOrAfter(id: DhtId): number {
+    return findKeyOwnerIndex(id, this.#ids)
   }
 
   /** Returns the identifier at an index that may wrap around, or undefined if the set is empty. */
-  at(place: number): Id | undefined {
+  at(index: number): DhtId | undefined {
     const { size } = this
-    return this.#ids[place < 0 ? place + size : place >= size ? place % size : place]
+    return this.#ids[index < 0 ? index + size : index >= size ? index % size : index]
   }
 
   /** Returns `id` if it is in the set, or else the next identifier. */
-  atOrAfter(id: Id): Id | undefined {
+  atOrAfter(id: DhtId): DhtId | undefined {
     return this.#ids[this.indexAtOrAfter(id)]
   }
 
   /** Returns the first identifier after `id`, or `id` itself if it is the only element. */
-  after(id: Id): Id | undefined {
+  after(id: DhtId): DhtId | undefined {
     return this.atOrAfter(id + 1)
   }
 
   /** Returns the last identifier before `id`, or `id` itself if it is the only element. */
-  before(id: Id): Id | undefined {
+  before(id: DhtId): DhtId | undefined {
     return this.at(this.indexAtOrAfter(id) - 1)
   }
 }

@@ -1,21 +1,21 @@
 import type { LiveWorld, UserOperation, World } from '../../engine/kernel/world.ts'
-import type { Answer } from '../dht/answers.ts'
-import { type Id, inHalfOpen } from '../dht/identifiers.ts'
-import { LiveRing } from './liveRing.ts'
-import type { ChordState, Query } from './messages.ts'
+import type { DhtLookupResult } from '../dht/answers.ts'
+import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
+import { ChordRingTopology } from './liveRing.ts'
+import type { ChordQuery, ChordState } from './messages.ts'
 
 /** Up to this many nodes, every lookup result is checked against the whole ring. */
-const SMALL = 2048
+const MAX_NODES_FOR_FULL_CHECK = 2048
 
 /**
  * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always correct,
  * even if a crash has broken the ring. While that member is still joining, the first node on the ring is also correct.
  */
-export function isRightOwner(operation: UserOperation, world: LiveWorld<ChordState>): boolean {
-  const { key } = operation.description as Pick<Query, 'key'>
-  const { owner } = operation.result as Answer
+export function isCorrectChordOwner(operation: UserOperation, world: LiveWorld<ChordState>): boolean {
+  const { key } = operation.description as Pick<ChordQuery, 'key'>
+  const { owner } = operation.result as DhtLookupResult
   if (owner === null) return false
-  if (world.addresses.length > SMALL && ownsByNeighbour(owner, key, world)) return true
+  if (world.addresses.length > MAX_NODES_FOR_FULL_CHECK && ownsByLocalPointers(owner, key, world)) return true
   const ring = ringOf(world)
   return owner === ring.members.atOrAfter(key) || owner === ring.owner(key)
 }
@@ -24,25 +24,25 @@ export function isRightOwner(operation: UserOperation, world: LiveWorld<ChordSta
  * Whether the node and its predecessor point to each other and the key lies between them. If so, no ring member is
  * between them, unless the ring has split. This cheap test suffices for most results on a large ring.
  */
-function ownsByNeighbour(owner: Id, key: Id, world: World<ChordState>): boolean {
+function ownsByLocalPointers(owner: DhtId, key: DhtId, world: World<ChordState>): boolean {
   const predecessor = world.state(owner)?.predecessor ?? null
   if (predecessor === null || world.status(owner) !== 'up' || world.status(predecessor) !== 'up') return false
-  return world.state(predecessor)?.successor === owner && inHalfOpen(key, predecessor, owner)
+  return world.state(predecessor)?.successor === owner && inHalfOpenInterval(key, predecessor, owner)
 }
 
 /** The cached ring of each run, and the step count at which it was last updated. */
-const rings = new WeakMap<LiveWorld<ChordState>, { readonly ring: LiveRing; steps: number }>()
+const rings = new WeakMap<LiveWorld<ChordState>, { readonly ring: ChordRingTopology; steps: number }>()
 
 /** Returns the current ring. Updates only the nodes that have taken a step since the last check. */
-function ringOf(world: LiveWorld<ChordState>): LiveRing {
+function ringOf(world: LiveWorld<ChordState>): ChordRingTopology {
   const known = rings.get(world)
   if (known === undefined) {
-    const ring = LiveRing.of(world)
+    const ring = ChordRingTopology.of(world)
     rings.set(world, { ring, steps: world.steps })
     return ring
   }
   for (const address of world.touchedSince(known.steps)) {
-    known.ring.updateNode(address as Id, world.status(address) === 'up', world.state(address) as ChordState)
+    known.ring.updateNode(address as DhtId, world.status(address) === 'up', world.state(address) as ChordState)
   }
   known.steps = world.steps
   return known.ring

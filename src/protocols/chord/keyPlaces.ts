@@ -1,21 +1,21 @@
-import type { Id } from '../dht/identifiers.ts'
-import type { LiveRing } from './liveRing.ts'
-import type { ChordMessage, Store } from './messages.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import type { ChordRingTopology } from './liveRing.ts'
+import type { ChordKeyStore, ChordMessage } from './messages.ts'
 
 /**
  * Tracks the keys on all nodes, live or not, and in messages in flight. Detects keys that a lookup around the ring
  * would not find.
  */
-export class KeyPlaces {
-  readonly #ring: LiveRing
+export class KeyLocationTracker {
+  readonly #ring: ChordRingTopology
   /** Returns the keys that a node stores. */
-  readonly #storeOf: (id: Id) => Store | undefined
+  readonly #storeOf: (id: DhtId) => ChordKeyStore | undefined
   /** For each key, the number of nodes and messages that hold it. */
-  readonly #copies = new Map<Id, number>()
-  readonly #unreachable = new Set<Id>()
+  readonly #copies = new Map<DhtId, number>()
+  readonly #unreachable = new Set<DhtId>()
   #signature = ''
 
-  constructor(ring: LiveRing, storeOf: (id: Id) => Store | undefined) {
+  constructor(ring: ChordRingTopology, storeOf: (id: DhtId) => ChordKeyStore | undefined) {
     this.#ring = ring
     this.#storeOf = storeOf
   }
@@ -34,14 +34,14 @@ export class KeyPlaces {
   }
 
   /** Records that the keys of one node or message changed from `before` to `after`. */
-  replace(before: Store, after: Store): void {
+  replace(before: ChordKeyStore, after: ChordKeyStore): void {
     if (before === after) return
     for (const key in after) if (!(key in before)) this.#count(Number(key), 1)
     for (const key in before) if (!(key in after)) this.#count(Number(key), -1)
   }
 
-  #count(key: Id, more: 1 | -1): void {
-    const copies = (this.#copies.get(key) ?? 0) + more
+  #count(key: DhtId, delta: 1 | -1): void {
+    const copies = (this.#copies.get(key) ?? 0) + delta
     if (copies === 0) {
       this.#copies.delete(key)
       this.#unreachable.delete(key)
@@ -51,16 +51,16 @@ export class KeyPlaces {
     }
   }
 
-  #checkReachable(key: Id): void {
+  #checkReachable(key: DhtId): void {
     const owner = this.#ring.owner(key)
     if (owner === undefined || this.#storeOf(owner)?.[key] === undefined) this.#unreachable.add(key)
     else this.#unreachable.delete(key)
   }
 }
 
-const NO_KEYS: Store = {}
+const NO_KEYS: ChordKeyStore = {}
 
 /** Returns the keys that a message transfers to a new owner. */
-export function keysOf(message: ChordMessage): Store {
+export function keysInMessage(message: ChordMessage): ChordKeyStore {
   return message.kind === 'transfer' || message.kind === 'leaving' ? message.keys : NO_KEYS
 }

@@ -265,23 +265,26 @@ const CORRECTED: readonly ListingProcedure[] = [
 ]
 
 /** The parts of the protocol that a scenario's actions use. */
-export interface Uses {
+export interface ChordFeaturesUsed {
   readonly verbs: ReadonlySet<string>
   /** The routing modes that individual lookups request. */
   readonly routings: ReadonlySet<unknown>
 }
 
-export function usesOf(actions: readonly ScenarioAction[]): Uses {
+export function chordFeaturesUsedBy(actions: readonly ScenarioAction[]): ChordFeaturesUsed {
   return {
     verbs: new Set(actions.map((action) => action.do)),
     routings: new Set(actions.map(({ routing }) => routing)),
   }
 }
 
-const NOTHING: Uses = { verbs: new Set(), routings: new Set() }
+const NOTHING: ChordFeaturesUsed = { verbs: new Set(), routings: new Set() }
 
 /** Returns the pseudocode for the protocol variant and the features that a scenario uses. */
-export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOTHING): readonly ListingProcedure[] {
+export function chordListing(
+  settings: ChordSettings,
+  { verbs, routings }: ChordFeaturesUsed = NOTHING,
+): readonly ListingProcedure[] {
   const { variant, routing, successors, waits, replicas, looksAtItself } = settings
   const shown = new Map<string, ListingProcedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
   const add = (...procedures: readonly ListingProcedure[]) => {
@@ -302,19 +305,19 @@ export function listing(settings: ChordSettings, { verbs, routings }: Uses = NOT
   const fixesFingers = routing === 'finger' || verbs.has('fixFingers') || verbs.has('maintain')
   if (fixesFingers || routings.has('finger')) {
     const [lookup, closest] = FINGER_LOOKUP as readonly [ListingProcedure, ListingProcedure]
-    const bothWays = routings.has('successor') || routing === 'successor'
-    add(bothWays ? withLine(lookup, BY_SUCCESSORS, 1) : lookup)
+    const hasBothRoutings = routings.has('successor') || routing === 'successor'
+    add(hasBothRoutings ? withLine(lookup, BY_SUCCESSORS, 1) : lookup)
     add(usesLists ? withList(closest) : closest)
   }
   if (fixesFingers) add(FIX_FINGERS)
   if (waits) add(TIMEOUT)
   if (replicas > 1) add(REPLICATE)
-  if (!looksAtItself) add(withoutOwn(shown.get('lookup') as ListingProcedure))
+  if (!looksAtItself) add(withoutOwnKeyCheck(shown.get('lookup') as ListingProcedure))
   return [...shown.values()]
 }
 
 /** find_successor in Stoica et al. (figure 5) does not check whether the node itself owns the key. */
-function withoutOwn(lookup: ListingProcedure): ListingProcedure {
+function withoutOwnKeyCheck(lookup: ListingProcedure): ListingProcedure {
   const lines = lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
   return { ...lookup, lines }
 }

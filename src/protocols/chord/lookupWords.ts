@@ -1,16 +1,16 @@
 import { changeSegment, keySegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
-import { type Id, inHalfOpen } from '../dht/identifiers.ts'
-import { idOf } from '../dht/requests.ts'
-import { type ChordState, formatKeys, type Query, type Waiting } from './messages.ts'
+import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
+import { ownDhtId } from '../dht/requests.ts'
+import { type ChordQuery, type ChordState, formatKeysPhrase, type PendingChordRequest } from './messages.ts'
 import type { ChordContext } from './requests.ts'
 
 /** States that a finger is the first node at or after its start. */
-export function follows(finger: Id, { key: start }: Query): Sentence {
+export function describeFingerResult(finger: DhtId, { key: start }: ChordQuery): Sentence {
   return say`node ${nodeSegment(finger)} is the first node at or after identifier ${start}`
 }
 
 /** Describes the result of a user's query. */
-export function learned(query: Query, owner: Id, value: string | null): Sentence {
+export function describeQueryResult(query: ChordQuery, owner: DhtId, value: string | null): Sentence {
   if (query.do === 'put')
     return say`receives confirmation that node ${nodeSegment(owner)} has stored ${keySegment(query.key)}`
   if (query.do === 'get' && value === null)
@@ -21,7 +21,7 @@ export function learned(query: Query, owner: Id, value: string | null): Sentence
 }
 
 /** Describes how the owner executes a query, continuing "is responsible for key 14". `old` is the previous value. */
-export function servedWords({ do: verb, value }: Query, old: string | undefined): Sentence {
+export function describeServedQuery({ do: verb, value }: ChordQuery, old: string | undefined): Sentence {
   if (verb === 'get') return old === undefined ? say`, but has no value for it` : say` and reads its value`
   if (verb !== 'put') return []
   if (old === undefined || old === value) return say` and ${changeSegment(`stores the value ${value}`)}`
@@ -29,14 +29,14 @@ export function servedWords({ do: verb, value }: Query, old: string | undefined)
 }
 
 /** Describes what an acknowledgment means to the node that was waiting for it. */
-export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sentence {
+export function describeChordAck(waiting: PendingChordRequest, from: DhtId, ctx: ChordContext): Sentence {
   const subject = say`Node ${nodeSegment(ctx.self)}`
   if (waiting.for === 'hop' || waiting.for === 'join')
     return say`${subject} receives an acknowledgment, so it knows that its request reached node ${nodeSegment(from)}`
   if (waiting.for === 'leave')
     return say`${subject} shuts down, because node ${nodeSegment(from)} has acknowledged receiving its keys`
   if (waiting.for === 'handOver')
-    return say`${subject} deletes ${formatKeys(waiting.keys)}, because node ${nodeSegment(from)} has acknowledged the transfer`
+    return say`${subject} deletes ${formatKeysPhrase(waiting.keys)}, because node ${nodeSegment(from)} has acknowledged the transfer`
   const pointer = waiting.for === 'update' ? 'successor' : 'predecessor'
   if (from === ctx.self) return say`${subject} receives the reply to its own ping, so it remains its own ${pointer}`
   return say`${subject} keeps node ${nodeSegment(from)} as its ${pointer}, because that node replied to the ping`
@@ -46,7 +46,7 @@ export function acknowledged(waiting: Waiting, from: Id, ctx: ChordContext): Sen
  * Returns whether a node answers as the key's owner or as a replica, as a phrase. If the owner has failed and the ring
  * is not repaired yet, the next node is asked for a key that it does not consider its own.
  */
-export function standsFor(n: ChordState, { do: verb, key: k }: Query, ctx: ChordContext): string {
-  const isOwn = n.predecessor === null || inHalfOpen(k, n.predecessor, idOf(ctx))
+export function describeKeyOwnership(n: ChordState, { do: verb, key: k }: ChordQuery, ctx: ChordContext): string {
+  const isOwn = n.predecessor === null || inHalfOpenInterval(k, n.predecessor, ownDhtId(ctx))
   return verb === 'get' && !isOwn && n.keys[k] !== undefined ? 'holds a replica of' : 'is responsible for'
 }

@@ -1,18 +1,24 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import { type Id, inOpen } from '../dht/identifiers.ts'
-import { endWait, idOf } from '../dht/requests.ts'
+import { type DhtId, inOpenInterval } from '../dht/identifiers.ts'
+import { endDhtRequest, ownDhtId } from '../dht/requests.ts'
 import {
-  becauseBetween,
   describeNewPredecessor,
   describePredecessorReply,
-  whySuccessorStays,
+  explainIdLiesBetween,
+  explainUnchangedSuccessor,
 } from './maintenanceSentences.ts'
-import { type ChordState, formatList, listOfNodes, type Request, type Waiting } from './messages.ts'
-import { milestones, predecessorChanged, successorChanged } from './milestones.ts'
-import { type ChordContext, expectAnswer } from './requests.ts'
+import {
+  type ChordRequestPurpose,
+  type ChordState,
+  formatNodeIds,
+  formatSuccessorList,
+  type PendingChordRequest,
+} from './messages.ts'
+import { chordMilestones, predecessorChangedMilestone, successorChangedMilestone } from './milestones.ts'
+import { beginChordRequest, type ChordContext } from './requests.ts'
 import type { ChordSettings } from './settings.ts'
-import { setSuccessors, successorsOf } from './state.ts'
-import { handOver, replicateOwned } from './storage.ts'
+import { setSuccessorList, successorListOf } from './state.ts'
+import { replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
 
 /**
  * Ring maintenance as in the slides and Stoica et al. 2003: stabilize and notify (slide 14), the successor list (slide
@@ -22,13 +28,13 @@ import { handOver, replicateOwned } from './storage.ts'
  * 2012 reading: stabilize replaces at most the head of the list, reconcile copies the rest, and update removes dead
  * heads.
  */
-export function maintenance(settings: ChordSettings) {
+export function createChordMaintenance(settings: ChordSettings) {
   const { variant, successors: length, waits, code } = settings
   const adopts = code.has('stabilize.adopt')
   const notifies = code.has('stabilize.notify')
-  const takesItself = code.formOf('stabilize.if') === 'withSelf'
-  const onlyWhereNil = code.formOf('notify.if') === 'nilOnly'
-  const forgetsDead = code.has('check.nil')
+  const adoptsItself = code.formOf('stabilize.if') === 'withSelf'
+  const adoptsOnlyIfNil = code.formOf('notify.if') === 'nilOnly'
+  const clearsDeadPredecessor = code.has('check.nil')
   /** With periodic maintenance, a round that changes nothing is a background event. */
   const routine = settings.periods === undefined ? {} : ({ routine: true } as const)
 
@@ -45,8 +51,8 @@ export function maintenance(settings: ChordSettings) {
     askSuccessor(n, n.successor, 0, ctx)
   }
 
-  function askSuccessor(n: ChordState, successor: Id, tries: number, ctx: ChordContext): void {
-    const request = waits ? expectAnswer(n, successor, { for: 'stabilize', tries }, settings, ctx) : undefined
+  function askSuccessor(n: ChordState, successor: DhtId, tries: number, ctx: ChordContext): void {
+    const request = waits ? beginChordRequest(n, successor, { for: 'stabilize', tries }, settings, ctx) : undefined
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'stabilize.ask',
@@ -54,77 +60,77 @@ export function maintenance(settings: ChordSettings) {
     })
   }
 
-  function tellPredecessor(n: ChordState, to: Id, request: number | undefined, ctx: ChordContext): void {
-    const list = length > 1 && variant !== 'paper' ? successorsOf(n).slice(0, length - 1) : undefined
+  function tellPredecessor(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
+    const list = length > 1 && variant !== 'paper' ? successorListOf(n).slice(0, length - 1) : undefined
     ctx.send(to, { kind: 'predecessor', predecessor: n.predecessor, successors: list, request })
     const pred = n.predecessor ?? 'nil'
     ctx.announce?.({
       line: 'pred.return',
       value: `${pred}`,
       says: say`Node ${nodeSegment(ctx.self)} runs pred()`,
-      sends: describePredecessorReply(idOf(ctx), to, n.predecessor, list),
+      sends: describePredecessorReply(ownDhtId(ctx), to, n.predecessor, list),
       ...routine,
     })
   }
 
   /** The rest of `n.stabilize()`, once x has arrived: updates the successor and notifies it. */
-  function adoptSuccessor(n: ChordState, x: Id | null, theirs: readonly Id[], ctx: ChordContext): void {
+  function adoptSuccessor(n: ChordState, x: DhtId | null, successorsList: readonly DhtId[], ctx: ChordContext): void {
     const old = n.successor
     if (old === null) return
-    const isBetween = x !== null && (inOpen(x, idOf(ctx), old) || (takesItself && x === ctx.self))
+    const isBetween = x !== null && (inOpenInterval(x, ownDhtId(ctx), old) || (adoptsItself && x === ctx.self))
     const closer = isBetween && adopts
     ctx.explain?.({ line: 'stabilize.ask', value: `x = ${x ?? 'nil'}` })
     ctx.explain?.({
       line: 'stabilize.if',
-      value: `${x ?? 'nil'} ∈ ${takesItself ? '[' : '('}${ctx.self}, ${old})`,
+      value: `${x ?? 'nil'} ∈ ${adoptsItself ? '[' : '('}${ctx.self}, ${old})`,
       outcome: isBetween,
     })
-    const before = successorsOf(n)
+    const before = successorListOf(n)
     if (variant === 'paper') {
       if (closer) n.successor = x
-    } else setSuccessors(n, closer ? [x, old, ...theirs] : [old, ...theirs], length)
+    } else setSuccessorList(n, closer ? [x, old, ...successorsList] : [old, ...successorsList], length)
     const listChanged = n.backups.some((backup, i) => backup !== before[i + 1])
     if (closer) {
       ctx.announce?.({
         line: 'stabilize.adopt',
-        says: say`Node ${nodeSegment(ctx.self)} changes its successor ${changeSegment(`from ${old} to ${x}`)}${listChanged ? '' : becauseBetween(x, idOf(ctx), old)}`,
-        milestone: successorChanged(idOf(ctx), x),
+        says: say`Node ${nodeSegment(ctx.self)} changes its successor ${changeSegment(`from ${old} to ${x}`)}${listChanged ? '' : explainIdLiesBetween(x, ownDhtId(ctx), old)}`,
+        milestone: successorChangedMilestone(ownDhtId(ctx), x),
       })
     } else {
       ctx.announce?.({
-        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old)} as its successor${listChanged ? '' : whySuccessorStays(x, idOf(ctx), isBetween)}`,
+        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old)} as its successor${listChanged ? '' : explainUnchangedSuccessor(x, ownDhtId(ctx), isBetween)}`,
         ...(listChanged ? {} : routine),
       })
     }
-    const after = successorsOf(n)
+    const after = successorListOf(n)
     if (variant !== 'paper' && length > 1) {
       // Slide 30: the node concatenates its successor and the list in the reply.
-      ctx.explain?.({ line: 'stabilize.list', value: listOfNodes(after) })
+      ctx.explain?.({ line: 'stabilize.list', value: formatNodeIds(after) })
     }
     if (listChanged) {
       ctx.explain?.({
-        says: say`It updates its successor list ${changeSegment(`to ${formatList(after)}`)}`,
+        says: say`It updates its successor list ${changeSegment(`to ${formatSuccessorList(after)}`)}`,
       })
     }
-    const successor = n.successor as Id
+    const successor = n.successor as DhtId
     if (notifies) {
-      ctx.send(successor, { kind: 'notify', node: idOf(ctx) })
+      ctx.send(successor, { kind: 'notify', node: ownDhtId(ctx) })
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.notify(${ctx.self})`,
         sends: say`sends ${callSegment(`notify(${ctx.self})`)} to ${listChanged ? '' : 'announce itself to '}node ${nodeSegment(successor)}`,
       })
     }
-    if (closer || listChanged) replicateOwned(n, settings, ctx)
+    if (closer || listChanged) replicateOwnedKeys(n, settings, ctx)
   }
 
   /** `n.notify(n′)` (slide 14). A new predecessor receives the keys that it now owns. */
-  function notify(n: ChordState, candidate: Id, ctx: ChordContext): void {
+  function notify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
     const old = n.predecessor
-    const closer = old === null || (!onlyWhereNil && inOpen(candidate, old, idOf(ctx)))
+    const closer = old === null || (!adoptsOnlyIfNil && inOpenInterval(candidate, old, ownDhtId(ctx)))
     ctx.explain?.({
       line: 'notify.if',
-      value: old === null ? 'pred = nil' : onlyWhereNil ? `pred = ${old}` : `${candidate} ∈ (${old}, ${ctx.self})`,
+      value: old === null ? 'pred = nil' : adoptsOnlyIfNil ? `pred = ${old}` : `${candidate} ∈ (${old}, ${ctx.self})`,
       outcome: closer,
     })
     if (closer) adoptPredecessor(n, candidate, ctx)
@@ -132,45 +138,45 @@ export function maintenance(settings: ChordSettings) {
       const reason =
         old === candidate
           ? `the notify message came from node ${candidate} itself`
-          : onlyWhereNil
+          : adoptsOnlyIfNil
             ? 'the edited code never replaces an existing predecessor'
             : `node ${candidate} does not lie between them`
       ctx.announce?.({
-        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old as Id)} as its predecessor, because ${reason}`,
+        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old as DhtId)} as its predecessor, because ${reason}`,
         ...routine,
       })
     }
   }
 
   /** @param isOldDead whether the old predecessor timed out. If so, the step's sentence has already named this node. */
-  function adoptPredecessor(n: ChordState, candidate: Id, ctx: ChordContext, isOldDead = false): void {
+  function adoptPredecessor(n: ChordState, candidate: DhtId, ctx: ChordContext, isOldDead = false): void {
     const old = n.predecessor
     n.predecessor = candidate
     ctx.announce?.({
       line: 'notify.adopt',
-      says: describeNewPredecessor(idOf(ctx), old, candidate, isOldDead),
-      milestone: predecessorChanged(idOf(ctx), candidate),
+      says: describeNewPredecessor(ownDhtId(ctx), old, candidate, isOldDead),
+      milestone: predecessorChangedMilestone(ownDhtId(ctx), candidate),
     })
-    handOver(n, candidate, settings, ctx)
-    replicateOwned(n, settings, ctx)
+    transferKeysToPredecessor(n, candidate, settings, ctx)
+    replicateOwnedKeys(n, settings, ctx)
   }
 
   /** `n.reconcile()`: copies the successor's list, shifted by one (Zave 2012). */
   function reconcile(n: ChordState, ctx: ChordContext): void {
-    if (n.successor === null || length === 1) return nothingToDo('reconcile', ctx)
+    if (n.successor === null || length === 1) return skipProcedure('reconcile', ctx)
     ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs reconcile()`, ...routine })
     askForList(n, n.successor, { for: 'reconcile' }, ctx)
   }
 
   function askForList(
     n: ChordState,
-    successor: Id,
-    request: Extract<Request, { for: 'reconcile' }>,
+    successor: DhtId,
+    request: Extract<ChordRequestPurpose, { for: 'reconcile' }>,
     ctx: ChordContext,
   ): void {
     ctx.send(successor, {
       kind: 'askSuccessors',
-      request: expectAnswer(n, successor, request, settings, ctx),
+      request: beginChordRequest(n, successor, request, settings, ctx),
     })
     ctx.explain?.({
       line: 'reconcile.ask',
@@ -178,29 +184,29 @@ export function maintenance(settings: ChordSettings) {
     })
   }
 
-  function tellSuccessors(n: ChordState, to: Id, request: number | undefined, ctx: ChordContext): void {
-    const list = successorsOf(n)
+  function tellSuccessors(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
+    const list = successorListOf(n)
     ctx.send(to, { kind: 'successors', successors: list, request })
     ctx.announce?.({
       line: 'list.return',
-      value: listOfNodes(list),
+      value: formatNodeIds(list),
       says: say`Node ${nodeSegment(ctx.self)} runs get_succ_list()`,
-      sends: say`replies to node ${nodeSegment(to)} with its successor list, ${formatList(list)}`,
+      sends: say`replies to node ${nodeSegment(to)} with its successor list, ${formatSuccessorList(list)}`,
 
       ...routine,
     })
   }
 
-  function copyList(n: ChordState, from: Id, theirs: readonly Id[], ctx: ChordContext): void {
+  function copyList(n: ChordState, from: DhtId, successorsList: readonly DhtId[], ctx: ChordContext): void {
     if (n.successor !== from) {
       ctx.explain?.({
         says: say`Node ${nodeSegment(ctx.self)} ignores the list from node ${nodeSegment(from)}, because that node is no longer its successor`,
       })
       return
     }
-    const before = successorsOf(n)
-    setSuccessors(n, [from, ...theirs], length)
-    const after = successorsOf(n)
+    const before = successorListOf(n)
+    setSuccessorList(n, [from, ...successorsList], length)
+    const after = successorListOf(n)
     if (after.length === before.length && after.every((id, i) => id === before[i])) {
       ctx.announce?.({
         line: 'reconcile.copy',
@@ -211,19 +217,19 @@ export function maintenance(settings: ChordSettings) {
     }
     ctx.explain?.({
       line: 'reconcile.copy',
-      says: say`Node ${nodeSegment(ctx.self)} updates its successor list ${changeSegment(`from ${formatList(before)} to ${formatList(after)}`)}`,
+      says: say`Node ${nodeSegment(ctx.self)} updates its successor list ${changeSegment(`from ${formatSuccessorList(before)} to ${formatSuccessorList(after)}`)}`,
     })
-    replicateOwned(n, settings, ctx)
+    replicateOwnedKeys(n, settings, ctx)
   }
 
   /** `n.update()`: drops dead successors from the head of the list (Zave 2012). */
   function update(n: ChordState, ctx: ChordContext): void {
-    if (n.successor === null) return nothingToDo('update', ctx)
+    if (n.successor === null) return skipProcedure('update', ctx)
     ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs update()`, ...routine })
-    askForLife(n, n.successor, ctx)
+    pingSuccessor(n, n.successor, ctx)
   }
 
-  function askForLife(n: ChordState, successor: Id, ctx: ChordContext): void {
+  function pingSuccessor(n: ChordState, successor: DhtId, ctx: ChordContext): void {
     ping(n, successor, { for: 'update' }, ctx)
     ctx.explain?.({
       line: 'update.while',
@@ -236,7 +242,7 @@ export function maintenance(settings: ChordSettings) {
 
   /** `n.check_predecessor()` (Stoica et al. 2003, figure 6). */
   function checkPredecessor(n: ChordState, ctx: ChordContext): void {
-    if (n.predecessor === null || n.predecessor === ctx.self) return nothingToDo('check_predecessor', ctx)
+    if (n.predecessor === null || n.predecessor === ctx.self) return skipProcedure('check_predecessor', ctx)
     ping(n, n.predecessor, { for: 'checkPredecessor' }, ctx)
     ctx.announce?.({
       line: 'check.if',
@@ -248,14 +254,14 @@ export function maintenance(settings: ChordSettings) {
 
   function ping(
     n: ChordState,
-    to: Id,
-    request: { for: 'update' } | { for: 'checkPredecessor' } | { for: 'rectify'; candidate: Id },
+    to: DhtId,
+    request: { for: 'update' } | { for: 'checkPredecessor' } | { for: 'rectify'; candidate: DhtId },
     ctx: ChordContext,
   ): void {
-    ctx.send(to, { kind: 'ping', request: expectAnswer(n, to, request, settings, ctx) })
+    ctx.send(to, { kind: 'ping', request: beginChordRequest(n, to, request, settings, ctx) })
   }
 
-  function pong(from: Id, request: number | undefined, ctx: ChordContext): void {
+  function pong(from: DhtId, request: number | undefined, ctx: ChordContext): void {
     ctx.send(from, { kind: 'ack', request })
     ctx.announce?.({
       says: say`Node ${nodeSegment(ctx.self)} receives a ping from ${from === ctx.self ? 'itself' : say`node ${nodeSegment(from)}`}`,
@@ -265,7 +271,7 @@ export function maintenance(settings: ChordSettings) {
   }
 
   /** Replaces a successor that timed out with the next entry in the list. Returns whether the successor changed. */
-  function dropHead(n: ChordState, dead: Id, ctx: ChordContext): boolean {
+  function dropHead(n: ChordState, dead: DhtId, ctx: ChordContext): boolean {
     const [next, ...rest] = n.backups
     const says = say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}`
     if (n.successor !== dead) {
@@ -276,24 +282,24 @@ export function maintenance(settings: ChordSettings) {
       ctx.explain?.({ says: say`${says} and has no other successor to fall back on` })
       return false
     }
-    setSuccessors(n, [next, ...rest], length)
+    setSuccessorList(n, [next, ...rest], length)
     ctx.announce?.({
       line: 'update.drop',
       says: say`${says}, so it ${changeSegment(`makes node ${next} its successor`)}`,
-      milestone: milestones.drop(idOf(ctx), dead),
+      milestone: chordMilestones.drop(ownDhtId(ctx), dead),
     })
     return true
   }
 
   /** Sets a predecessor that timed out to nil, until another node calls notify. */
-  function dropPredecessor(n: ChordState, dead: Id, ctx: ChordContext): void {
+  function dropPredecessor(n: ChordState, dead: DhtId, ctx: ChordContext): void {
     if (n.predecessor !== dead) {
       ctx.explain?.({
         says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, but that node is no longer its predecessor, so nothing changes`,
       })
       return
     }
-    if (!forgetsDead) {
+    if (!clearsDeadPredecessor) {
       ctx.explain?.({
         says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, but keeps it as its predecessor`,
       })
@@ -303,22 +309,22 @@ export function maintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'check.nil',
       says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, so it marks that node dead and ${changeSegment('sets its predecessor to nil')}`,
-      milestone: milestones.drop(idOf(ctx), dead),
+      milestone: chordMilestones.drop(ownDhtId(ctx), dead),
     })
   }
 
-  function timedOut(n: ChordState, waiting: Waiting, ctx: ChordContext): void {
+  function timedOut(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     switch (waiting.for) {
       case 'stabilize':
         if (!dropHead(n, waiting.to, ctx)) return
-        replicateOwned(n, settings, ctx)
-        return goOnWithNext(n, waiting.tries + 1, ctx)
+        replicateOwnedKeys(n, settings, ctx)
+        return stabilizeWithNextSuccessor(n, waiting.tries + 1, ctx)
       case 'reconcile':
         if (waiting.tries === undefined) return noAnswer(waiting, ctx)
-        if (dropHead(n, waiting.to, ctx)) goOnWithNext(n, waiting.tries + 1, ctx)
+        if (dropHead(n, waiting.to, ctx)) stabilizeWithNextSuccessor(n, waiting.tries + 1, ctx)
         return
       case 'update':
-        if (dropHead(n, waiting.to, ctx)) askForLife(n, n.successor as Id, ctx)
+        if (dropHead(n, waiting.to, ctx)) pingSuccessor(n, n.successor as DhtId, ctx)
         return
       case 'checkPredecessor':
         return dropPredecessor(n, waiting.to, ctx)
@@ -327,7 +333,7 @@ export function maintenance(settings: ChordSettings) {
     }
   }
 
-  function noAnswer({ to }: Waiting, ctx: ChordContext): void {
+  function noAnswer({ to }: PendingChordRequest, ctx: ChordContext): void {
     ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}` })
   }
 
@@ -336,8 +342,8 @@ export function maintenance(settings: ChordSettings) {
    * (Stoica et al. 2003, section IV-E.3). Otherwise the new successor's predecessor, which may be the dead node, would
    * replace the only live entry.
    */
-  function goOnWithNext(n: ChordState, tries: number, ctx: ChordContext): void {
-    const successor = n.successor as Id
+  function stabilizeWithNextSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
+    const successor = n.successor as DhtId
     if (variant === 'paper' && length > 1) askForList(n, successor, { for: 'reconcile', tries }, ctx)
     else askSuccessor(n, successor, tries, ctx)
   }
@@ -346,14 +352,14 @@ export function maintenance(settings: ChordSettings) {
   function predecessorTold(
     n: ChordState,
     message: {
-      readonly predecessor: Id | null
-      readonly successors?: readonly Id[]
+      readonly predecessor: DhtId | null
+      readonly successors?: readonly DhtId[]
       readonly request?: number
     },
-    from: Id,
+    from: DhtId,
     ctx: ChordContext,
   ): void {
-    if (message.request !== undefined && endWait(n, message.request, ctx) === undefined) return
+    if (message.request !== undefined && endDhtRequest(n, message.request, ctx) === undefined) return
     if (waits && from !== n.successor) {
       ctx.explain?.({
         says: say`Node ${nodeSegment(ctx.self)} ignores the reply from node ${nodeSegment(from)}, because that node is no longer its successor`,
@@ -365,11 +371,11 @@ export function maintenance(settings: ChordSettings) {
 
   function successorsTold(
     n: ChordState,
-    message: { readonly successors: readonly Id[]; readonly request?: number },
-    from: Id,
+    message: { readonly successors: readonly DhtId[]; readonly request?: number },
+    from: DhtId,
     ctx: ChordContext,
   ): void {
-    const waiting = endWait(n, message.request, ctx)
+    const waiting = endDhtRequest(n, message.request, ctx)
     if (waiting === undefined) return
     copyList(n, from, message.successors, ctx)
     if (waiting.for === 'reconcile' && waiting.tries !== undefined && n.successor !== null) {
@@ -377,9 +383,9 @@ export function maintenance(settings: ChordSettings) {
     }
   }
 
-  function nothingToDo(what: string, ctx: ChordContext): void {
+  function skipProcedure(procedure: string, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} skips ${what}(), because it has no other node to check`,
+      says: say`Node ${nodeSegment(ctx.self)} skips ${procedure}(), because it has no other node to check`,
       ...routine,
     })
   }
@@ -401,4 +407,4 @@ export function maintenance(settings: ChordSettings) {
   }
 }
 
-export type MaintenanceRules = ReturnType<typeof maintenance>
+export type ChordMaintenanceRules = ReturnType<typeof createChordMaintenance>

@@ -1,23 +1,23 @@
 import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { idOf } from '../dht/requests.ts'
-import type { CorrectedRules } from './corrected.ts'
-import { closestWords } from './hopNote.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { ownDhtId } from '../dht/requests.ts'
+import type { CorrectedMaintenanceRules } from './corrected.ts'
+import { describeNextHop } from './hopNote.ts'
 import {
+  type ChordKeyStore,
   type ChordMessage,
+  type ChordQuery,
   type ChordState,
-  formatKeys,
-  formatList,
-  listOfNodes,
-  type Query,
-  type Store,
+  formatKeysPhrase,
+  formatNodeIds,
+  formatSuccessorList,
 } from './messages.ts'
-import { milestones } from './milestones.ts'
-import { type ChordContext, expectAnswer, isWaitingFor } from './requests.ts'
-import { nextHop } from './routing.ts'
+import { chordMilestones } from './milestones.ts'
+import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
+import { chordNextHop } from './routing.ts'
 import type { ChordSettings } from './settings.ts'
-import { forgetRing, isEmpty, setSuccessors, storeKeys, successorsOf } from './state.ts'
-import { dropHanded, handOver, replicateOwned } from './storage.ts'
+import { clearChordPointers, isKeyStoreEmpty, setSuccessorList, storeChordKeys, successorListOf } from './state.ts'
+import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
 
 type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
 
@@ -25,38 +25,38 @@ type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }
  * Returns the successor for a node that joins right after this node. A node that rejoins after a crash may still be in
  * this node's list, so it is skipped. If the result is too far ahead, stabilize corrects it.
  */
-function followerOf(n: ChordState, joining: Id, self: Id): Id {
-  return [...successorsOf(n), ...n.fingers].find((id) => id !== joining) ?? self
+function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
+  return [...successorListOf(n), ...n.fingers].find((id) => id !== joining) ?? self
 }
 
 /** Membership changes: create, join (slides 15 and 16) and leave (Stoica et al. 2003, section IV-E.4). */
-export function membership(settings: ChordSettings, corrected: CorrectedRules | undefined) {
+export function createChordMembership(settings: ChordSettings, corrected: CorrectedMaintenanceRules | undefined) {
   const { successors: length, size } = settings
 
   function create(n: ChordState, ctx: ChordContext): void {
-    forgetRing(n)
+    clearChordPointers(n)
     // In the `corrected` variant, the successor list is full from the start.
     const entries = corrected === undefined ? 1 : length
-    setSuccessors(
+    setSuccessorList(
       n,
-      Array.from({ length: entries }, () => idOf(ctx)),
+      Array.from({ length: entries }, () => ownDhtId(ctx)),
       length,
     )
-    if (corrected !== undefined) n.predecessor = idOf(ctx)
+    if (corrected !== undefined) n.predecessor = ownDhtId(ctx)
     ctx.announce?.({
       line: 'create.succ',
       says: say`Node ${nodeSegment(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
-      milestone: milestones.createRing(idOf(ctx)),
+      milestone: chordMilestones.createRing(ownDhtId(ctx)),
     })
   }
 
   /** `n.join(n′)` (slides 15 and 16): the joining node asks a known node to find its successor. */
-  function join(n: ChordState, via: Id, ctx: ChordContext): void {
-    forgetRing(n)
-    const id = idOf(ctx)
+  function join(n: ChordState, via: DhtId, ctx: ChordContext): void {
+    clearChordPointers(n)
+    const id = ownDhtId(ctx)
     if (settings.waits) {
-      const query: Query = { do: 'join', key: id, origin: id, operation: 0, path: [id] }
-      const request = expectAnswer(n, via, { for: 'join' }, settings, ctx)
+      const query: ChordQuery = { do: 'join', key: id, origin: id, operation: 0, path: [id] }
+      const request = beginChordRequest(n, via, { for: 'join' }, settings, ctx)
       ctx.send(via, { kind: 'query', query, owner: false, request })
     } else ctx.send(via, { kind: 'join', node: id })
     ctx.announce?.({
@@ -64,19 +64,19 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       value: `n′ = ${via}`,
       says: say`Node ${nodeSegment(ctx.self)} runs join() to find its successor`,
       sends: say`sends ${callSegment(`join(${ctx.self})`)} to node ${nodeSegment(via)}, the only ring member that it knows`,
-      milestone: milestones.sendJoin(),
+      milestone: chordMilestones.sendJoin(),
     })
   }
 
   /** `n.find_successor(id)`: routes a join request to the node that precedes the new node. */
-  function find(n: ChordState, joining: Id, ctx: ChordContext): void {
-    const hop = nextHop(n, idOf(ctx), joining, settings)
+  function find(n: ChordState, joining: DhtId, ctx: ChordContext): void {
+    const hop = chordNextHop(n, ownDhtId(ctx), joining, settings)
     if (hop === null) {
-      const what = callSegment(`join(${joining})`)
-      ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} discards ${what}, because it has no successor yet` })
+      const label = callSegment(`join(${joining})`)
+      ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} discards ${label}, because it has no successor yet` })
       return
     }
-    const successor = hop.owner ? followerOf(n, joining, idOf(ctx)) : (n.successor as Id)
+    const successor = hop.owner ? successorForJoiner(n, joining, ownDhtId(ctx)) : (n.successor as DhtId)
     ctx.explain?.({
       line: 'find.if',
       value: `${joining} ∈ (${ctx.self}, ${successor}]`,
@@ -94,15 +94,15 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     }
     const { next } = hop
     ctx.send(next, { kind: 'join', node: joining })
-    const words = callSegment(`join(${joining})`)
+    const label = callSegment(`join(${joining})`)
     ctx.explain?.({
       line: 'find.forward',
       value: `${next}.find_successor(${joining})`,
       says:
         next === successor
           ? say`Node ${nodeSegment(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${nodeSegment(next)}`
-          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${closestWords(n, next)}`,
-      sends: say`forwards ${words} to node ${nodeSegment(next)}`,
+          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${describeNextHop(n, next)}`,
+      sends: say`forwards ${label} to node ${nodeSegment(next)}`,
     })
   }
 
@@ -110,17 +110,17 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
    * Runs on the node that precedes a joining node. Sends the new node its successor or, in the `corrected` variant, the
    * whole successor list.
    */
-  function welcome(n: ChordState, { key: joining }: Query, found: Id, ctx: ChordContext): void {
+  function welcome(n: ChordState, { key: joining }: ChordQuery, found: DhtId, ctx: ChordContext): void {
     if (corrected?.isBusy(n)) return corrected.defer(n, { from: joining, about: 'join' }, ctx)
     if (corrected !== undefined) corrected.dropUntil(n, found, ctx)
-    const list = successorsOf(n).filter((id) => id !== joining)
-    const successor = found === joining ? followerOf(n, joining, idOf(ctx)) : found
+    const list = successorListOf(n).filter((id) => id !== joining)
+    const successor = found === joining ? successorForJoiner(n, joining, ownDhtId(ctx)) : found
     if (corrected === undefined) ctx.send(joining, { kind: 'joined', successor })
     else {
       const full = list.length === 0 ? [successor] : list
-      while (full.length < length) full.push(((full[full.length - 1] as Id) + 1) % size)
-      const [first, ...backups] = full as [Id, ...Id[]]
-      ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: idOf(ctx) })
+      while (full.length < length) full.push(((full[full.length - 1] as DhtId) + 1) % size)
+      const [first, ...backups] = full as [DhtId, ...DhtId[]]
+      ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: ownDhtId(ctx) })
     }
     ctx.explain?.({
       line: 'find.return',
@@ -133,57 +133,57 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
   /** Handles the reply to a join request. Returns whether the join is now complete. */
   function joined(n: ChordState, message: Message<'joined'>, ctx: ChordContext): boolean {
     const { successor, backups = [], predecessor } = message
-    if (n.successor !== null || isWaitingFor(n, ['takeOver'])) {
+    if (n.successor !== null || hasPendingChordRequest(n, ['takeOver'])) {
       ctx.explain?.({
         says: say`Node ${nodeSegment(ctx.self)} ignores this reply, because its join request has already been answered`,
       })
       return false
     }
     if (settings.variant === 'paper') {
-      const request = expectAnswer(n, successor, { for: 'takeOver' }, settings, ctx)
+      const request = beginChordRequest(n, successor, { for: 'takeOver' }, settings, ctx)
       ctx.send(successor, { kind: 'askSuccessors', request })
       ctx.explain?.({ line: 'join.ask', value: `${successor}` })
       ctx.announce?.({
         line: 'join.list',
         says: say`Node ${nodeSegment(ctx.self)} learns that its successor is node ${nodeSegment(successor)}`,
         sends: say`asks node ${nodeSegment(successor)} to send its successor list`,
-        milestone: milestones.findSuccessor(idOf(ctx), successor),
+        milestone: chordMilestones.findSuccessor(ownDhtId(ctx), successor),
       })
       return false
     }
-    setSuccessors(n, [successor, ...backups], length)
+    setSuccessorList(n, [successor, ...backups], length)
     if (predecessor !== undefined) n.predecessor = predecessor
     ctx.announce?.({
       line: 'join.ask',
       value: `${successor}`,
       says: say`Node ${nodeSegment(ctx.self)} receives the reply to its join request and ${changeSegment(`changes its successor from nil to node ${successor}`)}`,
-      milestone: milestones.findSuccessor(idOf(ctx), successor),
+      milestone: chordMilestones.findSuccessor(ownDhtId(ctx), successor),
     })
     return true
   }
 
   /** Completes a join by copying the successor's list, as in the authors' simulator. */
-  function takeOver(n: ChordState, successor: Id, theirs: readonly Id[], ctx: ChordContext): void {
-    const others = theirs.filter((id) => id !== successor && id !== ctx.self)
-    setSuccessors(n, [successor, ...others], length)
-    const list = successorsOf(n)
+  function takeOver(n: ChordState, successor: DhtId, successorsList: readonly DhtId[], ctx: ChordContext): void {
+    const others = successorsList.filter((id) => id !== successor && id !== ctx.self)
+    setSuccessorList(n, [successor, ...others], length)
+    const list = successorListOf(n)
     ctx.announce?.({
       line: 'join.list',
-      value: listOfNodes(list),
+      value: formatNodeIds(list),
       says:
         list.length === 1
           ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor to node ${successor}`)}`
-          : say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor list to ${formatList(list)}`)}`,
-      milestone: milestones.join(idOf(ctx)),
+          : say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor list to ${formatSuccessorList(list)}`)}`,
+      milestone: chordMilestones.join(ownDhtId(ctx)),
     })
   }
 
   /** Fails a join because the successor is dead. The node stays outside the ring and may try again. */
-  function joinFails(successor: Id, ctx: ChordContext): void {
+  function joinFails(successor: DhtId, ctx: ChordContext): void {
     ctx.announce?.({
       line: 'join.list',
       says: say`Node ${nodeSegment(ctx.self)} gets no reply from its successor, node ${nodeSegment(successor)}, so the join fails`,
-      milestone: milestones.joinFailed(),
+      milestone: chordMilestones.joinFailed(),
     })
     ctx.explain?.({ says: say`It can try again after the ring has stabilized` })
   }
@@ -195,56 +195,56 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
   function leave(n: ChordState, ctx: ChordContext): void {
     ctx.announce?.({
       says: say`Node ${nodeSegment(ctx.self)} leaves the ring`,
-      milestone: milestones.leave(idOf(ctx)),
+      milestone: chordMilestones.leave(ownDhtId(ctx)),
     })
     if (n.successor === null || n.successor === ctx.self) return depart(n, ctx)
-    handOverAll(n, n.successor, ctx)
+    transferAllKeys(n, n.successor, ctx)
     if (!settings.waits) departAfter(n, { ...n.keys }, ctx)
   }
 
-  function handOverAll(n: ChordState, successor: Id, ctx: ChordContext): void {
+  function transferAllKeys(n: ChordState, successor: DhtId, ctx: ChordContext): void {
     const keys = { ...n.keys }
     const waiting = { for: 'leave', keys: { ...keys } } as const
-    const request = settings.waits ? expectAnswer(n, successor, waiting, settings, ctx) : undefined
+    const request = settings.waits ? beginChordRequest(n, successor, waiting, settings, ctx) : undefined
     // Zave's protocol has no leave message; other nodes detect the departure as a failure. Only the keys are
     // transferred.
-    if (corrected === undefined) ctx.send(successor, { ...goodbye(n, ctx), keys, request })
+    if (corrected === undefined) ctx.send(successor, { ...leaveMessage(n, ctx), keys, request })
     else ctx.send(successor, { kind: 'transfer', keys, request })
-    const words = callSegment(`leave(${ctx.self})`)
+    const label = callSegment(`leave(${ctx.self})`)
     ctx.explain?.({
       line: 'leave.successor',
       value: `${successor}`,
-      sends: say`sends ${corrected === undefined ? words : 'its keys'} to its successor (node ${nodeSegment(successor)})`,
+      sends: say`sends ${corrected === undefined ? label : 'its keys'} to its successor (node ${nodeSegment(successor)})`,
     })
   }
 
-  function goodbye({ predecessor, successor, backups }: ChordState, ctx: ChordContext) {
+  function leaveMessage({ predecessor, successor, backups }: ChordState, ctx: ChordContext) {
     const others = length > 1 ? [...backups] : undefined
-    return { kind: 'leaving', node: idOf(ctx), predecessor, successor, backups: others } as const
+    return { kind: 'leaving', node: ownDhtId(ctx), predecessor, successor, backups: others } as const
   }
 
   /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
-  function leavesInVain(n: ChordState, dead: Id, ctx: ChordContext): void {
+  function leavesInVain(n: ChordState, dead: DhtId, ctx: ChordContext): void {
     ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}` })
-    const next = successorsOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
+    const next = successorListOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
     if (next === undefined) return depart(n, ctx)
-    const list = successorsOf(n)
-    setSuccessors(n, list.slice(list.indexOf(next)), length)
-    handOverAll(n, next, ctx)
+    const list = successorListOf(n)
+    setSuccessorList(n, list.slice(list.indexOf(next)), length)
+    transferAllKeys(n, next, ctx)
   }
 
   /** Departs after a key transfer. Keys that users have written since then are transferred first. */
-  function departAfter(n: ChordState, handed: Store, ctx: ChordContext): void {
-    dropHanded(n, handed)
-    if (isEmpty(n.keys) || n.successor === null) depart(n, ctx)
-    else handOverAll(n, n.successor, ctx)
+  function departAfter(n: ChordState, transferred: ChordKeyStore, ctx: ChordContext): void {
+    deleteTransferredKeys(n, transferred)
+    if (isKeyStoreEmpty(n.keys) || n.successor === null) depart(n, ctx)
+    else transferAllKeys(n, n.successor, ctx)
   }
 
   function depart(n: ChordState, ctx: ChordContext): void {
     const { successor, predecessor } = n
-    const tellsOther = predecessor !== null && predecessor !== ctx.self && predecessor !== successor
-    if (tellsOther && corrected === undefined) {
-      ctx.send(predecessor, { ...goodbye(n, ctx), keys: {} })
+    const notifiesPredecessor = predecessor !== null && predecessor !== ctx.self && predecessor !== successor
+    if (notifiesPredecessor && corrected === undefined) {
+      ctx.send(predecessor, { ...leaveMessage(n, ctx), keys: {} })
       ctx.explain?.({
         line: 'leave.predecessor',
         value: `${predecessor}`,
@@ -265,12 +265,12 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
     }
     if (gone === n.successor && settings.code.has('left.successor')) {
       if (message.successor === null) n.successor = null
-      else setSuccessors(n, [message.successor, ...backups], length)
+      else setSuccessorList(n, [message.successor, ...backups], length)
       changes.push(say`successor ${changeSegment(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
       ctx.explain?.({ line: 'left.successor' })
     } else if (n.backups.includes(gone)) {
       n.backups = Object.freeze(n.backups.filter((id) => id !== gone))
-      changes.push(say`successor list ${changeSegment(`to ${formatList(successorsOf(n))}`)}`)
+      changes.push(say`successor list ${changeSegment(`to ${formatSuccessorList(successorListOf(n))}`)}`)
     }
     const [first, second] = changes
     if (first === undefined)
@@ -281,13 +281,16 @@ export function membership(settings: ChordSettings, corrected: CorrectedRules | 
       ctx.explain?.({
         says: say`Node ${nodeSegment(ctx.self)} learns that node ${nodeSegment(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
       })
-    if (!isEmpty(message.keys)) {
-      storeKeys(n, message.keys)
-      ctx.explain?.({ line: 'left.keys', says: say`It ${changeSegment(`takes over ${formatKeys(message.keys)}`)}` })
+    if (!isKeyStoreEmpty(message.keys)) {
+      storeChordKeys(n, message.keys)
+      ctx.explain?.({
+        line: 'left.keys',
+        says: say`It ${changeSegment(`takes over ${formatKeysPhrase(message.keys)}`)}`,
+      })
       // These keys arrive here even if a closer predecessor has joined, so pass on the keys that it owns.
-      if (settings.replicas === 1 && n.predecessor !== null) handOver(n, n.predecessor, settings, ctx)
+      if (settings.replicas === 1 && n.predecessor !== null) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
     }
-    replicateOwned(n, settings, ctx)
+    replicateOwnedKeys(n, settings, ctx)
   }
 
   return {

@@ -1,8 +1,8 @@
 import { defineMilestones, type Milestone } from '../../engine/kernel/milestone.ts'
-import { hopsText } from '../dht/answers.ts'
-import { RELEASED_LABELS } from './releasedLabels.ts'
+import { formatHopCount } from '../dht/answers.ts'
+import { CHORD_RELEASED_LABELS } from './releasedLabels.ts'
 
-export const milestones = defineMilestones(
+export const chordMilestones = defineMilestones(
   {
     createRing: (_node: number) => `Ring created`,
     sendJoin: () => 'Join request sent',
@@ -16,33 +16,33 @@ export const milestones = defineMilestones(
     fingersRepaired: () => 'Fingers correct',
     crash: (node: number) => `Node ${node} crashes`,
     repairNeeded: () => 'Pointers out of date',
-    findOwner: (owner: number, hops: number) => `Owner is node ${owner} (${hopsText(hops)})`,
+    findOwner: (owner: number, hops: number) => `Owner is node ${owner} (${formatHopCount(hops)})`,
     store: (node: number, key: number) => `Key ${key} stored on ${node}`,
     read: (node: number, key: number) => `Key ${key} read from ${node}`,
     readMissing: (node: number, key: number) => `Key ${key} not on node ${node}`,
     lookupFailed: (key: number) => `Lookup of key ${key} fails`,
     lookupTimeout: () => 'Lookup times out',
   },
-  RELEASED_LABELS,
+  CHORD_RELEASED_LABELS,
 )
 
 // The milestones below differ from an entry of the table only in their label, because stored key steps contain the id.
 
-export const successorChanged = (node: number, successor: number): Milestone => ({
-  ...milestones.adopt(node, successor),
+export const successorChangedMilestone = (node: number, successor: number): Milestone => ({
+  ...chordMilestones.adopt(node, successor),
   label: `${node}.succ = ${successor}`,
 })
 
-export const predecessorChanged = (node: number, predecessor: number): Milestone => ({
-  ...milestones.adopt(node, predecessor),
+export const predecessorChangedMilestone = (node: number, predecessor: number): Milestone => ({
+  ...chordMilestones.adopt(node, predecessor),
   label: `${node}.pred = ${predecessor}`,
 })
 
 /** The ring is ideal again, and no crash made a repair necessary. */
-export const RING_STABILIZED: Milestone = { ...milestones.ringRepaired(), label: 'Ring stabilized' }
+export const RING_STABILIZED: Milestone = { ...chordMilestones.ringRepaired(), label: 'Ring stabilized' }
 
 /** The ring is ideal again after a join. */
-export const JOIN_COMPLETE: Milestone = { ...milestones.ringRepaired(), label: 'Join complete' }
+export const JOIN_COMPLETE: Milestone = { ...chordMilestones.ringRepaired(), label: 'Join complete' }
 
 export const JOIN_COMPLETE_WITH_STALE_FINGERS: Milestone = {
   ...JOIN_COMPLETE,
@@ -51,6 +51,6 @@ export const JOIN_COMPLETE_WITH_STALE_FINGERS: Milestone = {
 
 /** The ring is ideal again after a failure or a departure, but lookups use stale fingers. */
 export const IDEAL_WITH_STALE_FINGERS: Milestone = {
-  ...milestones.ringRepaired(),
+  ...chordMilestones.ringRepaired(),
   label: 'Ring correct, fingers stale',
 }

@@ -13,7 +13,7 @@ const MODES = {
 } as const
 
 /** Returns a short description of each Chord parameter that a user can set. */
-export function parameters({ config }: Scenario): Record<string, string> {
+export function describeChordParameters({ config }: Scenario): Record<string, string> {
   const { bits, variant, routing, mode, successors, replicas, virtualNodes } = config as ChordConfig
   return {
     bits: `m = ${bits}`,

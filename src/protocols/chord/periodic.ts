@@ -2,7 +2,7 @@ import { nodeSegment, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from './messages.ts'
 import type { ChordContext } from './requests.ts'
-import type { ChordSettings, Interval } from './settings.ts'
+import type { ChordSettings, MaintenanceInterval } from './settings.ts'
 
 type Kind = 'stabilize' | 'fixFingers' | 'checkPredecessor'
 
@@ -14,7 +14,7 @@ const TIMERS = {
 } as const
 
 /** Manages the timers that repeat each maintenance procedure (the scenario's `config.maintenance`). */
-export function periodicMaintenance({ periods }: ChordSettings) {
+export function createPeriodicMaintenance({ periods }: ChordSettings) {
   const kinds = Object.keys(periods ?? {}) as Kind[]
 
   return {
@@ -23,7 +23,7 @@ export function periodicMaintenance({ periods }: ChordSettings) {
       if (kinds.length === 0 || n.periodic) return
       n.periodic = true
       for (const kind of kinds) {
-        const period_ms = longest(periods?.[kind] as Interval)
+        const period_ms = longest(periods?.[kind] as MaintenanceInterval)
         ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
       ctx.announce?.({
@@ -33,16 +33,20 @@ export function periodicMaintenance({ periods }: ChordSettings) {
     },
 
     again(kind: Kind, ctx: ChordContext): void {
-      ctx.setTimer(TIMERS[kind], fromMilliseconds(drawn(periods?.[kind] as Interval, ctx)), 'background')
+      ctx.setTimer(
+        TIMERS[kind],
+        fromMilliseconds(randomInterval(periods?.[kind] as MaintenanceInterval, ctx)),
+        'background',
+      )
     },
   }
 }
 
-function longest(interval: Interval): number {
+function longest(interval: MaintenanceInterval): number {
   return typeof interval === 'number' ? interval : interval.max
 }
 
-function drawn(interval: Interval, ctx: ChordContext): number {
+function randomInterval(interval: MaintenanceInterval, ctx: ChordContext): number {
   if (typeof interval === 'number') return interval
   return interval.min + ctx.choose(Math.floor(interval.max - interval.min) + 1)
 }

@@ -2,73 +2,79 @@ import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { judgedLookup } from '../dht/answers.ts'
+import { toCheckedDhtLookup } from '../dht/answers.ts'
 import { SEQUENCE_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { liveNodes, targets, toMany } from '../dht/liveNodes.ts'
-import { legend } from '../dht/names.ts'
-import { objections } from '../dht/objections.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { actionTargetNodes, bulkFaultInstructions, liveDhtNodes } from '../dht/liveNodes.ts'
+import { namedIdentifiersLegend } from '../dht/names.ts'
+import { dhtPreconditionErrors } from '../dht/objections.ts'
 import { skipsMaintenance } from '../dht/skipsMaintenance.ts'
-import { trialOf } from '../dht/trial.ts'
+import { createDhtTrialRun } from '../dht/trial.ts'
 import { withAwaitedMaintenance } from './awaitedMaintenance.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
-import { exploring } from './exploring.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { chordModelCheckSpec } from './exploring.ts'
+import { chordFieldLabels } from './fieldLabels.ts'
 import { chordFormat } from './format.ts'
-import { isRightOwner } from './judge.ts'
-import { listing, usesOf } from './listing.ts'
-import { lossMeans } from './loss.ts'
-import { type ChordCommand, type ChordMessage, type ChordState, type ChordTimer, label } from './messages.ts'
-import { parameters } from './parameters.ts'
-import { population } from './population.ts'
+import { isCorrectChordOwner } from './judge.ts'
+import { chordFeaturesUsedBy, chordListing } from './listing.ts'
+import { explainChordMessageLoss } from './loss.ts'
+import {
+  type ChordCommand,
+  type ChordMessage,
+  type ChordState,
+  type ChordTimer,
+  chordMessageLabel,
+} from './messages.ts'
+import { describeChordParameters } from './parameters.ts'
+import { chordInitialNodes } from './population.ts'
 import { chordProperties } from './properties.ts'
-import { forgetRequests, isPeriodicMaintenance, isRelayed } from './requests.ts'
-import { chordNode } from './role.ts'
-import { roundOf, settingsOf } from './settings.ts'
-import { emptyState, successorsOf } from './state.ts'
-import { stuck } from './stuck.ts'
+import { clearChordRequests, isPeriodicMaintenance, isRelayedChordMessage } from './requests.ts'
+import { chordNodeRole } from './role.ts'
+import { chordSettingsOf, maintenanceRoundOf } from './settings.ts'
+import { emptyChordState, successorListOf } from './state.ts'
+import { chordStuckWork } from './stuck.ts'
 
 export type ChordProtocol = LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
 /** The protocol definition of Chord. */
-export const chord: ChordProtocol = {
+export const chordProtocol: ChordProtocol = {
   lab: 'chord',
   format: chordFormat,
   recordedSteps: 600_000,
   suite: chordProperties,
   bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_FIELDS],
-  fieldLabels,
-  listing: (scenario) => listing(settingsOf(scenario), usesOf(scenario.actions)),
-  parameters,
+  fieldLabels: chordFieldLabels,
+  listing: (scenario) => chordListing(chordSettingsOf(scenario), chordFeaturesUsedBy(scenario.actions)),
+  parameters: describeChordParameters,
   behavior(scenario) {
-    const settings = settingsOf(scenario)
-    let role = chordNode(settings)
+    const settings = chordSettingsOf(scenario)
+    let role = chordNodeRole(settings)
     if (settings.periods !== undefined) role = withAwaitedMaintenance(role)
-    if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isRelayed)
+    if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isRelayedChordMessage)
     return {
       role: () => role,
       ...(settings.periods === undefined ? {} : { isBackground: isPeriodicMaintenance }),
-      spawn: (_, { do: verb }) => (verb === 'join' || verb === 'create' ? emptyState() : undefined),
+      spawn: (_, { do: verb }) => (verb === 'join' || verb === 'create' ? emptyChordState() : undefined),
     }
   },
-  initialNodes: (scenario, workload) => population(scenario.config as ChordConfig, workload),
+  initialNodes: (scenario, workload) => chordInitialNodes(scenario.config as ChordConfig, workload),
   *startupInstructions(scenario, world) {
-    if (settingsOf(scenario).periods === undefined) return
+    if (chordSettingsOf(scenario).periods === undefined) return
     for (const node of world.addresses) yield { do: 'command', node, command: { do: 'start' } }
   },
   instructions: (action, world, scenario) => instructions(action as unknown as ChordAction, world, scenario),
-  checkPreconditions: (action, world) => objections(action, world, (n) => n.successor !== null, 'ring'),
+  checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.successor !== null, 'ring'),
   skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.successor !== null),
-  evaluateResult: (operation, world) => ({ ok: isRightOwner(operation, world) }),
-  label,
-  explainLoss: lossMeans,
-  modelCheckSpec: exploring,
+  evaluateResult: (operation, world) => ({ ok: isCorrectChordOwner(operation, world) }),
+  label: chordMessageLabel,
+  explainLoss: explainChordMessageLoss,
+  modelCheckSpec: chordModelCheckSpec,
   stuck(world, scenario) {
     const config = scenario.config as ChordConfig
     const onCommand = { ...scenario, config: { ...config, maintenance: 'manual' } }
-    return stuck(world, config, trialOf(chord, world, onCommand, forgetRequests))
+    return chordStuckWork(world, config, createDhtTrialRun(chordProtocol, world, onCommand, clearChordRequests))
   },
-  legend,
+  legend: namedIdentifiersLegend,
   result,
 }
 
@@ -77,7 +83,7 @@ function* instructions(
   world: World<ChordState>,
   scenario: Scenario,
 ): Generator<KernelInstruction<ChordCommand>> {
-  const command = (node: Id, command: ChordCommand): KernelInstruction<ChordCommand> => ({
+  const command = (node: DhtId, command: ChordCommand): KernelInstruction<ChordCommand> => ({
     do: 'command',
     node,
     command,
@@ -95,19 +101,19 @@ function* instructions(
     case 'fixFingers':
     case 'checkPredecessor':
     case 'leave':
-      for (const node of targets(action.node, world)) yield command(node, { do: action.do })
+      for (const node of actionTargetNodes(action.node, world)) yield command(node, { do: action.do })
       return
     case 'crash':
     case 'fail':
     case 'recover':
     case 'failPart':
-      yield* toMany(action, world)
+      yield* bulkFaultInstructions(action, world)
       return
     case 'maintain': {
-      const parts = roundOf(settingsOf(scenario))
+      const parts = maintenanceRoundOf(chordSettingsOf(scenario))
       for (let i = 0; i < action.rounds; i++) {
         for (const part of parts) {
-          for (const node of liveNodes(world)) {
+          for (const node of liveDhtNodes(world)) {
             for (const verb of part) yield command(node, { do: verb })
           }
         }
@@ -128,7 +134,7 @@ function* instructions(
 }
 
 function result(world: World<ChordState>): Record<string, unknown> {
-  const ids = [...(world.addresses as readonly Id[])].sort((a, b) => a - b)
+  const ids = [...(world.addresses as readonly DhtId[])].sort((a, b) => a - b)
   return {
     nodes: ids.map((id) => {
       const state = world.state(id) as ChordState
@@ -139,11 +145,11 @@ function result(world: World<ChordState>): Record<string, unknown> {
         alive,
         successor,
         predecessor,
-        successors: successorsOf(state),
+        successors: successorListOf(state),
         fingers,
         keys,
       }
     }),
-    operations: world.operations.map(judgedLookup),
+    operations: world.operations.map(toCheckedDhtLookup),
   }
 }

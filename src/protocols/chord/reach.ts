@@ -1,12 +1,12 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { type Id, inHalfOpen, ownerIndex, ownerOf } from '../dht/identifiers.ts'
-import { type Router, walk } from '../dht/walk.ts'
+import { type DhtId, findKeyOwner, findKeyOwnerIndex, inHalfOpenInterval } from '../dht/identifiers.ts'
+import { type OverlayRouter, simulateDhtLookup } from '../dht/walk.ts'
 import type { ChordState } from './messages.ts'
-import { nextHop } from './routing.ts'
+import { chordNextHop } from './routing.ts'
 import type { ChordSettings } from './settings.ts'
 
 /** Statistics of the lookups that the current ring would perform. */
-export interface Reach {
+export interface ChordLookupStatistics {
   /** The mean number of hops of the lookups that finish, including the last hop to the owner. */
   readonly meanHops: number
   /** The mean path length as Stoica et al. 2003 count it, without the last hop to the owner. */
@@ -20,9 +20,9 @@ export interface Reach {
 type Rules = Pick<ChordSettings, 'routing' | 'bits' | 'looksAtItself' | 'waits' | 'size' | 'mode'>
 
 /** The maximum number of start nodes, and of key ranges, in a sample. */
-const MOST = 96
+const MAX_SAMPLES = 96
 /** The approximate hop budget for all lookups together. Views repeat the measurement at every step. */
-const HOPS = 200_000
+const MAX_TOTAL_HOPS = 200_000
 
 /**
  * Simulates lookups from every live node for every key with the protocol's own `chordNextHop`. Pointers do not change
@@ -30,52 +30,52 @@ const HOPS = 200_000
  *
  * All keys between two adjacent identifiers take the same path, so one lookup represents all of them.
  */
-export function reachOf(world: World<ChordState>, rules: Rules): Reach | undefined {
-  const all = (world.addresses as readonly Id[]).toSorted((a, b) => a - b)
-  const ring = new Map(all.map((id) => [id, memberAt(world, id)]))
+export function measureChordLookups(world: World<ChordState>, rules: Rules): ChordLookupStatistics | undefined {
+  const all = (world.addresses as readonly DhtId[]).toSorted((a, b) => a - b)
+  const ring = new Map(all.map((id) => [id, liveChordMemberState(world, id)]))
   const live = all.filter((id) => ring.get(id) !== undefined)
   if (live.length === 0) return undefined
   const expected = rules.routing === 'finger' ? Math.log2(live.length) : live.length / 2
-  const most = Math.min(MOST, Math.floor(Math.sqrt(HOPS / Math.max(1, expected))))
-  const starts = spread(live, most)
-  const ends = spread(all, most)
+  const limit = Math.min(MAX_SAMPLES, Math.floor(Math.sqrt(MAX_TOTAL_HOPS / Math.max(1, expected))))
+  const starts = sampleEvenly(live, limit)
+  const ends = sampleEvenly(all, limit)
   const router = chordRouter(rules)
   let walks = 0
   let ended = 0
   let hops = 0
   let forwardings = 0
-  let right = 0
+  let correct = 0
   for (const key of ends) {
-    const before = all[(ownerIndex(key, all) - 1 + all.length) % all.length] as Id
+    const before = all[(findKeyOwnerIndex(key, all) - 1 + all.length) % all.length] as DhtId
     const keys = all.length === 1 ? rules.size : (key - before + rules.size) % rules.size
-    const responsible = ownerOf(key, live)
+    const responsible = findKeyOwner(key, live)
     for (const from of starts) {
       walks += keys
-      const end = walk(ring, from, key, router)
+      const end = simulateDhtLookup(ring, from, key, router)
       if (end === undefined) continue
       ended += keys
       hops += keys * end.hops
       forwardings += keys * Math.max(0, end.hops - 1)
-      if (end.owner === responsible) right += keys
+      if (end.owner === responsible) correct += keys
     }
   }
   const complete = starts.length === live.length && ends.length === all.length
   const mean = (sum: number) => (ended === 0 ? 0 : sum / ended)
-  return { meanHops: mean(hops), meanForwardings: mean(forwardings), found: right / walks, complete }
+  return { meanHops: mean(hops), meanForwardings: mean(forwardings), found: correct / walks, complete }
 }
 
 /** Returns the state of a node if it is running and has joined a ring. */
-export function memberAt(world: World<ChordState>, id: Id): ChordState | undefined {
+export function liveChordMemberState(world: World<ChordState>, id: DhtId): ChordState | undefined {
   const state = world.status(id) === 'up' ? world.state(id) : undefined
   return state?.successor == null ? undefined : state
 }
 
 /** Adapts Chord's routing step to the router interface that all overlays share. */
-export function chordRouter(rules: Rules): Router<ChordState> {
+export function chordRouter(rules: Rules): OverlayRouter<ChordState> {
   return {
     nextHop(n, self, key, dead) {
-      const owns = rules.looksAtItself && n.predecessor !== null && inHalfOpen(key, n.predecessor, self)
-      return owns ? { next: self, owner: true } : nextHop(n, self, key, rules, dead)
+      const owns = rules.looksAtItself && n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, self)
+      return owns ? { next: self, owner: true } : chordNextHop(n, self, key, rules, dead)
     },
     waits: rules.waits,
     remembersDead: rules.mode === 'iterative',
@@ -83,7 +83,7 @@ export function chordRouter(rules: Rules): Router<ChordState> {
 }
 
 /** Returns at most `limit` evenly spaced items of a list. */
-function spread(ids: readonly Id[], most: number): readonly Id[] {
-  if (ids.length <= most) return ids
-  return Array.from({ length: most }, (_, i) => ids[Math.floor((i * ids.length) / most)] as Id)
+function sampleEvenly(ids: readonly DhtId[], limit: number): readonly DhtId[] {
+  if (ids.length <= limit) return ids
+  return Array.from({ length: limit }, (_, i) => ids[Math.floor((i * ids.length) / limit)] as DhtId)
 }

@@ -1,5 +1,5 @@
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
-export const RELEASED_LABELS = {
+export const CHORD_RELEASED_LABELS = {
   createRing: (node: number) => `${node} starts a ring`,
   sendJoin: () => 'join sent',
   findSuccessor: (node: number, successor: number) => `${node} finds ${successor}`,

@@ -1,14 +1,14 @@
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { notIdeal } from './properties.ts'
-import { type ChordSettings, roundOf } from './settings.ts'
-import type { Survey } from './survey.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { nodesWithWrongPointers } from './properties.ts'
+import { type ChordSettings, maintenanceRoundOf } from './settings.ts'
+import type { ChordRingSurvey } from './survey.ts'
 
 type Remedy = NonNullable<StuckWork['remedy']>
 
 /** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
-const FEW = 16
+const MAX_NODES_FOR_LOCAL_REPAIR = 16
 /** The round counts to try for a local repair: one, or enough for a node that must first drop its dead successor. */
 const ROUNDS = [1, 3] as const
 
@@ -19,55 +19,57 @@ const ROUNDS = [1, 3] as const
  *
  * @param after returns the ring after some actions, or undefined if simulating them would take too long.
  */
-export function repairInPart(
+export function findLargeRingRemedy(
   label: string,
   actions: readonly ScenarioAction[],
   settings: Pick<ChordSettings, 'variant' | 'successors'>,
-  after: (actions: readonly ScenarioAction[]) => Survey | undefined,
+  after: (actions: readonly ScenarioAction[]) => ChordRingSurvey | undefined,
 ): Remedy | undefined {
   const view = after(actions)
   if (view === undefined) return undefined
-  const wrong = notIdeal(view)
+  const wrong = nodesWithWrongPointers(view)
   if (wrong.length === 0) return { label, actions }
-  if (wrong.length <= FEW) {
-    const concerned = withNeighbours(wrong, view)
+  if (wrong.length <= MAX_NODES_FOR_LOCAL_REPAIR) {
+    const concerned = withNeighbors(wrong, view)
     for (const rounds of ROUNDS) {
-      const all = [...actions, ...maintenance(concerned, rounds, settings)]
+      const all = [...actions, ...maintenanceActions(concerned, rounds, settings)]
       const then = after(all)
-      if (then !== undefined && notIdeal(then).length === 0) return { label, actions: all }
+      if (then !== undefined && nodesWithWrongPointers(then).length === 0) return { label, actions: all }
     }
   }
   // Each copy of a successor's list corrects one more entry of every list. One extra round corrects the heads.
   const copies = settings.variant === 'paper' ? 2 : 1
-  const all = maintenance(['all'], Math.ceil(settings.successors / copies) + 1, settings)
-  return isWhole(view) ? { label, actions: [...actions, ...all] } : undefined
+  const all = maintenanceActions(['all'], Math.ceil(settings.successors / copies) + 1, settings)
+  return hasCorrectBestSuccessors(view) ? { label, actions: [...actions, ...all] } : undefined
 }
 
 /**
  * Returns the nodes and their neighbors in descending order, so that each node runs maintenance after its successor and
  * learns correct information.
  */
-function withNeighbours(nodes: readonly Id[], { live }: Survey): Id[] {
+function withNeighbors(nodes: readonly DhtId[], { live }: ChordRingSurvey): DhtId[] {
   const [chosen, count] = [new Set(nodes), live.length]
   return live
-    .filter((id, i) => [live[(i + count - 1) % count], id, live[(i + 1) % count]].some((one) => chosen.has(one as Id)))
+    .filter((id, i) =>
+      [live[(i + count - 1) % count], id, live[(i + 1) % count]].some((one) => chosen.has(one as DhtId)),
+    )
     .reverse()
 }
 
 /** Whether each node's first live successor is the next live node. If so, maintenance can repair everything else. */
-function isWhole({ live, best }: Survey): boolean {
+function hasCorrectBestSuccessors({ live, best }: ChordRingSurvey): boolean {
   return live.every((id, i) => best.get(id) === live[(i + 1) % live.length])
 }
 
 /**
  * Returns the actions of `maintain` without fix_fingers, which is the slowest part and is not needed for an ideal ring.
  */
-function maintenance(
-  nodes: readonly (Id | 'all')[],
+function maintenanceActions(
+  nodes: readonly (DhtId | 'all')[],
   rounds: number,
   settings: Pick<ChordSettings, 'variant' | 'successors'>,
 ): ScenarioAction[] {
-  const round = roundOf(settings as ChordSettings).flatMap((part) =>
+  const round = maintenanceRoundOf(settings as ChordSettings).flatMap((part) =>
     nodes.flatMap((node) =>
       part.filter((verb) => verb !== 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node })),
     ),

@@ -1,12 +1,12 @@
 import type { MilestoneRule } from '../../engine/explore/property.ts'
-import type { Id } from '../dht/identifiers.ts'
+import type { DhtId } from '../dht/identifiers.ts'
 import type { ChordConfig } from './config.ts'
 import type { ChordCommand } from './messages.ts'
 import {
+  chordMilestones,
   IDEAL_WITH_STALE_FINGERS,
   JOIN_COMPLETE,
   JOIN_COMPLETE_WITH_STALE_FINGERS,
-  milestones,
   RING_STABILIZED,
 } from './milestones.ts'
 
@@ -14,20 +14,20 @@ import {
 
 const usesFingers = (config: unknown): boolean => (config as ChordConfig).routing === 'finger'
 
-export const onIdealRestored: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
+export const idealRingRestoredMilestone: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
   const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
   if (usesFingers(config) && !holds('FingersCorrect'))
     return isJoin ? JOIN_COMPLETE_WITH_STALE_FINGERS : IDEAL_WITH_STALE_FINGERS
   if (isJoin) return JOIN_COMPLETE
-  return cause?.kind === 'crash' ? milestones.ringRepaired() : RING_STABILIZED
+  return cause?.kind === 'crash' ? chordMilestones.ringRepaired() : RING_STABILIZED
 }
 
 /** Without this milestone, "Ring repaired" would remain the last label of a ring that has broken again. */
-export const onIdealLost: MilestoneRule = ({ event }) =>
-  event.kind === 'crash' ? milestones.crash(event.node as Id) : milestones.repairNeeded()
+export const idealRingLostMilestone: MilestoneRule = ({ event }) =>
+  event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
 
-export const onFingersRestored: MilestoneRule = ({ config, holds }) =>
-  usesFingers(config) && holds('Ideal') ? milestones.fingersRepaired() : undefined
+export const fingersRestoredMilestone: MilestoneRule = ({ config, holds }) =>
+  usesFingers(config) && holds('Ideal') ? chordMilestones.fingersRepaired() : undefined
 
-export const onFingersLost: MilestoneRule = ({ config, holds }) =>
-  usesFingers(config) && holds('Ideal') ? milestones.repairNeeded() : undefined
+export const fingersLostMilestone: MilestoneRule = ({ config, holds }) =>
+  usesFingers(config) && holds('Ideal') ? chordMilestones.repairNeeded() : undefined

@@ -1,27 +1,30 @@
 import type { HandlerContext, TimerId } from '../../engine/kernel/role.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { beginWait } from '../dht/requests.ts'
-import type { ChordMessage, ChordState, ChordTimer, Request, Waiting } from './messages.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { beginDhtRequest } from '../dht/requests.ts'
+import type { ChordMessage, ChordRequestPurpose, ChordState, ChordTimer, PendingChordRequest } from './messages.ts'
 import type { ChordSettings } from './settings.ts'
 
 export type ChordContext = HandlerContext<ChordMessage, ChordTimer>
 
 /** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
-export function expectAnswer(
+export function beginChordRequest(
   n: ChordState,
-  to: Id,
-  request: Request,
+  to: DhtId,
+  request: ChordRequestPurpose,
   settings: ChordSettings,
   ctx: ChordContext,
 ): number {
-  return beginWait(n, to, request, settings.timeout_us, kindOfWait(request, settings), ctx)
+  return beginDhtRequest(n, to, request, settings.timeout_us, requestTimerKind(request, settings), ctx)
 }
 
 /**
  * Returns `background` for requests of periodic maintenance, which the run does not wait for, and otherwise
  * `foreground`.
  */
-export function kindOfWait(request: Request, { periods }: ChordSettings): 'foreground' | 'background' {
+export function requestTimerKind(
+  request: ChordRequestPurpose,
+  { periods }: ChordSettings,
+): 'foreground' | 'background' {
   const isMaintenance =
     request.for === 'hop' ? request.query.do === 'finger' : !['join', 'takeOver', 'leave'].includes(request.for)
   return periods !== undefined && isMaintenance ? 'background' : 'foreground'
@@ -50,23 +53,23 @@ export function isPeriodicMaintenance(message: ChordMessage): boolean {
 const RELAYED_KINDS: ReadonlySet<ChordMessage['kind']> = new Set(['join', 'query', 'ask', 'next', 'answer', 'transfer'])
 
 /** Whether a message can be one link of a long chain: a lookup, a join, a pass over the fingers or a key transfer. */
-export function isRelayed(message: ChordMessage): boolean {
+export function isRelayedChordMessage(message: ChordMessage): boolean {
   return RELAYED_KINDS.has(message.kind)
 }
 
 /** Replaces the timeout timer of a pending request. */
-export function waitLonger(n: ChordState, waiting: Waiting, timer: TimerId): void {
+export function replaceRequestTimer(n: ChordState, waiting: PendingChordRequest, timer: TimerId): void {
   n.waiting = Object.freeze((n.waiting ?? []).map((one) => (one === waiting ? Object.freeze({ ...one, timer }) : one)))
 }
 
 /** Clears all pending requests after a crash, because their timers are lost. */
-export function forgetRequests(n: ChordState): void {
+export function clearChordRequests(n: ChordState): void {
   if (n.waiting !== undefined) n.waiting = []
   if (n.unanswered !== undefined) n.unanswered = {}
   if (n.deferred !== undefined) n.deferred = []
 }
 
 /** Whether the node is waiting for the reply to a request of one of these kinds. */
-export function isWaitingFor(n: Readonly<ChordState>, kinds: readonly Request['for'][]): boolean {
+export function hasPendingChordRequest(n: Readonly<ChordState>, kinds: readonly ChordRequestPurpose['for'][]): boolean {
   return n.waiting?.some((one) => kinds.includes(one.for)) === true
 }

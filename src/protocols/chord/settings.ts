@@ -1,12 +1,12 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type CodeVariant, codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { timeoutOf } from '../dht/requests.ts'
+import { dhtRequestTimeoutFor } from '../dht/requests.ts'
 import type { ChordConfig } from './config.ts'
-import type { Maintenance } from './messages.ts'
+import type { ChordMaintenanceProcedure } from './messages.ts'
 
-export type Variant = ChordConfig['variant']
-export type Interval = number | { readonly min: number; readonly max: number }
+export type ChordVariant = ChordConfig['variant']
+export type MaintenanceInterval = number | { readonly min: number; readonly max: number }
 
 /** The scenario parameters that a Chord node needs. */
 export interface ChordSettings {
@@ -16,7 +16,7 @@ export interface ChordSettings {
   /** The length of a successor list: r in the papers, k on slide 30. */
   readonly successors: number
   readonly replicas: number
-  readonly variant: Variant
+  readonly variant: ChordVariant
   readonly routing: ChordConfig['routing']
   readonly mode: ChordConfig['mode']
   /** Whether requests have timeouts, after which a node tries another node. */
@@ -31,12 +31,12 @@ export interface ChordSettings {
   /**
    * The interval of each periodic maintenance procedure in milliseconds. Undefined if only actions start maintenance.
    */
-  readonly periods: Partial<Record<'stabilize' | 'fixFingers' | 'checkPredecessor', Interval>> | undefined
+  readonly periods: Partial<Record<'stabilize' | 'fixFingers' | 'checkPredecessor', MaintenanceInterval>> | undefined
   /** The pseudocode lines that the user has disabled or replaced. */
   readonly code: CodeVariant
 }
 
-export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'without' | 'instead'>): ChordSettings {
+export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'without' | 'instead'>): ChordSettings {
   const config = scenario.config as ChordConfig
   const { bits, successors, replicas, variant, routing, mode, maintenance } = config
   return {
@@ -50,7 +50,7 @@ export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'with
     // With one successor and no failure handling, as on slides 13 to 28, there is no other node to try after a timeout.
     waits: variant !== 'lecture' || successors > 1,
     looksAtItself: variant === 'lecture',
-    timeout_us: timeoutOf(scenario.network.latency_ms),
+    timeout_us: dhtRequestTimeoutFor(scenario.network.latency_ms),
     code: codeVariantOf(scenario),
     periods:
       maintenance === 'manual'
@@ -69,7 +69,10 @@ export function settingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'with
  * Returns the phases of one maintenance round, as `maintain` runs it. All nodes run a phase in turn before the next
  * phase begins.
  */
-export function roundOf({ variant, successors }: ChordSettings): readonly (readonly Maintenance[])[] {
+export function maintenanceRoundOf({
+  variant,
+  successors,
+}: ChordSettings): readonly (readonly ChordMaintenanceProcedure[])[] {
   switch (variant) {
     case 'lecture':
       return [successors === 1 ? ['stabilize', 'fixFingers'] : ['checkPredecessor', 'stabilize', 'fixFingers']]

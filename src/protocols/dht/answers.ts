@@ -1,70 +1,70 @@
 import type { UserOperation } from '../../engine/kernel/world.ts'
-import type { Id } from './identifiers.ts'
+import type { DhtId } from './identifiers.ts'
 
 /** A user's request to a node of a distributed hash table. */
-export interface Question {
+export interface DhtOperation {
   readonly do: 'lookup' | 'get' | 'put'
-  readonly key: Id
-  readonly from: Id
+  readonly key: DhtId
+  readonly from: DhtId
 }
 
 /** The result of a user's operation. `owner` is null if the lookup failed. */
-export interface Answer {
-  readonly owner: Id | null
-  readonly path: readonly Id[]
+export interface DhtLookupResult {
+  readonly owner: DhtId | null
+  readonly path: readonly DhtId[]
   readonly value: string | null
   readonly skipped?: number
   readonly timeouts?: number
   readonly lastTimeouts?: number
 }
 
-export const NO_ANSWER: Answer = { owner: null, path: [], value: null }
+export const FAILED_DHT_LOOKUP: DhtLookupResult = { owner: null, path: [], value: null }
 
 /** Whether a result was correct, checked against the global state at the moment when it was returned. */
-export interface Judgement {
+export interface DhtLookupVerdict {
   readonly ok: boolean
 }
 
 /** An operation with its result and verdict, as listed in a run's result. */
-export interface JudgedLookup extends Question, Judgement {
-  readonly owner: Id | null
-  readonly path: readonly Id[]
+export interface CheckedDhtLookup extends DhtOperation, DhtLookupVerdict {
+  readonly owner: DhtId | null
+  readonly path: readonly DhtId[]
   readonly hops: number | null
   readonly timeouts?: number
   readonly value: string | null
 }
 
-export function judgedLookup({ description, result, judgement }: UserOperation): JudgedLookup {
-  const question = description as Question
-  const answer = result as Answer | undefined
+export function toCheckedDhtLookup({ description, result, judgement }: UserOperation): CheckedDhtLookup {
+  const question = description as DhtOperation
+  const answer = result as DhtLookupResult | undefined
   const owner = answer?.owner ?? null
   const isFound = answer !== undefined && owner !== null
   const timeouts = (answer?.timeouts ?? 0) + (answer?.lastTimeouts ?? 0)
   return {
     ...question,
     owner,
-    path: isFound ? pathTo(owner, answer.path) : [question.from],
-    hops: isFound ? hopsTo(owner, answer) : null,
+    path: isFound ? lookupPathToOwner(owner, answer.path) : [question.from],
+    hops: isFound ? countLookupHops(owner, answer) : null,
     ...(timeouts > 0 ? { timeouts } : {}),
     value: answer?.value ?? null,
-    ok: (judgement as Judgement | undefined)?.ok ?? false,
+    ok: (judgement as DhtLookupVerdict | undefined)?.ok ?? false,
   }
 }
 
-type Way = Pick<Answer, 'path' | 'skipped'>
+type LookupPath = Pick<DhtLookupResult, 'path' | 'skipped'>
 
 /** Returns the path from the start node to the owner, including both. */
-export function pathTo(owner: Id, path: readonly Id[]): readonly Id[] {
+export function lookupPathToOwner(owner: DhtId, path: readonly DhtId[]): readonly DhtId[] {
   return path[path.length - 1] === owner ? path : [...path, owner]
 }
 
 /** Returns the number of hops, including the last hop to the owner. */
-export function hopsTo(owner: Id, { path, skipped }: Way): number {
+export function countLookupHops(owner: DhtId, { path, skipped }: LookupPath): number {
   // If the path was truncated, the owner is among the omitted nodes.
-  return skipped === undefined ? pathTo(owner, path).length - 1 : path.length - 1 + skipped
+  return skipped === undefined ? lookupPathToOwner(owner, path).length - 1 : path.length - 1 + skipped
 }
 
 /** "3 hops", "1 hop". */
-export function hopsText(hops: number): string {
+export function formatHopCount(hops: number): string {
   return `${hops} ${hops === 1 ? 'hop' : 'hops'}`
 }

@@ -1,9 +1,9 @@
 import { type HandlerContext, nodeSegment, type Role, type StepNote, say } from '../../engine/kernel/role.ts'
 import { forwardingContext } from './forwardingContext.ts'
-import type { Id } from './identifiers.ts'
+import type { DhtId } from './identifiers.ts'
 
 /** A message with an optional sequence number, counted from 1 for each pair of sender and receiver. */
-export interface Sequenced {
+export interface SequencedMessage {
   readonly sequence?: number
 }
 
@@ -15,8 +15,8 @@ interface ReceivedSequences {
 
 /** The state that duplicate suppression adds to a node, for each peer. */
 export interface SequenceState {
-  sentSequences?: Record<Id, number>
-  receivedSequences?: Record<Id, ReceivedSequences>
+  sentSequences?: Record<DhtId, number>
+  receivedSequences?: Record<DhtId, ReceivedSequences>
 }
 
 /** The fields of `SequenceState`, for `Protocol.bookkeeping`. */
@@ -31,7 +31,7 @@ const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
  * @param isRelayed whether a message can be one link of a long chain. Only these messages are numbered.
  * @param discardNote added to a step that discards a duplicate, for example to name a line of the listing.
  */
-export function withDuplicateSuppression<S extends SequenceState, M extends Sequenced, T, C>(
+export function withDuplicateSuppression<S extends SequenceState, M extends SequencedMessage, T, C>(
   role: Role<S, M, T, C>,
   isRelayed: (message: M) => boolean,
   discardNote?: StepNote,
@@ -39,11 +39,11 @@ export function withDuplicateSuppression<S extends SequenceState, M extends Sequ
   const numbering = (n: S, ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
     ...forwardingContext(ctx),
     send: (to, message) =>
-      ctx.send(to, isRelayed(message) ? { ...message, sequence: nextSequence(n, to as Id) } : message),
+      ctx.send(to, isRelayed(message) ? { ...message, sequence: nextSequence(n, to as DhtId) } : message),
   })
   return {
     onMessage(n, message, from, ctx) {
-      if (message.sequence === undefined || acceptSequence(n, from as Id, message.sequence)) {
+      if (message.sequence === undefined || acceptSequence(n, from as DhtId, message.sequence)) {
         return role.onMessage(n, message, from, numbering(n, ctx))
       }
       if (discardNote !== undefined) ctx.announce?.(discardNote)
@@ -57,7 +57,7 @@ export function withDuplicateSuppression<S extends SequenceState, M extends Sequ
   }
 }
 
-function nextSequence(n: SequenceState, to: Id): number {
+function nextSequence(n: SequenceState, to: DhtId): number {
   n.sentSequences ??= {}
   const sequence = (n.sentSequences[to] ?? 0) + 1
   n.sentSequences[to] = sequence
@@ -65,14 +65,14 @@ function nextSequence(n: SequenceState, to: Id): number {
 }
 
 /** Whether a node has already received the message with this sequence number. */
-export function hasReceived(n: SequenceState, from: Id, sequence: number): boolean {
+export function hasReceivedSequence(n: SequenceState, from: DhtId, sequence: number): boolean {
   const { highest, missing } = n.receivedSequences?.[from] ?? NOTHING_RECEIVED
   return sequence <= highest && !missing.includes(sequence)
 }
 
 /** Records a sequence number. Returns false if it has been received before. */
-function acceptSequence(n: SequenceState, from: Id, sequence: number): boolean {
-  if (hasReceived(n, from, sequence)) return false
+function acceptSequence(n: SequenceState, from: DhtId, sequence: number): boolean {
+  if (hasReceivedSequence(n, from, sequence)) return false
   const { highest, missing } = n.receivedSequences?.[from] ?? NOTHING_RECEIVED
   const stillMissing = missing.filter((other) => other !== sequence)
   for (let skipped = highest + 1; skipped < sequence; skipped++) stillMissing.push(skipped)

@@ -1,5 +1,5 @@
 import { isObject } from '../../engine/scenario/shapes.ts'
-import type { Id } from './identifiers.ts'
+import type { DhtId } from './identifiers.ts'
 
 /** The fields of a configuration that decide how its identifiers are written. */
 export interface IdentifierNotation {
@@ -9,10 +9,10 @@ export interface IdentifierNotation {
 }
 
 /** A name that its author probably meant as an identifier, or as a list of identifiers. */
-export interface Lookalike {
+export interface IdentifierLookalike {
   readonly isList: boolean
   /** The identifier that the name resembles, if it is in range, and the text that means this identifier. */
-  readonly intended?: { readonly id: Id; readonly text: string }
+  readonly intended?: { readonly id: DhtId; readonly text: string }
 }
 
 /** As on slides and in the narration: N50, K37, #12, "node 58". */
@@ -21,9 +21,9 @@ const HEXADECIMAL = /^(?:0x)?([\da-f]+)$/i
 const LIST_ITEM = /^(?:[nk]?\d+|(?:0x)?[a-f]*\d[\da-f]*)$/i
 
 /** Detects a name that resembles an identifier. Returns undefined for an ordinary name, such as "ada" or "10.0.0.2". */
-export function identifierLookalike(name: string, notation: IdentifierNotation): Lookalike | undefined {
+export function findIdentifierLookalike(name: string, notation: IdentifierNotation): IdentifierLookalike | undefined {
   const text = name.trim()
-  const single = (written: string): Lookalike => {
+  const single = (written: string): IdentifierLookalike => {
     const id = Number(written)
     return id < 2 ** notation.bits ? { isList: false, intended: { id, text: written } } : { isList: false }
   }

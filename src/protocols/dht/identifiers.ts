@@ -1,38 +1,38 @@
 /** An identifier of a node or a key: an integer in 0 .. 2^bits - 1, on a circle. */
-export type Id = number
+export type DhtId = number
 
 /** Whether `x` lies in the open interval (a, b) of the circle. (a, a) is the whole circle except a. */
-export function inOpen(x: Id, a: Id, b: Id): boolean {
+export function inOpenInterval(x: DhtId, a: DhtId, b: DhtId): boolean {
   if (a < b) return a < x && x < b
   if (a > b) return x > a || x < b
   return x !== a
 }
 
 /** Whether `x` lies in (a, b]. (a, a] is the whole circle. */
-export function inHalfOpen(x: Id, a: Id, b: Id): boolean {
-  return x === b || inOpen(x, a, b)
+export function inHalfOpenInterval(x: DhtId, a: DhtId, b: DhtId): boolean {
+  return x === b || inOpenInterval(x, a, b)
 }
 
 /**
  * Returns the node that owns `key`: the first node at or after `key`, wrapping around (CS162 slide 9). `sorted` must be
  * ascending. Returns undefined if it is empty.
  */
-export function ownerOf(key: Id, sorted: readonly Id[]): Id | undefined {
-  return sorted[ownerIndex(key, sorted)]
+export function findKeyOwner(key: DhtId, sorted: readonly DhtId[]): DhtId | undefined {
+  return sorted[findKeyOwnerIndex(key, sorted)]
 }
 
 /** Returns the index in `sorted` of the owner of `key`, or 0 if `sorted` is empty. */
-export function ownerIndex(key: Id, sorted: readonly Id[]): number {
+export function findKeyOwnerIndex(key: DhtId, sorted: readonly DhtId[]): number {
   let low = 0
   let high = sorted.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if ((sorted[middle] as Id) < key) low = middle + 1
+    if ((sorted[middle] as DhtId) < key) low = middle + 1
     else high = middle
   }
   return low === sorted.length ? 0 : low
 }
 
-export function ascending(ids: Iterable<Id>): Id[] {
+export function sortIdsAscending(ids: Iterable<DhtId>): DhtId[] {
   return Array.from(Float64Array.from(ids).sort())
 }

@@ -1,21 +1,21 @@
 import { formatValueForError } from '../../engine/scenario/fault.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
-import { type IdentifierNotation, identifierLookalike, type Lookalike } from './identifierLookalikes.ts'
-import type { Id } from './identifiers.ts'
-import { kept, NAMED_FIELDS, type Names, withParts } from './names.ts'
-import { idOfName } from './naming.ts'
+import { findIdentifierLookalike, type IdentifierLookalike, type IdentifierNotation } from './identifierLookalikes.ts'
+import type { DhtId } from './identifiers.ts'
+import { type HashedNames, mapConfigAndActions, NAMEABLE_FIELDS, savedNamesOf } from './names.ts'
+import { hashNameToId } from './naming.ts'
 
 /** Warns once about each hashed name that looks like an identifier, at its first use. */
-export function nameWarnings(scenario: Scenario): ScenarioLintWarning[] {
+export function identifierNameWarnings(scenario: Scenario): ScenarioLintWarning[] {
   const notation = scenario.config as IdentifierNotation
   const warnings = new Map<string, ScenarioLintWarning>()
-  withParts({ ...scenario }, (part, path) => {
+  mapConfigAndActions({ ...scenario }, (part, path) => {
     for (const kind of ['nodes', 'keys'] as const) {
-      for (const name of kept(part, kind)) {
-        const lookalike = identifierLookalike(name, notation)
+      for (const name of savedNamesOf(part, kind)) {
+        const lookalike = findIdentifierLookalike(name, notation)
         if (lookalike === undefined || warnings.has(name)) continue
-        const hash = idOfName(name, notation.bits)
+        const hash = hashNameToId(name, notation.bits)
         const field = path === 'config' ? kind : fieldWith(part, kind, hash)
         // The author of a saved file has already replaced the hash with another number.
         if (field === undefined) continue
@@ -31,11 +31,11 @@ export function nameWarnings(scenario: Scenario): ScenarioLintWarning[] {
   return [...warnings.values()]
 }
 
-function fieldWith(action: Record<string, unknown>, kind: keyof Names, id: Id): string | undefined {
-  return Object.keys(action).find((field) => NAMED_FIELDS[field] === kind && [action[field]].flat(2).includes(id))
+function fieldWith(action: Record<string, unknown>, kind: keyof HashedNames, id: DhtId): string | undefined {
+  return Object.keys(action).find((field) => NAMEABLE_FIELDS[field] === kind && [action[field]].flat(2).includes(id))
 }
 
-function formatWarning(name: string, hash: Id, { isList, intended }: Lookalike, bits: number): string {
+function formatWarning(name: string, hash: DhtId, { isList, intended }: IdentifierLookalike, bits: number): string {
   const hashing = `and is hashed to identifier ${hash}.`
   if (isList)
     return `${formatValueForError(name)} is one name, not a list, ${hashing} Write each identifier as a separate number.`

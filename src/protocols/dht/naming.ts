@@ -1,12 +1,12 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { utf8ToBytes } from '@noble/hashes/utils.js'
-import type { Id } from './identifiers.ts'
+import type { DhtId } from './identifiers.ts'
 
 /**
  * Returns the identifier of a name: the first `bits` bits (at most 32) of its SHA-1 hash (Stoica et al. 2003, section
  * IV-B).
  */
-export function idOfName(name: string, bits: number): Id {
+export function hashNameToId(name: string, bits: number): DhtId {
   // Normalize the name, so that all Unicode encodings of an accented letter give the same hash.
   const digest = sha1(utf8ToBytes(name.normalize()))
   const word = new DataView(digest.buffer, digest.byteOffset).getUint32(0)
@@ -22,37 +22,37 @@ export function nameOfVirtualNode(machine: string, number: number): string {
  * Yields `count` × `virtualNodes` distinct identifiers of the machines "node 0", "node 1", …, each with its machine.
  * After a hash collision, a machine with virtual nodes uses its next name, and a machine without them is skipped.
  */
-export function* hashedIdentifiers(
+export function* hashMachineIdentifiers(
   count: number,
   virtualNodes: number,
   bits: number,
-): Generator<readonly [machine: number, id: Id]> {
-  const seen = new Set<Id>()
+): Generator<readonly [machine: number, id: DhtId]> {
+  const seen = new Set<DhtId>()
   for (let machine = 0; seen.size < count * virtualNodes; machine++) {
-    let left = virtualNodes
-    for (let name = 0; left > 0 && (virtualNodes > 1 || name === 0); name++) {
-      const id = idOfName(nameOfVirtualNode(`node ${machine}`, name), bits)
+    let remaining = virtualNodes
+    for (let name = 0; remaining > 0 && (virtualNodes > 1 || name === 0); name++) {
+      const id = hashNameToId(nameOfVirtualNode(`node ${machine}`, name), bits)
       if (seen.has(id)) continue
       seen.add(id)
-      left--
+      remaining--
       yield [machine, id]
     }
   }
 }
 
 /** Matches a valid name. Excludes the format's reserved words, and numbers in quotes, which are probably mistakes. */
-export const NAME = /^(?=.{1,100}$)(?!(?:all|count|\s*[-+]?\d*(?:\.\d*)?\s*)$)/
+export const DHT_NAME_PATTERN = /^(?=.{1,100}$)(?!(?:all|count|\s*[-+]?\d*(?:\.\d*)?\s*)$)/
 
-export const isName = (found: unknown): found is string => typeof found === 'string' && NAME.test(found)
+export const isDhtName = (found: unknown): found is string => typeof found === 'string' && DHT_NAME_PATTERN.test(found)
 
 /** More names would take too long to hash each time that a scenario is validated. */
-export const MOST_NAMES = 10_000
+export const MAX_HASHED_NAMES = 10_000
 
 /** A hexadecimal or binary identifier. `0B…` is not binary: the page shows hexadecimal identifiers such as 0B10. */
-export const PREFIXED_NUMBER = /^(?:0[xX][\da-fA-F]{1,64}|0b[01]{1,64})$/
+export const PREFIXED_NUMBER_PATTERN = /^(?:0[xX][\da-fA-F]{1,64}|0b[01]{1,64})$/
 
 export const isPrefixedNumber = (found: unknown): found is string =>
-  typeof found === 'string' && PREFIXED_NUMBER.test(found)
+  typeof found === 'string' && PREFIXED_NUMBER_PATTERN.test(found)
 
 /** Whether the text that a user typed is a number instead of a name. */
 export const isNumeral = (text: string): boolean => /^[-+]?\d+(\.\d*)?$/.test(text) || isPrefixedNumber(text)

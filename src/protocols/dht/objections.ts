@@ -1,17 +1,17 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { Names } from './names.ts'
+import type { HashedNames } from './names.ts'
 
 /**
  * Returns the reasons why a user action is not possible in the current state. `overlayName` is used in the messages,
  * such as "ring".
  */
-export function objections<S>(
+export function dhtPreconditionErrors<S>(
   action: ScenarioAction,
   world: World<S>,
   isMember: (state: S) => boolean,
-  whole: string,
+  overlayName: string,
 ): ValidationError[] {
   const joins = action.do === 'join' || action.do === 'create'
   return (['node', 'via', 'from'] as const).flatMap((field) => {
@@ -21,9 +21,10 @@ export function objections<S>(
     const isNew = joins && field === 'node'
     // A lost join may be retried: the node is running, but is not a member yet.
     if (isNew && live && !isMember(world.state(found) as S)) return []
-    const name = (action.names as Names | undefined)?.nodes?.[0]
-    const called = name === undefined ? `Node ${found}` : `“${name}” hashes to identifier ${found}. Node ${found}`
-    if (isNew && live) return [{ path: '', text: `${called} is already in the ${whole}. Choose another identifier.` }]
+    const name = (action.names as HashedNames | undefined)?.nodes?.[0]
+    const subject = name === undefined ? `Node ${found}` : `“${name}” hashes to identifier ${found}. Node ${found}`
+    if (isNew && live)
+      return [{ path: '', text: `${subject} is already in the ${overlayName}. Choose another identifier.` }]
     if (action.do === 'recover' && live)
       return [{ path: '', text: `Node ${found} cannot recover, because it has not crashed.` }]
     if (!isNew && action.do !== 'recover' && !live)

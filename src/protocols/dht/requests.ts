@@ -1,17 +1,17 @@
 import type { HandlerContext, TimerId } from '../../engine/kernel/role.ts'
 import { fromMilliseconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
-import type { Id } from './identifiers.ts'
+import type { DhtId } from './identifiers.ts'
 
 /** A request that has not been answered or timed out yet. */
-export interface Wait {
+export interface PendingDhtRequest {
   /** The request number, which the reply repeats. */
   readonly request: number
   readonly timer: TimerId
-  readonly to: Id
+  readonly to: DhtId
 }
 
-export interface Requester<W extends Wait> {
+export interface DhtRequestState<W extends PendingDhtRequest> {
   /** The number of requests that the node has sent, used to number them. */
   requests?: number
   /**
@@ -21,19 +21,19 @@ export interface Requester<W extends Wait> {
   waiting?: readonly W[]
 }
 
-export interface Timeout {
+export interface DhtRequestTimeout {
   readonly kind: 'timeout'
   readonly request: number
 }
 
-type Timers = HandlerContext<never, Timeout>
+type Timers = HandlerContext<never, DhtRequestTimeout>
 
-export const idOf = (ctx: Timers): Id => ctx.self as Id
+export const ownDhtId = (ctx: Timers): DhtId => ctx.self as DhtId
 
 /** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
-export function beginWait<R extends object>(
-  n: Requester<Wait & NoInfer<R>>,
-  to: Id,
+export function beginDhtRequest<R extends object>(
+  n: DhtRequestState<PendingDhtRequest & NoInfer<R>>,
+  to: DhtId,
   purpose: R,
   timeout_us: Microseconds,
   kind: 'foreground' | 'background',
@@ -50,13 +50,20 @@ export function beginWait<R extends object>(
 }
 
 /** Returns the pending request with this number, or undefined if it is no longer pending. */
-export function waitingFor<W extends Wait>(n: Readonly<Requester<W>>, number: number | undefined): W | undefined {
+export function findPendingRequest<W extends PendingDhtRequest>(
+  n: Readonly<DhtRequestState<W>>,
+  number: number | undefined,
+): W | undefined {
   return number === undefined ? undefined : n.waiting?.find(({ request }) => request === number)
 }
 
 /** Removes a pending request and cancels its timer. Returns the request, or undefined if it was no longer pending. */
-export function endWait<W extends Wait>(n: Requester<W>, number: number | undefined, ctx: Timers): W | undefined {
-  const found = waitingFor(n, number)
+export function endDhtRequest<W extends PendingDhtRequest>(
+  n: DhtRequestState<W>,
+  number: number | undefined,
+  ctx: Timers,
+): W | undefined {
+  const found = findPendingRequest(n, number)
   if (found === undefined) return undefined
   ctx.cancelTimer(found.timer)
   n.waiting = Object.freeze((n.waiting ?? []).filter((one) => one !== found))
@@ -64,7 +71,8 @@ export function endWait<W extends Wait>(n: Requester<W>, number: number | undefi
 }
 
 /** Returns a request timeout that is longer than a round trip. */
-export const timeoutOf = (latency: LatencyDistribution): Microseconds => fromMilliseconds(3 * longest_ms(latency) + 1)
+export const dhtRequestTimeoutFor = (latency: LatencyDistribution): Microseconds =>
+  fromMilliseconds(3 * longest_ms(latency) + 1)
 
 /** Returns the maximum delay of a bounded distribution, or else a delay that almost no message exceeds. */
 function longest_ms(latency: LatencyDistribution): number {

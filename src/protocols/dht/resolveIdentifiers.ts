@@ -1,7 +1,7 @@
 import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/fault.ts'
 import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
-import { replaced, resolveNames, withParts } from './names.ts'
+import { mapConfigAndActions, mapNodesAndKeys, resolveScenarioNames } from './names.ts'
 import { isPrefixedNumber } from './naming.ts'
 
 type Fields = Record<string, unknown>
@@ -10,7 +10,7 @@ type Fields = Record<string, unknown>
 export function resolveIdentifiers(document: Fields): ResolvedScenarioDocument {
   const { config, allowed } = document
   if (!isObject(config)) return { document, faults: [] }
-  const numeric = withParts(document, (part) => replaced(part, toNumber))
+  const numeric = mapConfigAndActions(document, (part) => mapNodesAndKeys(part, toNumber))
   if (isObject(config.state)) {
     const pointers = Object.entries(config.state).map(([node, state]) => [
       toNumber(node),
@@ -19,7 +19,7 @@ export function resolveIdentifiers(document: Fields): ResolvedScenarioDocument {
     numeric.config = { ...(numeric.config as Fields), state: Object.fromEntries(pointers) }
   }
   if (Array.isArray(allowed)) numeric.allowed = allowed.map((one: unknown) => withNumbersIn(one, ['nodes']))
-  const named = resolveNames(numeric)
+  const named = resolveScenarioNames(numeric)
   return {
     ...named,
     faults: [...collisions(config, 'keys'), ...collisions(config, 'state'), ...named.faults],

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { defineActionSchema, integerSchema, SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/shapes.ts'
-import { NAMED_FIELDS } from './names.ts'
-import { isName, MOST_NAMES, NAME, PREFIXED_NUMBER } from './naming.ts'
+import { NAMEABLE_FIELDS } from './names.ts'
+import { DHT_NAME_PATTERN, isDhtName, MAX_HASHED_NAMES, PREFIXED_NUMBER_PATTERN } from './naming.ts'
 
 const MAX_ID = 2 ** 32 - 1
 const idNumber = integerSchema(0, MAX_ID, 'an identifier')
@@ -10,23 +10,23 @@ const idNumber = integerSchema(0, MAX_ID, 'an identifier')
  * An identifier that cannot be a name. The string form is listed only for editors, because it is converted to a number
  * before validation.
  */
-export const numericId = unionByShape(
+export const numericIdSchema = unionByShape(
   [
     idNumber,
     withDescription(
       'A hexadecimal or binary number, such as "0x2c" or "0b101".',
-      v.pipe(v.string(), v.regex(PREFIXED_NUMBER)),
+      v.pipe(v.string(), v.regex(PREFIXED_NUMBER_PATTERN)),
     ),
   ],
   `an identifier from 0 to ${MAX_ID}`,
   () => 0,
 ) as v.GenericSchema<number>
-const name = v.pipe(v.string(), v.regex(NAME, 'a name'))
+const name = v.pipe(v.string(), v.regex(DHT_NAME_PATTERN, 'a name'))
 /**
  * An identifier or a name. The name form is listed only for editors, because names are hashed to numbers before
  * validation.
  */
-export const id = unionByShape(
+export const dhtIdSchema = unionByShape(
   [
     idNumber,
     withDescription(
@@ -35,11 +35,11 @@ export const id = unionByShape(
     ),
   ],
   `an identifier from 0 to ${MAX_ID}`,
-  (value) => (isName(value) ? 1 : 0),
+  (value) => (isDhtName(value) ? 1 : 0),
 ) as v.GenericSchema<number>
 
-const nameList = v.pipe(v.array(name), v.maxLength(MOST_NAMES, `at most ${MOST_NAMES} names`))
-export const names = v.optional(
+const nameList = v.pipe(v.array(name), v.maxLength(MAX_HASHED_NAMES, `at most ${MAX_HASHED_NAMES} names`))
+export const hashedNamesSchema = v.optional(
   withDescription(
     'The names that were hashed to produce these identifiers. This field is added when a scenario is saved.',
     strictObjectSchema({
@@ -49,38 +49,41 @@ export const names = v.optional(
   ),
 )
 
-/** Adds the `names` field to each action that refers to nodes or keys. */
-export function withNames<const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[]>(
-  actions: Actions,
-): Actions {
+/** Adds the `hashedNamesSchema` field to each action that refers to nodes or keys. */
+export function addNamesToActionSchemas<
+  const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[],
+>(actions: Actions): Actions {
   return actions.map((one) =>
-    Object.keys(one.entries).some((field) => field in NAMED_FIELDS)
-      ? withDescription(v.getDescription(one) ?? '', strictObjectSchema({ ...one.entries, names }))
+    Object.keys(one.entries).some((field) => field in NAMEABLE_FIELDS)
+      ? withDescription(v.getDescription(one) ?? '', strictObjectSchema({ ...one.entries, names: hashedNamesSchema }))
       : one,
   ) as unknown as Actions
 }
 
-export const nodeOrAll = unionByShape(
-  [withDescription('One node.', id), withDescription('Every live node, in identifier order.', v.literal('all'))],
+export const nodeOrAllSchema = unionByShape(
+  [
+    withDescription('One node.', dhtIdSchema),
+    withDescription('Every live node, in identifier order.', v.literal('all')),
+  ],
   'an identifier, or "all"',
-  (value) => (typeof value === 'number' || isName(value) ? 0 : value === 'all' ? 1 : undefined),
+  (value) => (typeof value === 'number' || isDhtName(value) ? 0 : value === 'all' ? 1 : undefined),
 )
 const INTEGER = /^(0|[1-9]\d{0,9})$/
-export const keyText = v.pipe(
+export const keyTextSchema = v.pipe(
   v.string(),
-  v.regex(new RegExp(`${INTEGER.source}|${PREFIXED_NUMBER.source}`), 'a key (an integer in quotes)'),
+  v.regex(new RegExp(`${INTEGER.source}|${PREFIXED_NUMBER_PATTERN.source}`), 'a key (an integer in quotes)'),
 )
 const keyOrName = v.pipe(
   v.string(),
-  v.regex(new RegExp(`${INTEGER.source}|${NAME.source}`), 'a key (an integer in quotes, or a name)'),
+  v.regex(new RegExp(`${INTEGER.source}|${DHT_NAME_PATTERN.source}`), 'a key (an integer in quotes, or a name)'),
 )
 const value = v.pipe(v.string(), v.maxLength(200, 'at most 200 characters'))
 
-export const nodes = unionByShape(
+export const dhtNodesSchema = unionByShape(
   [
     withDescription(
       'The identifiers of the nodes.',
-      v.pipe(v.array(id), v.maxLength(SCENARIO_LIMITS.nodes, `at most ${SCENARIO_LIMITS.nodes} nodes`)),
+      v.pipe(v.array(dhtIdSchema), v.maxLength(SCENARIO_LIMITS.nodes, `at most ${SCENARIO_LIMITS.nodes} nodes`)),
     ),
     strictObjectSchema({
       count: withDescription('The number of machines.', integerSchema(0, SCENARIO_LIMITS.nodes)),
@@ -97,7 +100,7 @@ export const nodes = unionByShape(
   (value) => (Array.isArray(value) ? 0 : isObject(value) ? 1 : undefined),
 )
 
-export const keys = unionByShape(
+export const dhtKeysSchema = unionByShape(
   [
     strictObjectSchema({
       count: withDescription(
@@ -111,15 +114,15 @@ export const keys = unionByShape(
   (value) => (!isObject(value) ? undefined : Object.hasOwn(value, 'count') ? 0 : 1),
 )
 
-export const key = withDescription('The key. Keys and nodes share one identifier space.', id)
-export const from = withDescription('The node where the request starts.', id)
+export const dhtKeySchema = withDescription('The key. Keys and nodes share one identifier space.', dhtIdSchema)
+export const startNodeSchema = withDescription('The node where the request starts.', dhtIdSchema)
 
-export const join = defineActionSchema('join', 'A new node joins by contacting an existing node.', {
-  node: withDescription('The identifier of the new node.', id),
-  via: withDescription('The existing node that the new node contacts.', id),
+export const dhtJoinActionSchema = defineActionSchema('join', 'A new node joins by contacting an existing node.', {
+  node: withDescription('The identifier of the new node.', dhtIdSchema),
+  via: withDescription('The existing node that the new node contacts.', dhtIdSchema),
 })
 
-export const failPart = defineActionSchema(
+export const failPartActionSchema = defineActionSchema(
   'failPart',
   'Crashes a random fraction of the live nodes at the same time.',
   {
@@ -131,16 +134,19 @@ export const failPart = defineActionSchema(
   },
 )
 
-export const get = defineActionSchema('get', 'Reads the value of a key.', { from, key })
+export const dhtGetActionSchema = defineActionSchema('get', 'Reads the value of a key.', {
+  from: startNodeSchema,
+  key: dhtKeySchema,
+})
 
-export const put = defineActionSchema('put', 'Stores a value under a key.', {
-  from,
-  key,
+export const dhtPutActionSchema = defineActionSchema('put', 'Stores a value under a key.', {
+  from: startNodeSchema,
+  key: dhtKeySchema,
   value: withDescription('The value to store.', value),
 })
 
 /** A crash or recover action that applies to all nodes at once. */
-export interface ToAll {
+export interface AllNodesFaultAction {
   readonly do: 'crash' | 'fail' | 'recover'
   readonly node: 'all'
 }

@@ -4,8 +4,8 @@ import { ScenarioRun } from '../../engine/run/run.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 
 /** Larger worlds are not copied. */
-const MOST_NODES = 5000
-const MOST_STEPS = 40_000
+const MAX_NODES = 5000
+const MAX_STEPS = 40_000
 
 /**
  * Returns a function that runs actions on a copy of the world, with no partition and no message loss, and returns the
@@ -13,16 +13,16 @@ const MOST_STEPS = 40_000
  *
  * @param forgetRequests clears a node's pending requests, because the copy has no timers.
  */
-export function trialOf<S, M, T, C>(
+export function createDhtTrialRun<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   world: World<S>,
   scenario: Scenario,
   forgetRequests: (state: S) => void,
 ): (actions: readonly ScenarioAction[]) => World<S> | undefined {
-  const here = world.addresses.filter((address) => world.status(address) !== 'stopped')
+  const addresses = world.addresses.filter((address) => world.status(address) !== 'stopped')
   return (actions) => {
-    if (here.length > MOST_NODES) return undefined
-    const population = here.map((address) => {
+    if (addresses.length > MAX_NODES) return undefined
+    const population = addresses.map((address) => {
       const state = structuredClone(world.state(address) as S)
       forgetRequests(state)
       return [address, state] as const
@@ -33,8 +33,8 @@ export function trialOf<S, M, T, C>(
       network: { latency_ms: scenario.network.latency_ms, loss: 0, duplication: 0 },
       until_ms: undefined,
     } as unknown as Scenario)
-    for (const node of here) if (world.status(node) === 'crashed') run.kernel.execute({ do: 'crash', node })
-    run.toEnd(MOST_STEPS)
+    for (const node of addresses) if (world.status(node) === 'crashed') run.kernel.execute({ do: 'crash', node })
+    run.toEnd(MAX_STEPS)
     return run.kernel
   }
 }

@@ -1,20 +1,20 @@
-import type { Id } from './identifiers.ts'
+import type { DhtId } from './identifiers.ts'
 
 /** The next node for a query. `owner` is true if the current node believes that this node owns the key. */
-export interface Hop {
-  readonly next: Id
+export interface DhtNextHop {
+  readonly next: DhtId
   readonly owner: boolean
 }
 
 /** The routing rule of an overlay. Each node uses only its own state `S`. */
-export interface Router<S> {
+export interface OverlayRouter<S> {
   /**
    * Returns the next hop of a lookup, or null if the node has no route.
    *
    * @param dead the nodes that did not answer, which are skipped.
    * @param before the nodes that the query has already visited.
    */
-  nextHop(n: S, self: Id, key: Id, dead: readonly Id[], before: readonly Id[]): Hop | null
+  nextHop(n: S, self: DhtId, key: DhtId, dead: readonly DhtId[], before: readonly DhtId[]): DhtNextHop | null
   /** Whether a node detects by timeout that the next hop is dead. If not, the query is lost. */
   readonly waits: boolean
   /** Whether the list of dead nodes is passed along with the query. If not, each node must detect them again. */
@@ -22,21 +22,21 @@ export interface Router<S> {
 }
 
 /** The states of the nodes. A node without a state does not answer. */
-export type Members<S> = ReadonlyMap<Id, S | undefined>
+export type OverlayMembers<S> = ReadonlyMap<DhtId, S | undefined>
 
 /** A longer lookup is either looping or moving neighbor by neighbor through too many nodes to measure. */
-const MOST_HOPS = 4096
+const MAX_HOPS = 4096
 
 /** Simulates one lookup on fixed routing tables, without messages. Returns undefined if the lookup would fail. */
-export function walk<S>(
-  members: Members<S>,
-  from: Id,
-  key: Id,
-  router: Router<S>,
-): { readonly owner: Id; readonly hops: number } | undefined {
-  const before: Id[] = []
-  const dead: Id[] = []
-  for (let at = from; before.length < MOST_HOPS; ) {
+export function simulateDhtLookup<S>(
+  members: OverlayMembers<S>,
+  from: DhtId,
+  key: DhtId,
+  router: OverlayRouter<S>,
+): { readonly owner: DhtId; readonly hops: number } | undefined {
+  const before: DhtId[] = []
+  const dead: DhtId[] = []
+  for (let at = from; before.length < MAX_HOPS; ) {
     const hop = router.nextHop(members.get(at) as S, at, key, dead, before)
     if (hop === null) return undefined
     if (members.get(hop.next) === undefined) {

@@ -1,92 +1,107 @@
 import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import type { Described } from './messages.ts'
-import { milestones } from './milestones.ts'
+import type { MapReduceOperation } from './messages.ts'
+import { mapReduceMilestones } from './milestones.ts'
 import type { MapReduceContext } from './settings.ts'
 import {
-  type AttemptId,
   type AttemptRecord,
-  attemptId,
-  type Job,
-  type Locality,
+  type DataLocality,
+  formatAttemptId,
+  type InputSplit,
+  type MapOutputLocation,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTaskId,
+  type MapReduceTaskKind,
   type MapTask,
-  type MasterState,
+  parseAttemptId,
   type ReduceTask,
-  type Source,
-  type Split,
-  type TaskId,
-  type TaskKind,
-  taskOf,
+  type TaskAttemptId,
 } from './state.ts'
-import { formatTask } from './taskNames.ts'
+import { formatMapReduceTask } from './taskNames.ts'
 
-export interface Assigned {
-  readonly task: TaskId
+export interface TaskAssignment {
+  readonly task: MapReduceTaskId
   readonly worker: string
 }
 
 /** The master's decisions about a new task attempt. */
-interface Plan {
+interface AttemptPlan {
   readonly task: number
   readonly worker: string
   /** How close the worker is to the input split. Null for a reduce task. */
-  readonly locality: Locality | null
+  readonly locality: DataLocality | null
   /** Whether the attempt is a backup for a straggler. */
   readonly backup: boolean
 }
 
-const WHERE: Readonly<Record<Locality, string>> = {
+const LOCALITY_LABELS: Readonly<Record<DataLocality, string>> = {
   node: 'data-local',
   rack: 'same rack',
   remote: 'other rack',
 }
 
 /** Assigns a map task to a worker. */
-export function assignMap(m: MasterState, job: Job, plan: Plan, ctx: MapReduceContext): Assigned {
+export function assignMapTask(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  plan: AttemptPlan,
+  ctx: MapReduceContext,
+): TaskAssignment {
   const { task, worker, locality } = plan
   const found = job.maps[task] as MapTask
-  const attempt = begin(found, 'map', plan, job, ctx)
-  m.workers[worker]?.maps.push(attemptId('map', task, attempt))
-  ctx.send(worker, { kind: 'assignMap', task, attempt, split: copyOf(found.split) })
-  if (locality !== null) ctx.explain?.({ line: 'schedule.near', value: `${found.id}: ${worker}, ${WHERE[locality]}` })
+  const attempt = recordAttempt(found, 'map', plan, job, ctx)
+  m.workers[worker]?.maps.push(formatAttemptId('map', task, attempt))
+  ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(found.split) })
+  if (locality !== null)
+    ctx.explain?.({ line: 'schedule.near', value: `${found.id}: ${worker}, ${LOCALITY_LABELS[locality]}` })
   explainAssigned(found.id, attempt, plan, 'schedule.map', ctx)
   return { task: found.id, worker }
 }
 
 /** Assigns a reduce task to a worker, and sends the locations of the map outputs with it. */
-export function assignReduce(m: MasterState, job: Job, plan: Plan, ctx: MapReduceContext): Assigned {
+export function assignReduceTask(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  plan: AttemptPlan,
+  ctx: MapReduceContext,
+): TaskAssignment {
   const { task, worker } = plan
   const found = job.reduces[task] as ReduceTask
-  const attempt = begin(found, 'reduce', plan, job, ctx)
-  m.workers[worker]?.reduces.push(attemptId('reduce', task, attempt))
+  const attempt = recordAttempt(found, 'reduce', plan, job, ctx)
+  m.workers[worker]?.reduces.push(formatAttemptId('reduce', task, attempt))
   const { version } = job
-  ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: sourcesOf(job, task) })
+  ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: mapOutputLocations(job, task) })
   explainAssigned(found.id, attempt, plan, 'schedule.reduce', ctx)
   return { task: found.id, worker }
 }
 
 function explainAssigned(
-  task: TaskId,
+  task: MapReduceTaskId,
   attempt: number,
-  { worker, backup }: Plan,
+  { worker, backup }: AttemptPlan,
   line: string,
   ctx: MapReduceContext,
 ): void {
-  const milestone = backup ? milestones.backupTask(task) : attempt > 0 ? milestones.rerunTask(task) : undefined
+  const milestone = backup
+    ? mapReduceMilestones.backupTask(task)
+    : attempt > 0
+      ? mapReduceMilestones.rerunTask(task)
+      : undefined
   ctx.announce?.({ line: backup ? 'tick.backup' : line, value: `${task} on ${worker}`, milestone })
 }
 
 /** Resends an assignment that the worker never received. */
-export function assignAgain(job: Job, id: AttemptId, worker: string, ctx: MapReduceContext): void {
-  const { kind, task, attempt } = taskOf(id)
+export function resendAssignment(job: MapReduceJob, id: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
+  const { kind, task, attempt } = parseAttemptId(id)
   const split = job.maps[task]?.split
   const { version } = job
   if (kind === 'reduce') {
-    ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: sourcesOf(job, task) })
+    ctx.send(worker, { kind: 'assignReduce', task, attempt, version, sources: mapOutputLocations(job, task) })
   } else if (split !== undefined) {
-    ctx.send(worker, { kind: 'assignMap', task, attempt, split: copyOf(split) })
+    ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(split) })
   }
   ctx.explain?.({
-    says: say`The ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} never received ${formatTask(id)}`,
+    says: say`The ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} never received ${formatMapReduceTask(id)}`,
     sends: say`${changeSegment('resends the task')}`,
   })
 }
@@ -95,18 +110,18 @@ export function assignAgain(job: Job, id: AttemptId, worker: string, ctx: MapRed
  * Returns the location of each map task's output for one reducer, indexed by map task. An entry is null if that output
  * is not available.
  */
-export function sourcesOf(job: Job, reduce: number): (Source | null)[] {
+export function mapOutputLocations(job: MapReduceJob, reduce: number): (MapOutputLocation | null)[] {
   return job.maps.map(({ output, report }, map) =>
     output === null || report === null ? null : { map, ...output, bytes: report.partitions[reduce]?.bytes ?? 0 },
   )
 }
 
 /** Records a new attempt at a task, and returns the attempt number. */
-function begin(
+function recordAttempt(
   task: MapTask | ReduceTask,
-  kind: TaskKind,
-  { task: index, worker, locality, backup }: Plan,
-  job: Job,
+  kind: MapReduceTaskKind,
+  { task: index, worker, locality, backup }: AttemptPlan,
+  job: MapReduceJob,
   ctx: MapReduceContext,
 ): number {
   const attempt = task.attempts.length
@@ -118,10 +133,10 @@ function begin(
     backup,
     operation: ctx.begin({
       do: 'attempt',
-      attempt: attemptId(kind, index, attempt),
+      attempt: formatAttemptId(kind, index, attempt),
       worker,
       backup,
-    } satisfies Described),
+    } satisfies MapReduceOperation),
     startedTick: job.tick,
     copied: false,
     why: null,
@@ -131,6 +146,6 @@ function begin(
   return attempt
 }
 
-function copyOf(split: Split): Split {
+function cloneSplit(split: InputSplit): InputSplit {
   return { ...split, hosts: [...split.hosts] }
 }

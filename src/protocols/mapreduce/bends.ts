@@ -1,7 +1,7 @@
 import type { CodeMutation } from '../../engine/scenario/bends.ts'
 
 /** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
-export const bends: readonly CodeMutation[] = [
+export const mapReduceMutations: readonly CodeMutation[] = [
   // Without the barrier, a reducer uses only the outputs that exist so far, and finishes before the other map tasks.
   { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' } },
   { line: 'map.finish', canDisable: true },

@@ -1,76 +1,85 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { decodeFailure, encodeFailure, formatFailureCode } from './failureCodes.ts'
-import { type Failure, formatFailure, rootCause } from './failures.ts'
+import { formatJobFailure, type JobFailure, rootCauseOfFailure } from './failures.ts'
 import type { FileWrite } from './hdfs/state.ts'
-import { forgetUsers, userAsks, userHears } from './hdfs/user.ts'
-import { onAllocated, onCompleted, onNoWrite, onStored, startWrite, stopWrite } from './hdfs/writer.ts'
+import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from './hdfs/user.ts'
+import {
+  onBlockAllocated,
+  onBlockStored,
+  onFileCompleted,
+  onFileWriteTimeout,
+  startFileWrite,
+  stopFileWrite,
+} from './hdfs/writer.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
-import { milestones } from './milestones.ts'
-import { MAX_TRIES, type MapReduceContext, type Settings } from './settings.ts'
-import { CLIENT, type ClientState, type InputFile, MASTER } from './state.ts'
-import { counted } from './words.ts'
+import { mapReduceMilestones } from './milestones.ts'
+import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from './settings.ts'
+import { type JobInputFile, MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceClientState } from './state.ts'
+import { formatNounCount } from './words.ts'
 
 /**
  * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
  * operations.
  */
-export function client(settings: Settings): Role<ClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
-  const writing = (c: ClientState, ctx: MapReduceContext, hear: (write: FileWrite) => void) => {
+export function mapReduceClientRole(
+  settings: MapReduceSettings,
+): Role<MapReduceClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+  const updateWrite = (c: MapReduceClientState, ctx: MapReduceContext, handle: (write: FileWrite) => void) => {
     if (c.write === null) return
-    hear(c.write)
-    writeGoesOn(c, settings, ctx)
+    handle(c.write)
+    continueInputWrite(c, settings, ctx)
   }
   return {
     onMessage(c, message, _from, ctx) {
-      if (userHears(c, message, {}, settings, ctx)) return
+      if (handleHdfsClientEvent(c, message, {}, settings, ctx)) return
       switch (message.kind) {
         case 'allocated':
-          return writing(c, ctx, (write) => onAllocated(write, message, settings, ctx))
+          return updateWrite(c, ctx, (write) => onBlockAllocated(write, message, settings, ctx))
         case 'stored':
-          return writing(c, ctx, (write) => onStored(write, message, settings, ctx))
+          return updateWrite(c, ctx, (write) => onBlockStored(write, message, settings, ctx))
         case 'completed':
-          return writing(c, ctx, (write) => onCompleted(write, message, ctx))
+          return updateWrite(c, ctx, (write) => onFileCompleted(write, message, ctx))
         case 'submitted':
-          return submitted(c, message.run, ctx)
+          return onSubmitted(c, message.run, ctx)
         case 'jobEnded':
-          return jobEnded(c, message, ctx)
+          return onJobEnded(c, message, ctx)
       }
     },
 
     onTimer(c, timer, ctx) {
-      if (userHears(c, timer, {}, settings, ctx)) return
+      if (handleHdfsClientEvent(c, timer, {}, settings, ctx)) return
       switch (timer.kind) {
         case 'noWrite':
-          return writing(c, ctx, (write) => onNoWrite(write, settings, ctx))
+          return updateWrite(c, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
         case 'noAnswer':
-          return notSubmitted(c, settings, ctx)
+          return onSubmitTimeout(c, settings, ctx)
       }
     },
 
     onCommand(c, command, ctx) {
       if (command.do === 'submit') return run(c, settings, ctx)
-      if (command.do === 'resubmit') return runAgain(c, settings, ctx)
-      if ('file' in command) userAsks(c, command, settings, ctx)
+      if (command.do === 'resubmit') return resubmit(c, settings, ctx)
+      if ('file' in command) startHdfsOperation(c, command, settings, ctx)
     },
 
     onRecover(c, ctx) {
       c.timer = null
-      forgetUsers(c, ctx)
-      if (c.write !== null) fail(c, { kind: 'crashed', node: CLIENT }, ctx)
+      abortHdfsOperations(c, ctx)
+      if (c.write !== null) fail(c, { kind: 'crashed', node: MAPREDUCE_CLIENT }, ctx)
       // Submit again, so that the master repeats any reply that was lost while the client was down.
       else if (c.phase === 'submitting' || c.phase === 'waiting') submit(c, settings, ctx)
     },
   }
 }
 
-function run(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
+function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (c.phase !== 'idle') {
     ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has already submitted its job` })
     return
   }
   ctx.explain?.({
     line: 'submit.write',
-    value: counted(c.input.length, 'file'),
+    value: formatNounCount(c.input.length, 'file'),
     says: say`The ${nodeSegment(ctx.self)} starts to ${changeSegment('write the input to HDFS')}`,
   })
   c.phase = 'writing'
@@ -78,13 +87,13 @@ function run(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
 }
 
 /** Whether the job failed because its input was deleted: either the master or a map did not find it. */
-function isInputGone({ why }: ClientState): boolean {
-  const cause = why && rootCause(decodeFailure(why)).kind
+function isInputGone({ why }: MapReduceClientState): boolean {
+  const cause = why && rootCauseOfFailure(decodeFailure(why)).kind
   return cause === 'inputMissing' || cause === 'noSuchFile'
 }
 
 /** "Clients can check for this condition and retry the MapReduce operation" (OSDI 2004, section 3.3). */
-function runAgain(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
+function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   // The client was down when it should have submitted the job.
   if (c.phase === 'idle') return run(c, settings, ctx)
   c.tries = 0
@@ -101,23 +110,23 @@ function runAgain(c: ClientState, settings: Settings, ctx: MapReduceContext): vo
   c.why = null
   ctx.announce?.({
     says: say`The ${nodeSegment(ctx.self)} ${changeSegment('runs the failed job again')}`,
-    milestone: milestones.rerunJob(),
+    milestone: mapReduceMilestones.rerunJob(),
   })
   if (c.written === c.input.length) return submit(c, settings, ctx)
   c.phase = 'writing'
   writeNext(c, settings, ctx)
 }
 
-function writeNext(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
-  const { name, data } = c.input[c.written] as InputFile
-  c.write = startWrite(CLIENT, name, data, settings, ctx)
+function writeNext(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  const { name, data } = c.input[c.written] as JobInputFile
+  c.write = startFileWrite(MAPREDUCE_CLIENT, name, data, settings, ctx)
 }
 
 /** Called after each event of the input write. Starts the next file, submits the job, or fails. */
-function writeGoesOn(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
+function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const { write } = c
   if (write === null) return
-  if (write.phase === 'failed') return fail(c, write.why as Failure, ctx)
+  if (write.phase === 'failed') return fail(c, write.why as JobFailure, ctx)
   if (write.phase !== 'done') return
   c.written++
   c.write = null
@@ -127,21 +136,25 @@ function writeGoesOn(c: ClientState, settings: Settings, ctx: MapReduceContext):
   }
   ctx.announce?.({
     says: say`The ${nodeSegment(ctx.self)} has ${changeSegment('written all the input')} to HDFS`,
-    milestone: milestones.inputWritten(),
+    milestone: mapReduceMilestones.inputWritten(),
   })
   c.tries = 0
   submit(c, settings, ctx)
 }
 
 /** Step (1) of the execution overview. */
-function submit(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
+function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   c.phase = 'submitting'
-  ctx.send(MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })
   c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
-  ctx.explain?.({ line: 'submit.job', value: 'job', sends: say`submits the job to the ${nodeSegment(MASTER)}` })
+  ctx.explain?.({
+    line: 'submit.job',
+    value: 'job',
+    sends: say`submits the job to the ${nodeSegment(MAPREDUCE_MASTER)}`,
+  })
 }
 
-function submitted(c: ClientState, run: number, ctx: MapReduceContext): void {
+function onSubmitted(c: MapReduceClientState, run: number, ctx: MapReduceContext): void {
   if (c.phase !== 'submitting' || run !== c.run) return
   stopWaiting(c, ctx)
   c.phase = 'waiting'
@@ -151,21 +164,21 @@ function submitted(c: ClientState, run: number, ctx: MapReduceContext): void {
   })
 }
 
-function notSubmitted(c: ClientState, settings: Settings, ctx: MapReduceContext): void {
+function onSubmitTimeout(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   c.timer = null
   c.tries++
   if (c.phase !== 'submitting') return
-  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(MASTER)}` })
-  if (c.tries >= MAX_TRIES) return fail(c, { kind: 'noAnswer', node: MASTER }, ctx)
+  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(MAPREDUCE_MASTER)}` })
+  if (c.tries >= MAX_TRIES) return fail(c, { kind: 'noAnswer', node: MAPREDUCE_MASTER }, ctx)
   submit(c, settings, ctx)
 }
 
-function jobEnded(
-  c: ClientState,
+function onJobEnded(
+  c: MapReduceClientState,
   { run, why }: Extract<MapReduceMessage, { kind: 'jobEnded' }>,
   ctx: MapReduceContext,
 ): void {
-  ctx.send(MASTER, { kind: 'noted' })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'noted' })
   if (run !== c.run || c.phase === 'done' || c.phase === 'failed') return
   stopWaiting(c, ctx)
   c.phase = why === null ? 'done' : 'failed'
@@ -180,19 +193,19 @@ function jobEnded(
   })
 }
 
-function fail(c: ClientState, failure: Failure, ctx: MapReduceContext): void {
+function fail(c: MapReduceClientState, failure: JobFailure, ctx: MapReduceContext): void {
   stopWaiting(c, ctx)
-  if (c.write !== null) stopWrite(c.write, ctx)
+  if (c.write !== null) stopFileWrite(c.write, ctx)
   c.write = null
   c.phase = 'failed'
   c.why = encodeFailure(failure)
   ctx.announce?.({
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatFailure(failure)}`,
-    milestone: milestones.jobFailed(),
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatJobFailure(failure)}`,
+    milestone: mapReduceMilestones.jobFailed(),
   })
 }
 
-function stopWaiting(c: ClientState, ctx: MapReduceContext): void {
+function stopWaiting(c: MapReduceClientState, ctx: MapReduceContext): void {
   if (c.timer !== null) ctx.cancelTimer(c.timer)
   c.timer = null
 }

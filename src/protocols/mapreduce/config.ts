@@ -1,14 +1,14 @@
 import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, unionByShape, withDescription } from '../../engine/scenario/shapes.ts'
-import { CLIENT, MASTER, NAMENODE } from './state.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
 /**
  * The size limits of a scenario. `publicBytes` is the assumed size of a built-in text, because a scenario is validated
  * before its files are loaded. `fetches` limits map tasks × reducers, because each reducer fetches from each map task.
  * `heartbeats` limits workers × job duration, because each heartbeat is a step.
  */
-export const LIMITS = {
+export const MAPREDUCE_LIMITS = {
   bytes: 8_000_000,
   publicBytes: 2_000_000,
   workers: 200,
@@ -24,7 +24,7 @@ export const LIMITS = {
 } as const
 
 /** Whether a name is unavailable for workers: it names another node, or a property that every JavaScript object has. */
-const isTaken = (name: string) => [CLIENT, MASTER, NAMENODE].includes(name) || name in {}
+const isTaken = (name: string) => [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE].includes(name) || name in {}
 
 const name = v.pipe(
   v.string('a name'),
@@ -45,7 +45,10 @@ const fileName = v.pipe(
     'a name that does not start with part-r-, which is reserved for output files',
   ),
 )
-const text = v.pipe(v.string('text'), v.maxLength(LIMITS.bytes, `at most ${LIMITS.bytes / 1e6} million characters`))
+const text = v.pipe(
+  v.string('text'),
+  v.maxLength(MAPREDUCE_LIMITS.bytes, `at most ${MAPREDUCE_LIMITS.bytes / 1e6} million characters`),
+)
 const publicFile = v.pipe(
   v.string('a path'),
   v.regex(/^texts\/[a-z0-9-]{1,60}\.txt$/, 'the path of a built-in text, in the form texts/NAME.txt'),
@@ -85,7 +88,7 @@ const input = unionByShape(
             }),
           ),
           v.minLength(1, 'at least one file'),
-          v.maxLength(LIMITS.files, `at most ${LIMITS.files} files`),
+          v.maxLength(MAPREDUCE_LIMITS.files, `at most ${MAPREDUCE_LIMITS.files} files`),
           v.description('The input files, in order.'),
         ),
       }),
@@ -94,9 +97,11 @@ const input = unionByShape(
       'The input as key-value pairs instead of text.',
       strictObjectSchema({
         pairs: v.pipe(
-          v.array(v.pipe(v.array(pair), v.maxLength(LIMITS.pairs, `at most ${LIMITS.pairs} pairs`))),
+          v.array(
+            v.pipe(v.array(pair), v.maxLength(MAPREDUCE_LIMITS.pairs, `at most ${MAPREDUCE_LIMITS.pairs} pairs`)),
+          ),
           v.minLength(1, 'at least one list'),
-          v.maxLength(LIMITS.files, `at most ${LIMITS.files} lists`),
+          v.maxLength(MAPREDUCE_LIMITS.files, `at most ${MAPREDUCE_LIMITS.files} lists`),
           v.description('One list of pairs for each map task.'),
         ),
       }),
@@ -113,7 +118,7 @@ const input = unionByShape(
 const source = v.pipe(
   v.string('a function in JavaScript'),
   v.regex(/\S/, 'a function in JavaScript'),
-  v.maxLength(LIMITS.source, `at most ${LIMITS.source} characters`),
+  v.maxLength(MAPREDUCE_LIMITS.source, `at most ${MAPREDUCE_LIMITS.source} characters`),
 )
 
 const job = unionByShape(
@@ -149,7 +154,7 @@ const worker = strictObjectSchema({
   slots: v.optional(
     withDescription(
       'The number of map tasks that the worker can run at once. The same limit applies separately to reduce tasks.',
-      integerSchema(1, LIMITS.slots),
+      integerSchema(1, MAPREDUCE_LIMITS.slots),
     ),
     2,
   ),
@@ -162,13 +167,13 @@ const worker = strictObjectSchema({
 
 const workers = unionByShape(
   [
-    withDescription('The number of workers. They are named w1, w2, …', integerSchema(1, LIMITS.workers)),
+    withDescription('The number of workers. They are named w1, w2, …', integerSchema(1, MAPREDUCE_LIMITS.workers)),
     withDescription(
       'A list of workers, each with its own settings.',
       v.pipe(
         v.array(worker),
         v.minLength(1, 'at least one worker'),
-        v.maxLength(LIMITS.workers, `at most ${LIMITS.workers} workers`),
+        v.maxLength(MAPREDUCE_LIMITS.workers, `at most ${MAPREDUCE_LIMITS.workers} workers`),
       ),
     ),
   ],
@@ -202,7 +207,10 @@ export const mapReduceConfigSchema = strictObjectSchema({
     ),
   ),
   reducers: v.optional(
-    withDescription('The number of reducers. Each writes one output file.', integerSchema(1, LIMITS.reducers)),
+    withDescription(
+      'The number of reducers. Each writes one output file.',
+      integerSchema(1, MAPREDUCE_LIMITS.reducers),
+    ),
     1,
   ),
   combiner: v.optional(
@@ -254,7 +262,7 @@ export const mapReduceConfigSchema = strictObjectSchema({
 const node = withDescription('The name of the worker.', name)
 const user = v.optional(
   withDescription('The node that makes the request: the client or a running worker.', name),
-  CLIENT,
+  MAPREDUCE_CLIENT,
 )
 const anyFile = withDescription(
   'The name of the file.',
@@ -279,10 +287,10 @@ const ownActions = [
     client: user,
     file: anyFile,
     offset: v.optional(
-      withDescription('The offset of the first byte to read.', integerSchema(0, LIMITS.bytes * 10)),
+      withDescription('The offset of the first byte to read.', integerSchema(0, MAPREDUCE_LIMITS.bytes * 10)),
       0,
     ),
-    length: withDescription('The number of bytes to read.', integerSchema(1, LIMITS.bytes * 10)),
+    length: withDescription('The number of bytes to read.', integerSchema(1, MAPREDUCE_LIMITS.bytes * 10)),
   }),
   defineActionSchema(
     'write',
@@ -290,7 +298,7 @@ const ownActions = [
     {
       client: user,
       file: withDescription('The name of the file.', fileName),
-      bytes: withDescription('The size of the file, in bytes.', integerSchema(1, LIMITS.bytes)),
+      bytes: withDescription('The size of the file, in bytes.', integerSchema(1, MAPREDUCE_LIMITS.bytes)),
     },
   ),
   defineActionSchema(
@@ -299,7 +307,7 @@ const ownActions = [
     {
       client: user,
       file: anyFile,
-      bytes: withDescription('The size of the record, in bytes.', integerSchema(1, LIMITS.bytes)),
+      bytes: withDescription('The size of the record, in bytes.', integerSchema(1, MAPREDUCE_LIMITS.bytes)),
     },
   ),
   defineActionSchema(
@@ -323,7 +331,7 @@ export type MapReduceConfig = v.InferOutput<typeof mapReduceConfigSchema>
 export type MapReduceAction = v.InferOutput<(typeof ownActions)[number]>
 export type Partitioner = MapReduceConfig['partitioner']
 
-export interface Worker {
+export interface MapReduceWorkerConfig {
   readonly name: string
   readonly rack: string
   readonly slots: number
@@ -332,7 +340,7 @@ export interface Worker {
 }
 
 /** Returns the workers of a scenario. A plain number gives `w1`, `w2`, … in one rack, each with two slots. */
-export function workersOf({ workers }: Pick<MapReduceConfig, 'workers'>): readonly Worker[] {
+export function workerConfigsOf({ workers }: Pick<MapReduceConfig, 'workers'>): readonly MapReduceWorkerConfig[] {
   if (typeof workers !== 'number') return workers
   return Array.from({ length: workers }, (_, i) => ({ name: `w${i + 1}`, rack: 'rack1', slots: 2, speed: 1 }))
 }

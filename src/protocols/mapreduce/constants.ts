@@ -1,7 +1,7 @@
 export const NAMENODE = 'namenode'
 
 /** A node sends a request this many times before it reports a failure. */
-export const MAX_TRIES = 4
+export const MAX_REQUEST_TRIES = 4
 
 /**
  * How many of a split's first lines are passed to map again: to draw them in the figure, and to count pairs for the

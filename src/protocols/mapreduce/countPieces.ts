@@ -1,9 +1,16 @@
 import type { MapReduceConfig } from './config.ts'
 import { CARRIAGE_RETURN, findLastLineEnding, findLineEnding, LINE_FEED, skipLineEnding } from './lineEndings.ts'
-import { isBetweenWords, type Piece, type Splits, splitOfLine, type TableData, WordTable } from './wordTable.ts'
+import {
+  type InputSplitLayout,
+  isWordSeparator,
+  splitIndexOfLine,
+  type TextChunk,
+  WordCountTable,
+  type WordCountTableData,
+} from './wordTable.ts'
 
 /** A UTF-8 text that can be read in chunks. */
-export interface Source {
+export interface TextSource {
   readonly size: number
   /** Whether the whole source is already known to be valid text. */
   readonly isText: boolean
@@ -12,28 +19,28 @@ export interface Source {
 }
 
 /** The options for counting the words of a text. */
-export interface How extends Splits {
+export interface WordCountOptions extends InputSplitLayout {
   /** How the text is divided into words. */
   readonly words?: MapReduceConfig['words']
 }
 
 /** A chunk of text for a worker to process. Its buffer is transferred to the worker. */
-export interface Task {
+export interface ChunkTask {
   readonly index: number
-  readonly piece: Piece
+  readonly piece: TextChunk
 }
 
 /** A worker's result. It returns the chunk's buffer for reuse. */
-export type Done<R> = Task & R
+export type ChunkResult<R> = ChunkTask & R
 
 /** Processes chunks one at a time, usually in a worker. */
-export type Thread<R> = (task: Task) => Promise<Done<R>>
+export type ChunkProcessor<R> = (task: ChunkTask) => Promise<ChunkResult<R>>
 
 /**
  * Wraps a worker's messages in promises. `send` posts a task, and the replies must be passed to `onReply` in the same
  * order.
  */
-export class FarThread<T, R> {
+export class WorkerRequestQueue<T, R> {
   readonly #send: (task: T) => void
   readonly #waiting: { resolve(done: R): void; reject(error: unknown): void }[] = []
 
@@ -55,45 +62,45 @@ export class FarThread<T, R> {
 }
 
 /** Returns the buffers to transfer to a worker together with a task. */
-export function memoryOf({ piece, spent }: CountTask): ArrayBuffer[] {
+export function transferablesOfCountTask({ piece, spent }: WordCountTask): ArrayBuffer[] {
   return [piece.bytes.buffer, ...(spent ? [spent.records.buffer, spent.letters.buffer] : [])]
 }
 
 /** The size of a chunk. A chunk grows if a single word is longer. */
-export const PIECE_BYTES = 4 * 2 ** 20
+export const TEXT_CHUNK_BYTES = 4 * 2 ** 20
 /** Each worker processes one chunk while its next chunk is being read. */
-const PIECES_EACH = 2
+const CHUNKS_PER_WORKER = 2
 
 /** Whether a chunk may end before `bytes[end]`: between words, and not after a CR that an LF may follow. */
-function canEndPiece(bytes: Uint8Array, end: number): boolean {
+function canEndChunk(bytes: Uint8Array, end: number): boolean {
   if (bytes[end - 1] === CARRIAGE_RETURN) return end < bytes.length && bytes[end] !== LINE_FEED
-  return isBetweenWords(bytes[end - 1])
+  return isWordSeparator(bytes[end - 1])
 }
 
 /** Reads a text in chunks that end between words. */
-class Reader {
-  readonly #source: Source
+class ChunkReader {
+  readonly #source: TextSource
   readonly #pieceBytes: number
   #index = 0
   #offset = 0
   #line = 0
 
-  constructor(source: Source, pieceBytes: number) {
+  constructor(source: TextSource, pieceBytes: number) {
     this.#source = source
     this.#pieceBytes = pieceBytes
   }
 
   /** Returns the next chunk, or undefined at the end of the text. Reuses `memory` if it is large enough. */
-  async next(memory?: ArrayBuffer): Promise<Task | undefined> {
+  async next(memory?: ArrayBuffer): Promise<ChunkTask | undefined> {
     const [offset, line] = [this.#offset, this.#line]
-    const left = this.#source.size - offset
-    if (left <= 0) return undefined
-    let room = new Uint8Array(memory ?? new ArrayBuffer(this.#pieceBytes))
+    const remaining = this.#source.size - offset
+    if (remaining <= 0) return undefined
+    let buffer = new Uint8Array(memory ?? new ArrayBuffer(this.#pieceBytes))
     for (;;) {
-      const read = room.subarray(0, left)
+      const read = buffer.subarray(0, remaining)
       await this.#source.read(read, offset)
       let end = read.length
-      if (end < left) while (end > 0 && !canEndPiece(read, end)) end--
+      if (end < remaining) while (end > 0 && !canEndChunk(read, end)) end--
       if (end > 0) {
         const bytes = read.subarray(0, end)
         this.#offset += end
@@ -101,7 +108,7 @@ class Reader {
         if (lastLine >= 0) this.#line = offset + lastLine + 1
         return { index: this.#index++, piece: { bytes, offset, line } }
       }
-      room = new Uint8Array(room.length * 2)
+      buffer = new Uint8Array(buffer.length * 2)
     }
   }
 }
@@ -112,28 +119,28 @@ class Reader {
  * @param add receives the results in text order. Returning false stops the work.
  * @returns whether the whole text was processed.
  */
-export async function overPieces<R>(
-  source: Source,
-  threads: readonly Thread<R>[],
-  add: (done: Done<R>, share: number) => boolean,
-  pieceBytes = PIECE_BYTES,
+export async function processTextInChunks<R>(
+  source: TextSource,
+  processors: readonly ChunkProcessor<R>[],
+  add: (done: ChunkResult<R>, fractionDone: number) => boolean,
+  pieceBytes = TEXT_CHUNK_BYTES,
 ): Promise<boolean> {
-  const reader = new Reader(source, pieceBytes)
-  const early = new Map<number, { readonly done: Done<R>; goOn(): void }>()
+  const reader = new ChunkReader(source, pieceBytes)
+  const early = new Map<number, { readonly done: ChunkResult<R>; goOn(): void }>()
   let added = 0
-  let goesOn = true
+  let shouldContinue = true
   // A worker that finishes early waits for the earlier chunks, so that results do not pile up behind the slowest
   // worker.
-  const inTurn = (done: Done<R>) =>
-    new Promise<void>((goOn) => {
-      early.set(done.index, { done, goOn })
-      for (let next = early.get(added); next !== undefined && goesOn; next = early.get(added)) {
+  const addInOrder = (done: ChunkResult<R>) =>
+    new Promise<void>((resume) => {
+      early.set(done.index, { done, goOn: resume })
+      for (let next = early.get(added); next !== undefined && shouldContinue; next = early.get(added)) {
         early.delete(added++)
         const { offset, bytes } = next.done.piece
-        goesOn = add(next.done, (offset + bytes.length) / source.size)
+        shouldContinue = add(next.done, (offset + bytes.length) / source.size)
         next.goOn()
       }
-      if (!goesOn) for (const other of early.values()) other.goOn()
+      if (!shouldContinue) for (const other of early.values()) other.goOn()
     })
   let reading: Promise<unknown> = Promise.resolve()
   // Read the chunks sequentially, because each chunk begins where the previous chunk ends.
@@ -142,34 +149,34 @@ export async function overPieces<R>(
     reading = read
     return read
   }
-  const work = async (thread: Thread<R>) => {
+  const work = async (processor: ChunkProcessor<R>) => {
     let task = await next()
-    while (task !== undefined && goesOn) {
-      const answer = await thread(task)
-      await inTurn(answer)
-      task = goesOn ? await next(answer.piece.bytes.buffer) : undefined
+    while (task !== undefined && shouldContinue) {
+      const answer = await processor(task)
+      await addInOrder(answer)
+      task = shouldContinue ? await next(answer.piece.bytes.buffer) : undefined
     }
   }
-  await Promise.all(threads.flatMap((thread) => Array.from({ length: PIECES_EACH }, () => work(thread))))
-  return goesOn
+  await Promise.all(processors.flatMap((processor) => Array.from({ length: CHUNKS_PER_WORKER }, () => work(processor))))
+  return shouldContinue
 }
 
 /** Counts the words of one chunk at a time. */
-export class PieceCounter {
-  readonly #rawWords = new WordTable()
-  readonly #plainWords = new WordTable()
-  #spent: TableData | undefined
+export class ChunkWordCounter {
+  readonly #rawWords = new WordCountTable()
+  readonly #plainWords = new WordCountTable()
+  #spent: WordCountTableData | undefined
 
   /** @param spent the buffers of a table that is no longer needed, for reuse. */
-  count(piece: Piece, how: How, spent?: TableData): TableData {
-    if (how.words !== 'plain') {
-      this.#rawWords.count(piece, how)
+  count(piece: TextChunk, options: WordCountOptions, spent?: WordCountTableData): WordCountTableData {
+    if (options.words !== 'plain') {
+      this.#rawWords.count(piece, options)
       return this.#rawWords.take(spent)
     }
     // All spellings of a word within one split form a single pair, so normalize and merge the words of each split
     // separately.
-    for (const part of partsOf(piece, how)) {
-      this.#rawWords.count(part, how)
+    for (const part of divideAtSplits(piece, options)) {
+      this.#rawWords.count(part, options)
       this.#spent = this.#rawWords.take(this.#spent)
       this.#plainWords.addPlain(this.#spent)
     }
@@ -178,13 +185,13 @@ export class PieceCounter {
 }
 
 /** Divides a chunk into parts that each belong to a single input split. */
-function* partsOf({ bytes, offset, line }: Piece, how: Splits): Generator<Piece> {
+function* divideAtSplits({ bytes, offset, line }: TextChunk, options: InputSplitLayout): Generator<TextChunk> {
   let from = 0
   while (from < bytes.length) {
     const start = from === 0 ? line : offset + from
-    const split = splitOfLine(start, how)
-    const border = Math.max(from, (split + 1) * how.splitBytes - offset)
-    const lastBreak = split === how.splits - 1 ? -1 : findLineEnding(bytes, border)
+    const split = splitIndexOfLine(start, options)
+    const boundary = Math.max(from, (split + 1) * options.splitBytes - offset)
+    const lastBreak = split === options.splits - 1 ? -1 : findLineEnding(bytes, boundary)
     const end = lastBreak < 0 ? bytes.length : skipLineEnding(bytes, lastBreak)
     yield { bytes: bytes.subarray(from, end), offset: offset + from, line: start }
     from = end
@@ -192,14 +199,14 @@ function* partsOf({ bytes, offset, line }: Piece, how: Splits): Generator<Piece>
 }
 
 /** A chunk whose words are to be counted. */
-export interface CountTask extends Task {
+export interface WordCountTask extends ChunkTask {
   /** The buffers of a table that is no longer needed. They are reused because allocation is slow. */
-  readonly spent?: TableData | undefined
+  readonly spent?: WordCountTableData | undefined
 }
 
 /** A worker's word counts for one chunk. */
-export interface Counted {
-  readonly table: TableData
+export interface ChunkWordCounts {
+  readonly table: WordCountTableData
   /** Whether the bytes are valid UTF-8 text. */
   readonly isPlain: boolean
 }
@@ -209,31 +216,33 @@ export interface Counted {
  *
  * @returns undefined if a chunk is not valid UTF-8 and the source is not already known to be text.
  */
-export async function countPieces(
-  source: Source,
-  threads: readonly ((task: CountTask) => Promise<Done<Counted>>)[],
-  progress: (share: number) => void = () => {},
-  pieceBytes = PIECE_BYTES,
-): Promise<WordTable | undefined> {
-  const all = new WordTable()
-  const spent: TableData[] = []
-  const add = ({ isPlain, table }: Counted, share: number) => {
+export async function countWordsInChunks(
+  source: TextSource,
+  processors: readonly ((task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>>)[],
+  progress: (fractionDone: number) => void = () => {},
+  pieceBytes = TEXT_CHUNK_BYTES,
+): Promise<WordCountTable | undefined> {
+  const all = new WordCountTable()
+  const spent: WordCountTableData[] = []
+  const add = ({ isPlain, table }: ChunkWordCounts, fractionDone: number) => {
     if (!isPlain && !source.isText) return false
     all.add(table)
     spent.push(table)
-    progress(share)
+    progress(fractionDone)
     return true
   }
-  const counting = threads.map((thread) => (task: Task) => thread({ ...task, spent: spent.pop() }))
-  return (await overPieces(source, counting, add, pieceBytes)) ? all : undefined
+  const counting = processors.map((processor) => (task: ChunkTask) => processor({ ...task, spent: spent.pop() }))
+  return (await processTextInChunks(source, counting, add, pieceBytes)) ? all : undefined
 }
 
 /** Returns a chunk processor that counts on the current thread, without a worker. */
-export function countHere(how: How): (task: CountTask) => Promise<Done<Counted>> {
-  const counter = new PieceCounter()
+export function createInlineWordCounter(
+  options: WordCountOptions,
+): (task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>> {
+  const counter = new ChunkWordCounter()
   return async ({ spent, ...task }) => ({
     ...task,
-    table: counter.count(task.piece, how, spent),
+    table: counter.count(task.piece, options, spent),
     isPlain: true,
   })
 }

@@ -3,15 +3,15 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from './config.ts'
 import type { NamenodeState } from './hdfs/state.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
-import { type Settings, settingsOf } from './settings.ts'
+import { type MapReduceSettings, mapReduceSettingsOf } from './settings.ts'
 import type {
   MapAttempt,
+  MapReduceMasterState,
   MapReduceState,
-  MasterState,
+  MapReduceTask,
+  MapReduceWorkerState,
   ReduceAttempt,
-  Task,
   TrackedWorker,
-  WorkerState,
 } from './state.ts'
 
 const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
@@ -22,20 +22,22 @@ const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
   silence: 'never',
 }
 
-const SIGNS: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping', 'pong', 'heartbeat'])
+const LIVENESS_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping', 'pong', 'heartbeat'])
 
 /**
  * Returns the model checker's settings for a job, or for HDFS alone. With backup tasks, the master's behavior depends
  * on its clock. The state space is then infinite, and the search stops at its bounds.
  */
-export function exploring({ config }: Scenario): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
-  const settings = settingsOf(config as MapReduceConfig)
+export function mapReduceModelCheckSpec({
+  config,
+}: Scenario): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
+  const settings = mapReduceSettingsOf(config as MapReduceConfig)
   return {
     // Users' operations matter only in scenarios without a job.
     ignoresOperations: !settings.isHdfsOnly,
     classifyTimer: ({ kind }) => TIMINGS[kind] ?? 'timeout',
-    isHeartbeat: ({ kind }) => SIGNS.has(kind),
-    canonicalState: (state) => essence(state, settings),
+    isHeartbeat: ({ kind }) => LIVENESS_MESSAGES.has(kind),
+    canonicalState: (state) => canonicalState(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
     rules: [
       'The model checker crashes only workers. It does not limit the number of heartbeats.',
@@ -46,21 +48,21 @@ export function exploring({ config }: Scenario): ModelCheckSpec<MapReduceState, 
   }
 }
 
-function essence(state: MapReduceState, settings: Settings): MapReduceState {
+function canonicalState(state: MapReduceState, settings: MapReduceSettings): MapReduceState {
   switch (state.role) {
     case 'master':
-      return ofMaster(state, settings)
+      return canonicalMaster(state, settings)
     case 'namenode':
-      return ofNamenode(state, settings)
+      return canonicalNamenode(state, settings)
     case 'worker':
-      return ofWorker(state)
+      return canonicalWorker(state)
     case 'client':
       return state
   }
 }
 
 /** Replaces absolute ticks with ages, capped at the largest age that affects behavior. */
-function ofMaster(m: MasterState, { patience, speculative }: Settings): MasterState {
+function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: MapReduceSettings): MapReduceMasterState {
   const { job } = m
   if (job === null) return m
   const isOver = job.phase === 'done' || job.phase === 'failed'
@@ -68,7 +70,7 @@ function ofMaster(m: MasterState, { patience, speculative }: Settings): MasterSt
     name,
     { ...w, heard: w.alive && !isOver ? Math.max(w.heard - job.tick, -patience - 1) : 0 },
   ])
-  const withoutPast = <T extends Task>(task: T): T => ({
+  const withoutPast = <T extends MapReduceTask>(task: T): T => ({
     ...task,
     attempts: isOver
       ? []
@@ -95,7 +97,7 @@ function ofMaster(m: MasterState, { patience, speculative }: Settings): MasterSt
 
 const NO_TICKS = { sum: 0, count: 0 }
 
-function ofNamenode(n: NamenodeState, { patience }: Settings): NamenodeState {
+function canonicalNamenode(n: NamenodeState, { patience }: MapReduceSettings): NamenodeState {
   const datanodes = Object.entries(n.datanodes).map(([name, d]) => [
     name,
     { ...d, heard: Math.max(d.heard - n.tick, -patience - 1) },
@@ -104,19 +106,19 @@ function ofNamenode(n: NamenodeState, { patience }: Settings): NamenodeState {
 }
 
 /** Drops the data that attempts no longer need in their current phase. */
-function ofWorker(w: WorkerState): WorkerState {
-  const each = <T>(attempts: Readonly<Record<string, T>>, essence: (a: T) => T) =>
-    Object.fromEntries(Object.entries(attempts).map(([id, a]) => [id, essence(a)]))
+function canonicalWorker(w: MapReduceWorkerState): MapReduceWorkerState {
+  const each = <T>(attempts: Readonly<Record<string, T>>, canonicalize: (a: T) => T) =>
+    Object.fromEntries(Object.entries(attempts).map(([id, a]) => [id, canonicalize(a)]))
   return {
     ...w,
     watchdog: null,
     registrations: 0,
-    maps: each(w.maps, ofMap),
-    reduces: each(w.reduces, ofReduce),
+    maps: each(w.maps, canonicalMapAttempt),
+    reduces: each(w.reduces, canonicalReduceAttempt),
   }
 }
 
-function ofMap(a: MapAttempt): MapAttempt {
+function canonicalMapAttempt(a: MapAttempt): MapAttempt {
   if (a.phase === 'reading' || a.phase === 'mapping') return a
   return {
     ...a,
@@ -125,7 +127,7 @@ function ofMap(a: MapAttempt): MapAttempt {
   }
 }
 
-function ofReduce(a: ReduceAttempt): ReduceAttempt {
+function canonicalReduceAttempt(a: ReduceAttempt): ReduceAttempt {
   const copied = a.copied.toSorted((x, y) => x - y)
   // The order and origin of the fetched partitions do not affect the result.
   const pieces = a.pieces.map((piece) => ({ ...piece, attempt: 0, worker: '' })).sort((x, y) => x.map - y.map)

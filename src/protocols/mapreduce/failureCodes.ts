@@ -1,9 +1,9 @@
 // The `why` fields of a job's states and messages are part of the hash of a run. They therefore hold fixed codes: the
 // sentences of release c050a76, which must never change. The text that users read is in failures.ts.
-import { type Failure, type FunctionName, formatFailure, type SandboxLimit } from './failures.ts'
+import { formatJobFailure, type JobFailure, type JobFunctionName, type SandboxLimit } from './failures.ts'
 
 /** An encoded `JobFailure`. */
-export type FailureCode = string & { readonly brand: 'FailureCode' }
+export type JobFailureCode = string & { readonly brand: 'FailureCode' }
 
 const LIMIT_CODES: Readonly<Record<SandboxLimit, string>> = {
   steps: 'stopped, because it does not come to an end',
@@ -16,7 +16,7 @@ const LIMIT_CODES: Readonly<Record<SandboxLimit, string>> = {
 }
 
 /** Each `{field}` is replaced by that field of the failure. Decoding uses the first template that matches. */
-const TEMPLATES: Readonly<Record<Exclude<Failure['kind'], `function${string}`>, string>> = {
+const TEMPLATES: Readonly<Record<Exclude<JobFailure['kind'], `function${string}`>, string>> = {
   taskFailed: '{task} failed {times} times: {cause}',
   inputMissing: 'the input is not in HDFS',
   noWorkers: 'no worker is left',
@@ -44,22 +44,22 @@ const PATTERNS = Object.entries(TEMPLATES).map(([kind, template]) => {
   return { kind, pattern: new RegExp(`^${source}$`, 's') }
 })
 
-export function encodeFailure(failure: Failure): FailureCode {
+export function encodeFailure(failure: JobFailure): JobFailureCode {
   if (failure.kind === 'functionThrew' || failure.kind === 'functionStopped') {
     const { name, line } = failure
     const reason = failure.kind === 'functionThrew' ? failure.message : LIMIT_CODES[failure.limit]
     const location = line === null ? '' : reason === LIMIT_CODES.steps ? `, from line ${line} on` : `, line ${line}`
-    return `${name}${location}: ${reason}` as FailureCode
+    return `${name}${location}: ${reason}` as JobFailureCode
   }
   const fields: Readonly<Record<string, unknown>> =
     failure.kind === 'taskFailed' ? { ...failure, cause: encodeFailure(failure.cause) } : failure
-  return TEMPLATES[failure.kind].replace(FIELD, (_, field: string) => String(fields[field])) as FailureCode
+  return TEMPLATES[failure.kind].replace(FIELD, (_, field: string) => String(fields[field])) as JobFailureCode
 }
 
-export function decodeFailure(code: FailureCode): Failure {
+export function decodeFailure(code: JobFailureCode): JobFailure {
   const [, name, line, message = ''] = FUNCTION_CODE.exec(code) ?? []
   if (name !== undefined) {
-    const location = { name: name as FunctionName, line: line === undefined ? null : Number(line) }
+    const location = { name: name as JobFunctionName, line: line === undefined ? null : Number(line) }
     const limit = (Object.keys(LIMIT_CODES) as SandboxLimit[]).find((one) => LIMIT_CODES[one] === message)
     return limit ? { kind: 'functionStopped', ...location, limit } : { kind: 'functionThrew', ...location, message }
   }
@@ -71,12 +71,12 @@ export function decodeFailure(code: FailureCode): Failure {
       kind,
       ...fields,
       ...(index !== undefined && { index: Number(index) }),
-      ...(cause !== undefined && { times: Number(times), cause: decodeFailure(cause as FailureCode) }),
-    } as Failure
+      ...(cause !== undefined && { times: Number(times), cause: decodeFailure(cause as JobFailureCode) }),
+    } as JobFailure
   }
   throw new Error(`Unknown failure code: ${code}`)
 }
 
 /** Returns the user-facing text of a failure code, or an empty string for null. */
-export const formatFailureCode = (code: FailureCode | null): string =>
-  code === null ? '' : formatFailure(decodeFailure(code))
+export const formatFailureCode = (code: JobFailureCode | null): string =>
+  code === null ? '' : formatJobFailure(decodeFailure(code))

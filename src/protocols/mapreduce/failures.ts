@@ -1,24 +1,24 @@
 import { formatHdfsFailure, type HdfsFailure } from './hdfs/failures.ts'
-import { formatTask } from './taskNames.ts'
+import { formatMapReduceTask } from './taskNames.ts'
 
 /** The functions of a job, as named in its scenario. */
-export type FunctionName = 'map' | 'combine' | 'reduce'
+export type JobFunctionName = 'map' | 'combine' | 'reduce'
 
 /** The sandbox stops a user's function when it exceeds one of these limits. */
 export type SandboxLimit = 'steps' | 'work' | 'memory' | 'stack' | 'nesting' | 'output' | 'time'
 
 /** A user's function threw an exception, or the sandbox stopped it. */
-export type FunctionFailure = { readonly name: FunctionName; readonly line: number | null } & (
+export type UserFunctionFailure = { readonly name: JobFunctionName; readonly line: number | null } & (
   | { readonly kind: 'functionThrew'; readonly message: string }
   | { readonly kind: 'functionStopped'; readonly limit: SandboxLimit }
 )
 
 /** The reason why a task attempt or a job failed. */
-export type Failure =
+export type JobFailure =
   | HdfsFailure
-  | FunctionFailure
+  | UserFunctionFailure
   | { readonly kind: 'inputMissing' | 'noWorkers' | 'outputUnavailable' }
-  | { readonly kind: 'taskFailed'; readonly task: string; readonly times: number; readonly cause: Failure }
+  | { readonly kind: 'taskFailed'; readonly task: string; readonly times: number; readonly cause: JobFailure }
 
 const LIMIT_TEXTS: Readonly<Record<SandboxLimit, string>> = {
   steps: 'stopped after too many steps, probably in an infinite loop',
@@ -30,7 +30,7 @@ const LIMIT_TEXTS: Readonly<Record<SandboxLimit, string>> = {
   time: 'stopped, because the function takes too long',
 }
 
-export function formatFailure(failure: Failure): string {
+export function formatJobFailure(failure: JobFailure): string {
   switch (failure.kind) {
     case 'inputMissing':
       return 'the input is not in HDFS'
@@ -39,7 +39,7 @@ export function formatFailure(failure: Failure): string {
     case 'outputUnavailable':
       return 'the reducers cannot fetch the map task’s output'
     case 'taskFailed':
-      return `${formatTask(failure.task)} failed ${failure.times} times: ${formatFailure(failure.cause)}`
+      return `${formatMapReduceTask(failure.task)} failed ${failure.times} times: ${formatJobFailure(failure.cause)}`
     case 'functionThrew':
       return `${formatLocation(failure)}: ${failure.message}`
     case 'functionStopped':
@@ -49,7 +49,7 @@ export function formatFailure(failure: Failure): string {
   }
 }
 
-function formatLocation(failure: FunctionFailure): string {
+function formatLocation(failure: UserFunctionFailure): string {
   const { name, line } = failure
   if (line === null) return name
   // An empty loop has no line of its own, so the interpreter reports the line before it.
@@ -58,4 +58,5 @@ function formatLocation(failure: FunctionFailure): string {
 }
 
 /** If a job failed because a task failed repeatedly, returns the failure of that task's last attempt. */
-export const rootCause = (failure: Failure): Failure => (failure.kind === 'taskFailed' ? failure.cause : failure)
+export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
+  failure.kind === 'taskFailed' ? failure.cause : failure

@@ -1,5 +1,5 @@
 /** Display names of the state fields of the client, the master, the namenode and the workers. */
-export const fieldLabels: Readonly<Record<string, string>> = {
+export const mapReduceFieldLabels: Readonly<Record<string, string>> = {
   // Shared by several roles.
   why: 'failure reason',
   tries: 'retries',

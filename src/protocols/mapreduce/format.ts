@@ -5,17 +5,23 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
-import { groupFaults } from '../groupFaults.ts'
-import { bends } from './bends.ts'
-import { LIMITS, type MapReduceConfig, mapReduceActionSchema, mapReduceConfigSchema, workersOf } from './config.ts'
-import { jobFunctions } from './functions/precompute.ts'
+import { validatePartitionGroups } from '../groupFaults.ts'
+import { mapReduceMutations } from './bends.ts'
+import {
+  MAPREDUCE_LIMITS,
+  type MapReduceConfig,
+  mapReduceActionSchema,
+  mapReduceConfigSchema,
+  workerConfigsOf,
+} from './config.ts'
+import { mapReduceUserCode } from './functions/precompute.ts'
 import { loadSandbox } from './functions/sandbox.ts'
-import { inputFiles } from './input.ts'
+import { jobInputFiles } from './input.ts'
 import { mapReduceProperties } from './properties.ts'
-import { splitCount } from './splits.ts'
-import { CLIENT, MASTER, NAMENODE } from './state.ts'
+import { countInputSplits } from './splits.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
-type Sound = (path: readonly (string | number)[]) => boolean
+type IsValidPath = (path: readonly (string | number)[]) => boolean
 type Fields = Record<string, unknown>
 type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'block_bytes'>>
 
@@ -23,7 +29,7 @@ type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'b
 export const mapReduceFormat: ScenarioFormat = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
   properties: mapReduceProperties.properties.map((property) => property.name),
-  mutations: bends,
+  mutations: mapReduceMutations,
   files(scenario: Scenario) {
     const { input } = scenario.config as MapReduceConfig
     return input !== undefined && 'file' in input ? [input.file] : []
@@ -31,21 +37,21 @@ export const mapReduceFormat: ScenarioFormat = {
   async prepare(scenario: Scenario, now) {
     if ((scenario.config as MapReduceConfig).job !== 'wordcount') await loadSandbox(now)
   },
-  userCode: jobFunctions,
-  check(document, sound) {
+  userCode: mapReduceUserCode,
+  check(document, isValid) {
     const config = readConfig(document)
     if (config !== undefined) {
       return [
-        ...nameFaults(config),
-        ...sizeFaults(config, document),
-        ...writeFaults(config, document),
-        ...actionFaults(document, config, sound),
+        ...validateNames(config),
+        ...validateSizes(config, document),
+        ...validateWriteSizes(config, document),
+        ...validateActions(document, config, isValid),
       ]
     }
     // A config that the schema rejected may have any shape, but its worker names may still be valid.
-    if (!sound(['config', 'workers']) || !isObject(document.config)) return []
+    if (!isValid(['config', 'workers']) || !isObject(document.config)) return []
     const { workers } = document.config as { workers?: MapReduceConfig['workers'] }
-    return workers === undefined ? [] : actionFaults(document, { workers }, sound)
+    return workers === undefined ? [] : validateActions(document, { workers }, isValid)
   },
 }
 
@@ -56,19 +62,19 @@ function readConfig({ config }: Fields): MapReduceConfig | undefined {
 }
 
 /** Reports duplicate worker names and file names. */
-function nameFaults({ workers, input }: MapReduceConfig): ValidationError[] {
-  const faults: ValidationError[] = []
-  const once = (names: readonly string[], path: readonly (string | number)[]) => {
+function validateNames({ workers, input }: MapReduceConfig): ValidationError[] {
+  const errors: ValidationError[] = []
+  const requireUnique = (names: readonly string[], path: readonly (string | number)[]) => {
     const seen = new Set<string>()
     names.forEach((name, i) => {
       if (seen.has(name))
-        faults.push(validationError(formatDocumentPath([...path, i, 'name']), 'a name that is not already used', name))
+        errors.push(validationError(formatDocumentPath([...path, i, 'name']), 'a name that is not already used', name))
       seen.add(name)
     })
   }
-  if (typeof workers !== 'number') once(names(workers), ['config', 'workers'])
-  if (input !== undefined && 'files' in input) once(names(input.files), ['config', 'input', 'files'])
-  return faults
+  if (typeof workers !== 'number') requireUnique(names(workers), ['config', 'workers'])
+  if (input !== undefined && 'files' in input) requireUnique(names(input.files), ['config', 'input', 'files'])
+  return errors
 }
 
 const names = (list: readonly { readonly name: string }[]) => list.map(({ name }) => name)
@@ -77,70 +83,72 @@ const names = (list: readonly { readonly name: string }[]) => list.map(({ name }
 function fileSizes(config: MapReduceConfig): number[] {
   const { input } = config
   return input !== undefined && 'file' in input
-    ? [LIMITS.publicBytes]
-    : inputFiles(config).map(({ data }) => data.length)
+    ? [MAPREDUCE_LIMITS.publicBytes]
+    : jobInputFiles(config).map(({ data }) => data.length)
 }
 
-function sizeFaults(config: MapReduceConfig, document: Fields): ValidationError[] {
+function validateSizes(config: MapReduceConfig, document: Fields): ValidationError[] {
   const sizes = fileSizes(config)
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
-  if (bytes > LIMITS.bytes) return [validationError('config.input', `at most ${LIMITS.bytes} bytes`, bytes)]
+  if (bytes > MAPREDUCE_LIMITS.bytes)
+    return [validationError('config.input', `at most ${MAPREDUCE_LIMITS.bytes} bytes`, bytes)]
   const { block_bytes, split_bytes = block_bytes, reducers } = config
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
-  const maps = sizes.reduce((sum, size) => sum + splitCount(size, split_bytes), 0)
-  const faults: ValidationError[] = []
-  const most = (limit: number, what: string) => `at most ${limit} ${what}`
-  if (blocks > LIMITS.blocks) {
-    faults.push(validationError('config.block_bytes', most(LIMITS.blocks, 'input blocks'), blocks))
+  const maps = sizes.reduce((sum, size) => sum + countInputSplits(size, split_bytes), 0)
+  const errors: ValidationError[] = []
+  const atMost = (limit: number, what: string) => `at most ${limit} ${what}`
+  if (blocks > MAPREDUCE_LIMITS.blocks) {
+    errors.push(validationError('config.block_bytes', atMost(MAPREDUCE_LIMITS.blocks, 'input blocks'), blocks))
   }
-  if (maps > LIMITS.splits) {
+  if (maps > MAPREDUCE_LIMITS.splits) {
     const path = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
-    faults.push(validationError(path, most(LIMITS.splits, 'splits'), maps))
+    errors.push(validationError(path, atMost(MAPREDUCE_LIMITS.splits, 'splits'), maps))
   }
-  if (maps * reducers > LIMITS.fetches) {
-    faults.push(
+  if (maps * reducers > MAPREDUCE_LIMITS.fetches) {
+    errors.push(
       validationError(
         'config.reducers',
-        most(LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'),
+        atMost(MAPREDUCE_LIMITS.fetches, 'shuffle fetches (map tasks × reducers)'),
         maps * reducers,
       ),
     )
   }
   // Reduce output is also stored in blocks. Each word needs up to its own bytes plus a count.
   const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
-  if (faults.length === 0 && outputBlocks > 4 * LIMITS.blocks + LIMITS.reducers) {
-    faults.push(validationError('config.block_bytes', most(LIMITS.blocks, 'output blocks'), outputBlocks))
+  if (errors.length === 0 && outputBlocks > 4 * MAPREDUCE_LIMITS.blocks + MAPREDUCE_LIMITS.reducers) {
+    errors.push(validationError('config.block_bytes', atMost(MAPREDUCE_LIMITS.blocks, 'output blocks'), outputBlocks))
   }
-  const beats = heartbeats(config, bytes, maps, document)
-  if (beats > LIMITS.heartbeats) {
-    const words = `a job that needs at most ${LIMITS.heartbeats} worker heartbeats`
-    faults.push(validationError('config.heartbeat_s', words, Math.round(beats)))
+  const heartbeatCount = estimateHeartbeats(config, bytes, maps, document)
+  if (heartbeatCount > MAPREDUCE_LIMITS.heartbeats) {
+    const expected = `a job that needs at most ${MAPREDUCE_LIMITS.heartbeats} worker heartbeats`
+    errors.push(validationError('config.heartbeat_s', expected, Math.round(heartbeatCount)))
   }
-  return faults
+  return errors
 }
 
 /** Checks that users' writes and appends stay within the limits. Each record may start a new block. */
-function writeFaults({ block_bytes }: MapReduceConfig, { actions }: Fields): ValidationError[] {
+function validateWriteSizes({ block_bytes }: MapReduceConfig, { actions }: Fields): ValidationError[] {
   const writes = Array.isArray(actions)
     ? (actions as Fields[]).filter((action) => action?.do === 'write' || action?.do === 'append')
     : []
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
-  if (bytes > LIMITS.bytes) return [validationError('actions', `at most ${LIMITS.bytes} written bytes in total`, bytes)]
-  if (blocks <= LIMITS.blocks) return []
-  return [validationError('config.block_bytes', `at most ${LIMITS.blocks} written blocks in total`, blocks)]
+  if (bytes > MAPREDUCE_LIMITS.bytes)
+    return [validationError('actions', `at most ${MAPREDUCE_LIMITS.bytes} written bytes in total`, bytes)]
+  if (blocks <= MAPREDUCE_LIMITS.blocks) return []
+  return [validationError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} written blocks in total`, blocks)]
 }
 
 /** The number of timeouts that the estimate of a job's duration allows for. */
-const WAITS = 8
+const ASSUMED_TIMEOUTS = 8
 
 /**
  * Estimates the worst-case number of heartbeats of all workers. Assumes that the slowest worker runs all tasks in
  * sequence, each reducer fetches from each map task, and some requests time out.
  */
-function heartbeats(config: MapReduceConfig, bytes: number, maps: number, document: Fields): number {
-  const workers = workersOf(config)
+function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number, document: Fields): number {
+  const workers = workerConfigsOf(config)
   const actions = Array.isArray(document.actions) ? (document.actions as Fields[]) : []
   const factors = actions.map((action) => (typeof action?.factor === 'number' ? action.factor : 1))
   const slowest = Math.max(1, ...factors) / Math.min(...workers.map(({ speed }) => speed))
@@ -148,17 +156,17 @@ function heartbeats(config: MapReduceConfig, bytes: number, maps: number, docume
   // Pairs are at most five times as large as their text. The worst case is a one-letter key plus its value.
   const perByte = 1 / read_mb_s + 1 / map_mb_s + 5 / reduce_mb_s + 10 / net_mb_s
   const work_s = slowest * ((maps + config.reducers) * task_start_s + (bytes / 1e6) * perByte)
-  const fetches_s = (2 * maps * usualDelay_ms(document)) / 1000
-  return ((work_s + fetches_s + WAITS * config.timeout_s) / config.heartbeat_s) * workers.length
+  const fetches_s = (2 * maps * typicalDelay_ms(document)) / 1000
+  return ((work_s + fetches_s + ASSUMED_TIMEOUTS * config.timeout_s) / config.heartbeat_s) * workers.length
 }
 
 /** Returns a typical message delay, or 0 if the latency setting is invalid. */
-function usualDelay_ms({ network }: Fields): number {
+function typicalDelay_ms({ network }: Fields): number {
   const read = v.safeParse(latencySchema, isObject(network) ? network.latency_ms : undefined)
-  return read.success ? usual(read.output) : 0
+  return read.success ? typicalLatency(read.output) : 0
 }
 
-function usual(latency: LatencyDistribution): number {
+function typicalLatency(latency: LatencyDistribution): number {
   if (typeof latency === 'number') return latency
   switch (latency.kind) {
     case 'uniform':
@@ -168,53 +176,57 @@ function usual(latency: LatencyDistribution): number {
     case 'pareto':
       return latency.xm
     case 'mixture':
-      return Math.max(...latency.parts.map(usual))
+      return Math.max(...latency.parts.map(typicalLatency))
   }
 }
 
 /** Reports invalid actions, such as unknown node names, a second submit, or a submit without input. */
-function actionFaults(document: Fields, config: Sizes, sound: Sound): ValidationError[] {
+function validateActions(document: Fields, config: Sizes, isValid: IsValidPath): ValidationError[] {
   if (!Array.isArray(document.actions)) return []
-  const workers = names(workersOf(config))
-  const nodes = [CLIENT, MASTER, NAMENODE, ...workers]
+  const workers = names(workerConfigsOf(config))
+  const nodes = [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE, ...workers]
   let submitted = false
   return (document.actions as Fields[]).flatMap((action, i) => {
-    if (!sound(['actions', i])) return []
-    const faults: ValidationError[] = []
+    if (!isValid(['actions', i])) return []
+    const errors: ValidationError[] = []
     const path = (...rest: (string | number)[]) => formatDocumentPath(['actions', i, ...rest])
     if (action.do === 'submit') {
-      if (submitted) faults.push(validationError(path('do'), 'at most one submit action', 'submit'))
+      if (submitted) errors.push(validationError(path('do'), 'at most one submit action', 'submit'))
       submitted = true
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
     if (!hasInput && (action.do === 'submit' || action.do === 'resubmit')) {
-      faults.push(validationError('config.input', 'an input for the job', undefined))
+      errors.push(validationError('config.input', 'an input for the job', undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {
-      faults.push(validationError(path('do'), 'a scenario without config.input (HDFS without a job)', action.do))
+      errors.push(validationError(path('do'), 'a scenario without config.input (HDFS without a job)', action.do))
     }
     const { block_bytes } = config
     if (action.do === 'append' && block_bytes !== undefined && (action.bytes as number) > block_bytes / 4) {
-      const most = Math.floor(block_bytes / 4)
-      faults.push(
-        validationError(path('bytes'), `a record of at most ${most} bytes (a quarter of a block)`, action.bytes),
+      const atMost = Math.floor(block_bytes / 4)
+      errors.push(
+        validationError(path('bytes'), `a record of at most ${atMost} bytes (a quarter of a block)`, action.bytes),
       )
     }
     const client = action.client as string | undefined
-    if (client !== undefined && client !== CLIENT && !workers.includes(client)) {
-      faults.push(validationError(path('client'), `${CLIENT} or a worker`, client, [CLIENT, ...workers]))
+    if (client !== undefined && client !== MAPREDUCE_CLIENT && !workers.includes(client)) {
+      errors.push(
+        validationError(path('client'), `${MAPREDUCE_CLIENT} or a worker`, client, [MAPREDUCE_CLIENT, ...workers]),
+      )
     }
     const node = action.node as string | undefined
     if (action.do === 'slow' && !workers.includes(node ?? '')) {
-      faults.push(validationError(path('node'), 'the name of a worker', node, workers))
+      errors.push(validationError(path('node'), 'the name of a worker', node, workers))
     } else if (node !== undefined && !nodes.includes(node)) {
-      faults.push(validationError(path('node'), `${CLIENT}, ${MASTER}, ${NAMENODE} or a worker`, node, nodes))
+      errors.push(
+        validationError(path('node'), `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`, node, nodes),
+      )
     }
     if (action.do === 'partition') {
       const groups = action.groups as readonly (readonly string[])[]
       const expected = (name: string) => (nodes.includes(name) ? undefined : 'the name of a node in the cluster')
-      faults.push(...groupFaults(groups, ['actions', i, 'groups'], expected, nodes))
+      errors.push(...validatePartitionGroups(groups, ['actions', i, 'groups'], expected, nodes))
     }
-    return faults
+    return errors
   })
 }

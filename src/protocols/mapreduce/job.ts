@@ -1,42 +1,42 @@
 import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import { countersOf } from './counters.ts'
+import { hadoopTaskCounters } from './counters.ts'
 import { encodeFailure, formatFailureCode } from './failureCodes.ts'
-import type { Failure } from './failures.ts'
-import type { Described, FileBlocks, JobMessage } from './messages.ts'
-import { milestones } from './milestones.ts'
-import type { MapReduceContext, Settings } from './settings.ts'
-import { splitRanges } from './splits.ts'
+import type { JobFailure } from './failures.ts'
+import type { FileBlockLocations, JobMessage, MapReduceOperation } from './messages.ts'
+import { mapReduceMilestones } from './milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from './settings.ts'
+import { inputSplitRanges } from './splits.ts'
 import {
-  CLIENT,
-  type Job,
+  type InputSplit,
+  MAPREDUCE_CLIENT,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTask,
+  type MapReduceTaskId,
   type MapTask,
-  type MasterState,
   NAMENODE,
   type ReduceTask,
-  type Split,
-  type Task,
-  type TaskId,
   type TrackedWorker,
 } from './state.ts'
-import { counted } from './words.ts'
+import { formatNounCount } from './words.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
-export function startJob(
-  m: MasterState,
+export function onJobSubmitted(
+  m: MapReduceMasterState,
   { run, files }: Extract<JobMessage, { kind: 'submit' }>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  ctx.send(CLIENT, { kind: 'submitted', run })
-  const before = m.job
-  if (before !== null && run <= before.run) {
-    const isOver = before.phase === 'done' || before.phase === 'failed'
-    if (isOver) ctx.send(CLIENT, { kind: 'jobEnded', run: before.run, why: before.why })
+  ctx.send(MAPREDUCE_CLIENT, { kind: 'submitted', run })
+  const previous = m.job
+  if (previous !== null && run <= previous.run) {
+    const isOver = previous.phase === 'done' || previous.phase === 'failed'
+    if (isOver) ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: previous.run, why: previous.why })
     ctx.explain?.({
       says: say`The ${nodeSegment(ctx.self)} has already accepted this job`,
       sends: isOver
-        ? say`tells the ${nodeSegment(CLIENT)} how the job ended`
-        : say`sends the ${nodeSegment(CLIENT)} another confirmation`,
+        ? say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} how the job ended`
+        : say`sends the ${nodeSegment(MAPREDUCE_CLIENT)} another confirmation`,
     })
     return
   }
@@ -46,11 +46,11 @@ export function startJob(
     why: null,
     run,
     files: [...files],
-    operation: ctx.begin({ do: 'job' } satisfies Described),
+    operation: ctx.begin({ do: 'job' } satisfies MapReduceOperation),
     tick: 0,
     // Workers remember the attempts of a failed run, so attempt numbers continue from there.
-    maps: before?.maps ?? [],
-    reduces: before?.reduces ?? [],
+    maps: previous?.maps ?? [],
+    reduces: previous?.reduces ?? [],
     waitingMaps: [],
     waitingReduces: [],
     mapsDone: 0,
@@ -64,18 +64,18 @@ export function startJob(
   }
   ctx.explain?.({
     line: 'run.splits',
-    value: counted(files.length, 'file'),
+    value: formatNounCount(files.length, 'file'),
     says: say`The ${nodeSegment(ctx.self)} ${changeSegment('accepts the job')}`,
     sends: say`asks the ${nodeSegment(NAMENODE)} where the input blocks are stored`,
   })
 }
 
 /** Creates one map task per input split, and the reduce tasks, once the namenode has listed the input blocks. */
-export function makeTasks(
-  m: MasterState,
-  job: Job,
-  files: readonly FileBlocks[] | null,
-  settings: Settings,
+export function createJobTasks(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  files: readonly FileBlockLocations[] | null,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   if (job.phase !== 'splitting') return
@@ -103,23 +103,23 @@ export function makeTasks(
   ctx.explain?.({
     line: 'run.tasks',
     value: `M = ${job.maps.length}, R = ${reducers}`,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`creates ${counted(job.maps.length, 'map task')}`)}, one per input split, and ${counted(reducers, 'reducer')}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`creates ${formatNounCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatNounCount(reducers, 'reducer')}`,
   })
 }
 
 /** @param previous the same task in an earlier, failed run of the job. */
-function newTask(id: TaskId, before: Task | undefined): Task {
-  const attempts = before?.attempts ?? []
+function newTask(id: MapReduceTaskId, previous: MapReduceTask | undefined): MapReduceTask {
+  const attempts = previous?.attempts ?? []
   return { id, state: 'waiting', attempts, earlier: attempts.length }
 }
 
 function splitsOf(
-  files: readonly FileBlocks[],
-  { splitBytes, blockBytes }: Pick<Settings, 'splitBytes' | 'blockBytes'>,
-): Split[] {
+  files: readonly FileBlockLocations[],
+  { splitBytes, blockBytes }: Pick<MapReduceSettings, 'splitBytes' | 'blockBytes'>,
+): InputSplit[] {
   return files.flatMap(({ file, blocks }) => {
     const fileBytes = blocks.reduce((sum, { bytes }) => sum + bytes, 0)
-    return splitRanges(fileBytes, splitBytes).map(({ offset, length }): Split => {
+    return inputSplitRanges(fileBytes, splitBytes).map(({ offset, length }): InputSplit => {
       const hosts = blocks[Math.floor(offset / blockBytes)]?.hosts ?? []
       return { file, offset, length, fileBytes, hosts: [...hosts] }
     })
@@ -128,10 +128,10 @@ function splitsOf(
 
 /** Ends the job, kills the running attempts and notifies the client. `failure` is null if the job succeeded. */
 export function endJob(
-  m: MasterState,
-  job: Job,
-  failure: Failure | null,
-  settings: Settings,
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  failure: JobFailure | null,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const why = failure && encodeFailure(failure)
@@ -153,7 +153,7 @@ export function endJob(
     w.reduces = []
   }
   ctx.reply(job.operation, { state: job.phase })
-  ctx.send(CLIENT, { kind: 'jobEnded', run: job.run, why })
+  ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why })
   job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
   ctx.announce?.({
     line: 'done.end',
@@ -161,16 +161,16 @@ export function endJob(
     ...(why === null
       ? {}
       : { says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatFailureCode(why)}` }),
-    sends: say`tells the ${nodeSegment(CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
-    milestone: failure === null ? milestones.jobDone() : milestones.jobFailed(),
+    sends: say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
+    milestone: failure === null ? mapReduceMilestones.jobDone() : mapReduceMilestones.jobFailed(),
   })
 }
 
 /** Handles the client's acknowledgment of the result, which is the last message of a job. */
-export function closeJob(job: Job, ctx: MapReduceContext): void {
+export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): void {
   const isLate = job.timer === null
   stopWaiting(job, ctx)
-  const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = countersOf(
+  const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = hadoopTaskCounters(
     [],
     job.reduces.flatMap(({ winner }) => winner?.report ?? []),
   )
@@ -178,12 +178,12 @@ export function closeJob(job: Job, ctx: MapReduceContext): void {
     ...(isLate ? { routine: true } : {}),
     says:
       job.why === null
-        ? say`The ${nodeSegment(ctx.self)} has finished the job. The shuffle moved ${counted(SHUFFLED_BYTES, 'byte')}, and the output has ${counted(REDUCE_OUTPUT_RECORDS, 'key')}`
+        ? say`The ${nodeSegment(ctx.self)} has finished the job. The shuffle moved ${formatNounCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatNounCount(REDUCE_OUTPUT_RECORDS, 'key')}`
         : say`The ${nodeSegment(ctx.self)} has ended the job, which failed: ${formatFailureCode(job.why)}`,
   })
 }
 
-function stopWaiting(job: Job, ctx: MapReduceContext): void {
+function stopWaiting(job: MapReduceJob, ctx: MapReduceContext): void {
   if (job.timer !== null) ctx.cancelTimer(job.timer)
   job.timer = null
 }

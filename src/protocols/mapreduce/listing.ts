@@ -96,7 +96,7 @@ const BALANCE: readonly ListingProcedure[] = [
 ]
 
 /** HDFS block maintenance: GFS (SOSP 2003), sections 4.3 and 4.4, with Hadoop's names. */
-const UPKEEP: readonly ListingProcedure[] = [
+const MAINTENANCE: readonly ListingProcedure[] = [
   procedure('repair', 'namenode.reReplicate()', [
     ['block', 'pick block with fewest replicas'],
     ['lease', 'if it is leased: revoke the lease'],
@@ -126,7 +126,7 @@ const UPKEEP: readonly ListingProcedure[] = [
  * The pseudocode of a job, following "MapReduce: Simplified Data Processing on Large Clusters" (OSDI 2004), section 3.
  * The numbers before the lines refer to the paper's figure 1. The HDFS procedures come last.
  */
-export const LISTING: readonly ListingProcedure[] = [
+export const MAPREDUCE_LISTING: readonly ListingProcedure[] = [
   procedure('submit', 'client.submit(job)', [
     ['write', 'for each input file f: write(f)'],
     ['job', '(1) master.run(job)'],
@@ -178,8 +178,8 @@ export const LISTING: readonly ListingProcedure[] = [
     ['register', 'if no ping arrives: register again'],
   ]),
   ...HDFS,
-  ...UPKEEP,
+  ...MAINTENANCE,
 ]
 
 /** The pseudocode for scenarios without a job. */
-export const HDFS_LISTING: readonly ListingProcedure[] = [...HDFS, ...APPEND, ...UPKEEP, ...BALANCE]
+export const HDFS_LISTING: readonly ListingProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]

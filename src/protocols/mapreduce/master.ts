@@ -1,61 +1,78 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
-import { assignAgain, sourcesOf } from './assign.ts'
-import { closeJob, endJob, makeTasks, startJob } from './job.ts'
+import { mapOutputLocations, resendAssignment } from './assign.ts'
+import { createJobTasks, endJob, onJobEndAcknowledged, onJobSubmitted } from './job.ts'
 import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
-import { milestones } from './milestones.ts'
-import { attemptFailed, fetchFailed, mapDone, mayForgetOutputs, reduceDone, workerLost } from './outcomes.ts'
-import { schedule, startBackups } from './schedule.ts'
-import { MAX_TRIES, type MapReduceContext, type Settings } from './settings.ts'
-import { type AttemptId, CLIENT, type Job, type MasterState, NAMENODE, type TrackedWorker, taskOf } from './state.ts'
-import { counted, listed } from './words.ts'
+import { mapReduceMilestones } from './milestones.ts'
+import {
+  handleWorkerFailure,
+  isShuffleComplete,
+  onAttemptFailed,
+  onFetchFailed,
+  onMapDone,
+  onReduceDone,
+} from './outcomes.ts'
+import { scheduleWaitingTasks, startBackupTasks } from './schedule.ts'
+import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from './settings.ts'
+import {
+  MAPREDUCE_CLIENT,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  NAMENODE,
+  parseAttemptId,
+  type TaskAttemptId,
+  type TrackedWorker,
+} from './state.ts'
+import { formatNounCount, formatTruncatedList } from './words.ts'
 
 /**
  * The master (OSDI 2004, sections 3.1 to 3.3 and 3.6; Hadoop's jobtracker). It divides a job into tasks, assigns them
  * to workers near their data, detects failed workers and re-executes their tasks.
  */
-export function master(settings: Settings): Role<MasterState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function mapReduceMasterRole(
+  settings: MapReduceSettings,
+): Role<MapReduceMasterState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
     onMessage(m, message, from, ctx) {
-      if (message.kind === 'submit') return startJob(m, message, settings, ctx)
-      if (message.kind === 'register') return register(m, from as string, message.epoch, settings, ctx)
+      if (message.kind === 'submit') return onJobSubmitted(m, message, settings, ctx)
+      if (message.kind === 'register') return onRegister(m, from as string, message.epoch, settings, ctx)
       const { job } = m
       if (job === null) return
       switch (message.kind) {
         case 'blocks':
-          makeTasks(m, job, message.files, settings, ctx)
+          createJobTasks(m, job, message.files, settings, ctx)
           break
         case 'pong':
-          pong(m, job, from as string, message, settings, ctx)
+          onHeartbeat(m, job, from as string, message, settings, ctx)
           break
         case 'mapDone':
-          mapDone(m, job, message, ctx)
+          onMapDone(m, job, message, ctx)
           break
         case 'reduceDone':
-          reduceDone(m, job, message, settings, ctx)
+          onReduceDone(m, job, message, settings, ctx)
           break
         case 'copied':
-          hasCopied(job, message.attempt, ctx)
+          onReducerCopied(job, message.attempt, ctx)
           break
         case 'attemptFailed':
-          attemptFailed(m, job, message, settings, ctx)
+          onAttemptFailed(m, job, message, settings, ctx)
           break
         case 'fetchFailed':
-          fetchFailed(m, job, message, settings, ctx)
+          onFetchFailed(m, job, message, settings, ctx)
           break
         case 'noted':
-          closeJob(job, ctx)
+          onJobEndAcknowledged(job, ctx)
           return
         default:
           return
       }
-      if (job.phase === 'running') schedule(m, job, settings, ctx)
+      if (job.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
     },
 
     onTimer(m, timer, ctx) {
       const { job } = m
       if (job === null) return
-      if (timer.kind === 'noAnswer') noAnswer(m, job, settings, ctx)
-      else if (timer.kind === 'tick' && job.phase === 'running') tick(m, job, settings, ctx)
+      if (timer.kind === 'noAnswer') onRequestTimeout(m, job, settings, ctx)
+      else if (timer.kind === 'tick' && job.phase === 'running') checkWorkers(m, job, settings, ctx)
       else
         ctx.announce?.({
           routine: true,
@@ -80,18 +97,23 @@ export function master(settings: Settings): Role<MasterState, MapReduceMessage, 
  * Runs once per heartbeat interval: marks silent workers dead, starts backups for stragglers, and pings each live
  * worker.
  */
-function tick(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContext): void {
+function checkWorkers(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   job.tick++
   const names = Object.keys(m.workers)
   const silent = names.filter((name) => {
     const { alive, heard } = m.workers[name] as TrackedWorker
     return alive && job.tick - heard - 1 >= settings.patience
   })
-  for (const name of silent) workerLost(m, job, name, settings, ctx)
+  for (const name of silent) handleWorkerFailure(m, job, name, settings, ctx)
   const live = names.filter((name) => m.workers[name]?.alive)
   if (live.length === 0) return endJob(m, job, { kind: 'noWorkers' }, settings, ctx)
-  schedule(m, job, settings, ctx)
-  const backups = settings.speculative ? startBackups(m, job, ctx) : 0
+  scheduleWaitingTasks(m, job, settings, ctx)
+  const backups = settings.speculative ? startBackupTasks(m, job, ctx) : 0
   for (const name of live) {
     const { maps, reduces } = m.workers[name] as TrackedWorker
     ctx.send(name, { kind: 'ping', attempts: [...maps, ...reduces] })
@@ -103,30 +125,30 @@ function tick(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContex
     line: 'tick.ping',
     routine: true,
     says: say`The ${nodeSegment(ctx.self)} checks that its workers are alive`,
-    sends: say`pings ${counted(live.length, 'worker')}`,
+    sends: say`pings ${formatNounCount(live.length, 'worker')}`,
   })
 }
 
 /** Handles a worker's heartbeat. If the worker does not know an attempt, the assignment was lost and is sent again. */
-function pong(
-  m: MasterState,
-  job: Job,
+function onHeartbeat(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
   from: string,
   message: Extract<JobMessage, { kind: 'pong' }>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const w = m.workers[from]
   if (w?.alive !== true) return
-  if (message.epoch > w.epoch) return register(m, from, message.epoch, settings, ctx)
+  if (message.epoch > w.epoch) return onRegister(m, from, message.epoch, settings, ctx)
   w.heard = job.tick
   if (job.phase !== 'running') return
   const lost = message.unknown.filter((id) => w.maps.includes(id) || w.reduces.includes(id))
-  for (const id of lost) assignAgain(job, id, from, ctx)
+  for (const id of lost) resendAssignment(job, id, from, ctx)
   for (const { attempt, version, copied } of message.versions) {
     if (!w.reduces.includes(attempt)) continue
-    if (copied) hasCopied(job, attempt, ctx)
-    else if (version < job.version) tellAgain(job, attempt, from, ctx)
+    if (copied) onReducerCopied(job, attempt, ctx)
+    else if (version < job.version) resendOutputLocations(job, attempt, from, ctx)
   }
   ctx.announce?.({
     line: 'tick.ping',
@@ -140,19 +162,25 @@ function pong(
 }
 
 /** Sends all map output locations to a reducer that has missed an update. */
-function tellAgain(job: Job, attempt: AttemptId, worker: string, ctx: MapReduceContext): void {
-  const sources = sourcesOf(job, taskOf(attempt).task).filter((source) => source !== null)
+function resendOutputLocations(job: MapReduceJob, attempt: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
+  const sources = mapOutputLocations(job, parseAttemptId(attempt).task).filter((source) => source !== null)
   ctx.send(worker, { kind: 'outputs', attempt, version: job.version, complete: true, sources })
   ctx.explain?.({ sends: say`resends the map output locations to worker ${nodeSegment(worker)}` })
 }
 
 /** Handles a worker that registers again. The tasks that ran there before are lost. */
-function register(m: MasterState, from: string, epoch: number, settings: Settings, ctx: MapReduceContext): void {
+function onRegister(
+  m: MapReduceMasterState,
+  from: string,
+  epoch: number,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const w = m.workers[from]
   if (w === undefined || epoch < w.epoch) return
   const { job } = m
   const forget = !w.alive && epoch === w.epoch
-  if (job?.phase === 'running' && w.alive && epoch > w.epoch) workerLost(m, job, from, settings, ctx)
+  if (job?.phase === 'running' && w.alive && epoch > w.epoch) handleWorkerFailure(m, job, from, settings, ctx)
   w.alive = true
   w.epoch = epoch
   w.heard = job?.tick ?? 0
@@ -163,37 +191,42 @@ function register(m: MasterState, from: string, epoch: number, settings: Setting
     says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`registers worker ${from}`)} as alive`,
     sends: say`confirms the registration`,
   })
-  if (job?.phase === 'running') schedule(m, job, settings, ctx)
+  if (job?.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
 }
 
 /** Records that a reducer has fetched all its input. Once all reducers have, the map outputs are no longer needed. */
-function hasCopied(job: Job, id: string, ctx: MapReduceContext): void {
-  const { task, attempt } = taskOf(id)
+function onReducerCopied(job: MapReduceJob, id: string, ctx: MapReduceContext): void {
+  const { task, attempt } = parseAttemptId(id)
   const record = job.reduces[task]?.attempts[attempt]
   if (record === undefined || record.copied) return
   record.copied = true
   ctx.explain?.({
-    says: say`The ${nodeSegment(ctx.self)} learns that reducer ${task} has fetched all its input${mayForgetOutputs(job) ? ', which ends the shuffle' : ''}`,
+    says: say`The ${nodeSegment(ctx.self)} learns that reducer ${task} has fetched all its input${isShuffleComplete(job) ? ', which ends the shuffle' : ''}`,
   })
-  if (mayForgetOutputs(job)) ctx.announce?.({ milestone: milestones.shuffleDone() })
+  if (isShuffleComplete(job)) ctx.announce?.({ milestone: mapReduceMilestones.shuffleDone() })
 }
 
 /** Retries a request that the namenode or the client has not answered. */
-function noAnswer(m: MasterState, job: Job, settings: Settings, ctx: MapReduceContext): void {
+function onRequestTimeout(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   job.timer = null
   job.tries++
-  const asked = job.phase === 'splitting' ? NAMENODE : CLIENT
+  const asked = job.phase === 'splitting' ? NAMENODE : MAPREDUCE_CLIENT
   ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(asked)}` })
   if (job.phase === 'splitting') {
     if (job.tries >= MAX_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
     ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
     ctx.explain?.({
-      sends: say`asks the ${nodeSegment(NAMENODE)} again for the blocks of ${listed([...job.files])}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} again for the blocks of ${formatTruncatedList([...job.files])}`,
     })
   } else {
     if (job.tries >= MAX_TRIES) return
-    ctx.send(CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
-    ctx.explain?.({ sends: say`tells the ${nodeSegment(CLIENT)} again that the job has ended` })
+    ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
+    ctx.explain?.({ sends: say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} again that the job has ended` })
   }
   job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
 }

@@ -1,10 +1,17 @@
-import type { FailureCode } from './failureCodes.ts'
-import { type HdfsMessage, type HdfsTimer, hdfsLabel } from './hdfs/messages.ts'
-import type { AttemptId, MapReport, Partition, ReduceReport, Source, Split } from './state.ts'
-import { pairsText } from './words.ts'
+import type { JobFailureCode } from './failureCodes.ts'
+import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from './hdfs/messages.ts'
+import type {
+  InputSplit,
+  MapOutputLocation,
+  MapOutputPartition,
+  MapReport,
+  ReduceReport,
+  TaskAttemptId,
+} from './state.ts'
+import { formatPartitionPreview } from './words.ts'
 
 /** The size and the datanodes of each block of a file. The master builds input splits from this. */
-export interface FileBlocks {
+export interface FileBlockLocations {
   readonly file: string
   readonly blocks: readonly { readonly bytes: number; readonly hosts: readonly string[] }[]
 }
@@ -17,12 +24,12 @@ export type JobMessage =
   /** Master to namenode: requests the block locations of the input. Answered by `blocks`. */
   | { readonly kind: 'listBlocks'; readonly files: readonly string[] }
   /** `files` is null if one of the files does not exist. */
-  | { readonly kind: 'blocks'; readonly files: readonly FileBlocks[] | null }
+  | { readonly kind: 'blocks'; readonly files: readonly FileBlockLocations[] | null }
   /**
    * The master's liveness check, sent to each worker every `heartbeat_s` (section 3.3). Lists the attempts that should
    * be running there.
    */
-  | { readonly kind: 'ping'; readonly attempts: readonly AttemptId[] }
+  | { readonly kind: 'ping'; readonly attempts: readonly TaskAttemptId[] }
   /**
    * The worker's heartbeat. `unknown` lists the pinged attempts that the worker never received. `versions` gives the
    * latest map output update that each of its reducers has seen.
@@ -30,9 +37,9 @@ export type JobMessage =
   | {
       readonly kind: 'pong'
       readonly epoch: number
-      readonly unknown: readonly AttemptId[]
+      readonly unknown: readonly TaskAttemptId[]
       readonly versions: readonly {
-        readonly attempt: AttemptId
+        readonly attempt: TaskAttemptId
         readonly version: number
         /** Whether the reducer has fetched all its input. */
         readonly copied: boolean
@@ -51,23 +58,23 @@ export type JobMessage =
       readonly pings: boolean
     }
   /** Master to worker: step (2). */
-  | { readonly kind: 'assignMap'; readonly task: number; readonly attempt: number; readonly split: Split }
+  | { readonly kind: 'assignMap'; readonly task: number; readonly attempt: number; readonly split: InputSplit }
   | {
       readonly kind: 'assignReduce'
       readonly task: number
       readonly attempt: number
       readonly version: number
       /** One location per map task, or null if that task has no output yet. */
-      readonly sources: readonly (Source | null)[]
+      readonly sources: readonly (MapOutputLocation | null)[]
     }
   /** Master to reducer: map outputs that have become available or were lost. `version` numbers these updates. */
   | {
       readonly kind: 'outputs'
-      readonly attempt: AttemptId
+      readonly attempt: TaskAttemptId
       readonly version: number
       /** Whether `sources` lists all outputs instead of only the changes. */
       readonly complete: boolean
-      readonly sources: readonly Source[]
+      readonly sources: readonly MapOutputLocation[]
     }
   | {
       readonly kind: 'mapDone'
@@ -81,9 +88,9 @@ export type JobMessage =
       readonly attempt: number
       readonly report: ReduceReport
     }
-  | { readonly kind: 'attemptFailed'; readonly attempt: AttemptId; readonly why: FailureCode }
+  | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: JobFailureCode }
   /** Master to worker: stop an attempt that is no longer needed. */
-  | { readonly kind: 'kill'; readonly attempt: AttemptId }
+  | { readonly kind: 'kill'; readonly attempt: TaskAttemptId }
   /** Reducer to the worker of a map task: step (5). Answered by `piece`. */
   | {
       readonly kind: 'fetch'
@@ -91,15 +98,15 @@ export type JobMessage =
       readonly attempt: number
       readonly partition: number
       /** The reduce attempt that sends the request. */
-      readonly reducer: AttemptId
+      readonly reducer: TaskAttemptId
     }
   /** `piece` is null when the worker has no such output. */
   | {
       readonly kind: 'piece'
       readonly map: number
       readonly attempt: number
-      readonly reducer: AttemptId
-      readonly piece: Partition | null
+      readonly reducer: TaskAttemptId
+      readonly piece: MapOutputPartition | null
     }
   /**
    * Reducer to master: a map output could not be fetched. `gone`: the worker replied that it does not have the output.
@@ -108,13 +115,13 @@ export type JobMessage =
       readonly kind: 'fetchFailed'
       readonly map: number
       readonly attempt: number
-      readonly reducer: AttemptId
+      readonly reducer: TaskAttemptId
       readonly gone: boolean
     }
   /** Reducer to master: the reducer has fetched all its input. */
-  | { readonly kind: 'copied'; readonly attempt: AttemptId }
+  | { readonly kind: 'copied'; readonly attempt: TaskAttemptId }
   /** Master to client: the job is over. Answered by `noted`. */
-  | { readonly kind: 'jobEnded'; readonly run: number; readonly why: FailureCode | null }
+  | { readonly kind: 'jobEnded'; readonly run: number; readonly why: JobFailureCode | null }
   | { readonly kind: 'noted' }
 
 export type MapReduceMessage = JobMessage | HdfsMessage
@@ -125,10 +132,10 @@ export type MapReduceTimer =
   /** A request about the job, sent by the client or the master, has timed out. */
   | { readonly kind: 'noAnswer' }
   /** A map task has emitted its pairs. `worked` follows immediately. */
-  | { readonly kind: 'mapped'; readonly attempt: AttemptId }
+  | { readonly kind: 'mapped'; readonly attempt: TaskAttemptId }
   /** A task's computation time has elapsed. */
-  | { readonly kind: 'worked'; readonly attempt: AttemptId }
-  | { readonly kind: 'noPiece'; readonly attempt: AttemptId }
+  | { readonly kind: 'worked'; readonly attempt: TaskAttemptId }
+  | { readonly kind: 'noPiece'; readonly attempt: TaskAttemptId }
   /** A worker has received no message from the master for too long. */
   | { readonly kind: 'silence' }
   | HdfsTimer
@@ -141,33 +148,33 @@ export type MapReduceCommand =
   | { readonly do: 'resubmit' }
   /** To a worker: change its speed. */
   | { readonly do: 'slow'; readonly factor: number }
-  | UserCommand
+  | HdfsUserCommand
   /** To the namenode: run the balancer. */
   | { readonly do: 'rebalance' }
   /** To a datanode: start sending heartbeats. To the namenode: start monitoring them. */
   | { readonly do: 'beat' }
 
 /** A user's HDFS request, given to the client or a worker. */
-export type UserCommand =
+export type HdfsUserCommand =
   | { readonly do: 'read'; readonly file: string; readonly offset: number; readonly length: number }
   | { readonly do: 'write'; readonly file: string; readonly bytes: number }
   | { readonly do: 'delete'; readonly file: string }
   | { readonly do: 'append'; readonly file: string; readonly bytes: number }
 
 /** The description of an operation in a run: the job, a task attempt, or a user's HDFS request. */
-export type Described =
+export type MapReduceOperation =
   | { readonly do: 'job' }
   | {
       readonly do: 'attempt'
-      readonly attempt: AttemptId
+      readonly attempt: TaskAttemptId
       readonly worker: string
       readonly backup: boolean
     }
   | { readonly do: 'rebalance' }
-  | UserCommand
+  | HdfsUserCommand
 
 /** Returns the text that a message capsule shows. */
-export function label(message: MapReduceMessage): string {
+export function mapReduceMessageLabel(message: MapReduceMessage): string {
   switch (message.kind) {
     case 'submit':
       return 'submit job'
@@ -204,7 +211,7 @@ export function label(message: MapReduceMessage): string {
     case 'fetch':
       return `fetch m${message.map}`
     case 'piece':
-      return message.piece === null ? `m${message.map} not found` : pairsText(message.piece)
+      return message.piece === null ? `m${message.map} not found` : formatPartitionPreview(message.piece)
     case 'fetchFailed':
       return `cannot fetch m${message.map}`
     case 'copied':
@@ -214,6 +221,6 @@ export function label(message: MapReduceMessage): string {
     case 'noted':
       return 'result received'
     default:
-      return hdfsLabel(message)
+      return hdfsMessageLabel(message)
   }
 }

@@ -1,8 +1,8 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
-import { RELEASED_LABELS } from './releasedLabels.ts'
+import { MAPREDUCE_RELEASED_LABELS } from './releasedLabels.ts'
 
 /** The milestones of MapReduce and HDFS. */
-export const milestones = defineMilestones(
+export const mapReduceMilestones = defineMilestones(
   {
     inputWritten: () => 'Input in HDFS',
     backupTask: (task: string) => `Backup of ${task}`,
@@ -26,5 +26,5 @@ export const milestones = defineMilestones(
     balanced: () => 'Balanced',
     nothingToBalance: () => 'Already balanced',
   },
-  RELEASED_LABELS,
+  MAPREDUCE_RELEASED_LABELS,
 )

@@ -1,38 +1,42 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import { isViolation } from '../../engine/run/violations.ts'
-import { misread, notAppended } from './hdfs/verdicts.ts'
-import type { Described, MapReduceMessage } from './messages.ts'
-import { copiedTwice } from './properties.ts'
-import { dataIn } from './settings.ts'
+import { checkAppendedAtLeastOnce, findIncorrectReads } from './hdfs/verdicts.ts'
+import type { MapReduceMessage, MapReduceOperation } from './messages.ts'
+import { findDuplicateFetch } from './properties.ts'
+import { messageDataBytes } from './settings.ts'
 import { type MapReduceState, NAMENODE } from './state.ts'
-import { clusterOf } from './world.ts'
+import { mapReduceClusterOf } from './world.ts'
 
 /**
  * Incremental invariant checks. The full property suite inspects every worker and every message in flight, which is too
  * slow to do after each step.
  */
-export function monitors(world: World<MapReduceState>): InvariantMonitors {
+export function mapReduceMonitors(world: World<MapReduceState>): InvariantMonitors {
   let hasAppends = false
-  const isRecordMissing = () => hasAppends && isViolation(notAppended(world, clusterOf(world)))
+  const isRecordMissing = () => hasAppends && isViolation(checkAppendedAtLeastOnce(world, mapReduceClusterOf(world)))
   return {
     EachSplitCountedOnce: {
       afterStep(node) {
         const state = world.state(node)
-        return state?.role === 'worker' && Object.values(state.reduces).some((one) => copiedTwice(one).length > 0)
+        return (
+          state?.role === 'worker' && Object.values(state.reduces).some((one) => findDuplicateFetch(one).length > 0)
+        )
       },
     },
     NoDataThroughNamenode: {
-      onSend: (message, from, to) => (from === NAMENODE || to === NAMENODE) && dataIn(message as MapReduceMessage) > 0,
+      onSend: (message, from, to) =>
+        (from === NAMENODE || to === NAMENODE) && messageDataBytes(message as MapReduceMessage) > 0,
     },
     ReadsReturnWhatWasWritten: {
       afterReturn: ({ description }) =>
-        (description as Described).do === 'read' && misread(world, clusterOf(world)).length > 0,
+        (description as MapReduceOperation).do === 'read' &&
+        findIncorrectReads(world, mapReduceClusterOf(world)).length > 0,
     },
     AppendedAtLeastOnce: {
       afterStep: isRecordMissing,
       afterReturn({ description }) {
-        hasAppends ||= (description as Described).do === 'append'
+        hasAppends ||= (description as MapReduceOperation).do === 'append'
         return isRecordMissing()
       },
     },

@@ -2,22 +2,22 @@ import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { decodeFailure, encodeFailure, formatFailureCode } from './failureCodes.ts'
 import { endJob } from './job.ts'
 import type { JobMessage } from './messages.ts'
-import { milestones } from './milestones.ts'
-import type { MapReduceContext, Settings } from './settings.ts'
+import { mapReduceMilestones } from './milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from './settings.ts'
 import type {
-  AttemptId,
   AttemptRecord,
-  Job,
+  MapOutputLocation,
+  MapReduceJob,
+  MapReduceMasterState,
+  MapReduceTaskKind,
   MapTask,
-  MasterState,
   ReduceTask,
-  Source,
-  TaskKind,
+  TaskAttemptId,
   TrackedWorker,
 } from './state.ts'
-import { attemptId, taskOf } from './state.ts'
-import { formatTask } from './taskNames.ts'
-import { formatTasks } from './words.ts'
+import { formatAttemptId, parseAttemptId } from './state.ts'
+import { formatMapReduceTask } from './taskNames.ts'
+import { formatMapReduceTasks } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 
@@ -28,11 +28,16 @@ const MAX_FAILURES = 4
 const MAX_FETCH_FAILURES = 2
 
 /** Handles a finished map attempt. The first attempt to finish wins, and its output stays on its worker's disk. */
-export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, ctx: MapReduceContext): void {
+export function onMapDone(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  message: Received<'mapDone'>,
+  ctx: MapReduceContext,
+): void {
   const { task, attempt, report } = message
   const found = job.maps[task]
   const record = found?.attempts[attempt]
-  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return notCounted(ctx)
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
   found.state = 'done'
   found.output = { worker: record.worker, attempt }
   found.report = { ...report, partitions: report.partitions.map((partition) => ({ ...partition })) }
@@ -40,7 +45,7 @@ export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, 
   job.mapsDone++
   job.mapTicks.sum += job.tick - record.startedTick
   job.mapTicks.count++
-  end(m, record, attemptId('map', task, attempt), 'done', ctx)
+  endAttempt(m, record, formatAttemptId('map', task, attempt), 'done', ctx)
   const isLast = job.mapsDone === job.maps.length
   if (isLast) job.barriers++
   ctx.explain?.({ line: 'done.first', value: `m${task}.${attempt}`, outcome: true })
@@ -50,30 +55,32 @@ export function mapDone(m: MasterState, job: Job, message: Received<'mapDone'>, 
     says: isLast
       ? say`The ${nodeSegment(ctx.self)} learns that map task ${task} is done, ${changeSegment('ending the map phase')}`
       : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`map task ${task} is done`)} and that its output is on worker ${nodeSegment(record.worker)}`,
-    ...(isLast ? { milestone: job.barriers > 1 ? milestones.mapsDoneAgain() : milestones.mapsDone() } : {}),
+    ...(isLast
+      ? { milestone: job.barriers > 1 ? mapReduceMilestones.mapsDoneAgain() : mapReduceMilestones.mapsDone() }
+      : {}),
   })
-  killOthers(m, found, 'map', task, ctx)
-  announce(job, [task], ctx)
+  killOtherAttempts(m, found, 'map', task, ctx)
+  notifyReducers(job, [task], ctx)
 }
 
 /** Handles a finished reduce attempt, whose output is now in HDFS. The first attempt to finish wins. */
-export function reduceDone(
-  m: MasterState,
-  job: Job,
+export function onReduceDone(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
   message: Received<'reduceDone'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { task, attempt, report } = message
   const found = job.reduces[task]
   const record = found?.attempts[attempt]
-  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return notCounted(ctx)
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
   found.state = 'done'
   found.winner = { worker: record.worker, attempt, report: { ...report } }
   job.reducesDone++
   job.reduceTicks.sum += job.tick - record.startedTick
   job.reduceTicks.count++
-  end(m, record, attemptId('reduce', task, attempt), 'done', ctx)
+  endAttempt(m, record, formatAttemptId('reduce', task, attempt), 'done', ctx)
   const isLast = job.reducesDone === job.reduces.length
   ctx.explain?.({ line: 'done.first', value: `r${task}.${attempt}`, outcome: true })
   ctx.announce?.({
@@ -82,50 +89,50 @@ export function reduceDone(
     says: isLast
       ? say`The ${nodeSegment(ctx.self)} learns that reducer ${task} is done, ${changeSegment('ending the reduce phase')}`
       : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`reducer ${task} is done`)}`,
-    ...(isLast ? {} : { milestone: milestones.reduceDone(task) }),
+    ...(isLast ? {} : { milestone: mapReduceMilestones.reduceDone(task) }),
   })
-  killOthers(m, found, 'reduce', task, ctx)
+  killOtherAttempts(m, found, 'reduce', task, ctx)
   if (isLast) endJob(m, job, null, settings, ctx)
 }
 
 /** Handles a failed attempt. The task is retried until it has failed `MAX_FAILURES` times. */
-export function attemptFailed(
-  m: MasterState,
-  job: Job,
+export function onAttemptFailed(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
   message: Received<'attemptFailed'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const { kind, task, attempt } = taskOf(message.attempt)
+  const { kind, task, attempt } = parseAttemptId(message.attempt)
   const found = kind === 'map' ? job.maps[task] : job.reduces[task]
   const record = found?.attempts[attempt]
-  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return notCounted(ctx)
+  if (found === undefined || record?.state !== 'running' || job.phase !== 'running') return ignoreReport(ctx)
   record.why = message.why
-  end(m, record, message.attempt, 'failed', ctx)
+  endAttempt(m, record, message.attempt, 'failed', ctx)
   ctx.explain?.({
     line: 'tick.rerun',
     value: message.attempt,
-    says: say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`an attempt at ${formatTask(message.attempt)} has failed`)}: ${formatFailureCode(message.why)}`,
+    says: say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`an attempt at ${formatMapReduceTask(message.attempt)} has failed`)}: ${formatFailureCode(message.why)}`,
   })
-  if (failures(found) >= MAX_FAILURES) {
+  if (countFailures(found) >= MAX_FAILURES) {
     const cause = decodeFailure(message.why)
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }
-  waitAgain(job, kind, task)
-  if (kind === 'reduce') runLostMapsAgain(m, job, ctx)
+  requeueTask(job, kind, task)
+  if (kind === 'reduce') requeueLostMaps(m, job, ctx)
 }
 
 /** Handles a reducer's failed fetch. Re-executes the map task if its output is gone or fetches fail repeatedly. */
-export function fetchFailed(
-  m: MasterState,
-  job: Job,
+export function onFetchFailed(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
   message: Received<'fetchFailed'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { map, attempt, gone } = message
   const found = job.maps[map]
-  if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running') return notCounted(ctx)
+  if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running') return ignoreReport(ctx)
   found.fetchFailures++
   ctx.explain?.({
     says: say`The ${nodeSegment(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${nodeSegment(found.output.worker)}`,
@@ -135,36 +142,36 @@ export function fetchFailed(
   record.state = 'failed'
   const cause = { kind: 'outputUnavailable' } as const
   record.why = encodeFailure(cause)
-  if (failures(found) >= MAX_FAILURES) {
+  if (countFailures(found) >= MAX_FAILURES) {
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }
   loseOutput(job, map)
   ctx.explain?.({ line: 'tick.rerun', value: `m${map}`, says: say`It must ${changeSegment('re-execute')} the task` })
-  announce(job, [map], ctx)
+  notifyReducers(job, [map], ctx)
 }
 
 /**
  * Marks a worker dead and requeues its running tasks. Also requeues its finished map tasks, because their output was on
  * its local disk (OSDI 2004, section 3.3).
  */
-export function workerLost(
-  m: MasterState,
-  job: Job,
+export function handleWorkerFailure(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
   name: string,
-  { lines, patience }: Settings,
+  { lines, patience }: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const w = m.workers[name] as TrackedWorker
   w.alive = false
   const hasTimedOut = job.tick - w.heard - 1 >= patience
-  const again: string[] = []
+  const requeued: string[] = []
   for (const id of [...w.maps, ...w.reduces]) {
-    const { kind, task, attempt } = taskOf(id)
+    const { kind, task, attempt } = parseAttemptId(id)
     const found = kind === 'map' ? job.maps[task] : job.reduces[task]
     const record = found?.attempts[attempt]
     if (found === undefined || record === undefined) continue
-    end(m, record, id, 'lost', ctx)
-    if (lines.reexecutesTasks && waitAgain(job, kind, task)) again.push(found.id)
+    endAttempt(m, record, id, 'lost', ctx)
+    if (lines.reexecutesTasks && requeueTask(job, kind, task)) requeued.push(found.id)
   }
   ctx.announce?.({
     line: 'tick.lost',
@@ -173,27 +180,27 @@ export function workerLost(
     says: hasTimedOut
       ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks worker ${name} dead`)} after missed heartbeats`
       : say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`worker ${name} has restarted`)}`,
-    milestone: milestones.workerFailed(name),
+    milestone: mapReduceMilestones.workerFailed(name),
   })
-  if (lines.reexecutesTasks) again.push(...runLostMapsAgain(m, job, ctx))
-  if (again.length === 0) return
+  if (lines.reexecutesTasks) requeued.push(...requeueLostMaps(m, job, ctx))
+  if (requeued.length === 0) return
   ctx.explain?.({
     line: 'tick.rerun',
-    value: again.join(', '),
-    says: say`It must ${changeSegment('re-execute')} ${formatTasks(again)}`,
+    value: requeued.join(', '),
+    says: say`It must ${changeSegment('re-execute')} ${formatMapReduceTasks(requeued)}`,
   })
 }
 
 /** Whether every reducer is done or has fetched all its input, so that the map outputs are no longer needed. */
-export function mayForgetOutputs(job: Job): boolean {
+export function isShuffleComplete(job: MapReduceJob): boolean {
   return job.reduces.every(
     ({ state, attempts }) => state === 'done' || attempts.some((record) => record.state === 'running' && record.copied),
   )
 }
 
 /** Requeues the map tasks whose output is on a dead worker, unless the shuffle is complete. */
-function runLostMapsAgain(m: MasterState, job: Job, ctx: MapReduceContext): string[] {
-  if (mayForgetOutputs(job)) return []
+function requeueLostMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduceContext): string[] {
+  if (isShuffleComplete(job)) return []
   const lost: number[] = []
   job.maps.forEach(({ output, attempts }, task) => {
     if (output === null || m.workers[output.worker]?.alive) return
@@ -202,11 +209,11 @@ function runLostMapsAgain(m: MasterState, job: Job, ctx: MapReduceContext): stri
     lost.push(task)
   })
   for (const task of lost) loseOutput(job, task)
-  announce(job, lost, ctx)
+  notifyReducers(job, lost, ctx)
   return lost.map((task) => `m${task}`)
 }
 
-function loseOutput(job: Job, task: number): void {
+function loseOutput(job: MapReduceJob, task: number): void {
   const found = job.maps[task] as MapTask
   found.output = null
   found.state = 'waiting'
@@ -216,7 +223,7 @@ function loseOutput(job: Job, task: number): void {
 }
 
 /** Puts a task back in the queue unless another attempt at it is running. Returns whether it was requeued. */
-function waitAgain(job: Job, kind: TaskKind, task: number): boolean {
+function requeueTask(job: MapReduceJob, kind: MapReduceTaskKind, task: number): boolean {
   const found = (kind === 'map' ? job.maps[task] : job.reduces[task]) as MapTask | ReduceTask
   if (found.state !== 'running' || found.attempts.some(({ state }) => state === 'running')) return false
   found.state = 'waiting'
@@ -226,26 +233,30 @@ function waitAgain(job: Job, kind: TaskKind, task: number): boolean {
 }
 
 /** Sends the running reducers the new output locations of these map tasks, or reports that the outputs are lost. */
-function announce(job: Job, maps: readonly number[], ctx: MapReduceContext): void {
+function notifyReducers(job: MapReduceJob, maps: readonly number[], ctx: MapReduceContext): void {
   if (maps.length === 0) return
   job.version++
   const { version } = job
-  const told = job.reduces.flatMap(({ id, attempts }, reduce) => {
+  const notified = job.reduces.flatMap(({ id, attempts }, reduce) => {
     const copying = attempts.filter(({ state, copied }) => state === 'running' && !copied)
     for (const record of copying) {
-      const attempt = attemptId('reduce', reduce, record.attempt)
-      const sources = maps.map((map) => sourceOf(job, map, reduce))
+      const attempt = formatAttemptId('reduce', reduce, record.attempt)
+      const sources = maps.map((map) => outputLocation(job, map, reduce))
       ctx.send(record.worker, { kind: 'outputs', attempt, version, complete: false, sources })
     }
     return copying.length > 0 ? [id] : []
   })
-  if (told.length > 0) {
-    ctx.explain?.({ line: 'done.tell', value: told.join(', '), sends: say`notifies ${formatTasks(told)}` })
+  if (notified.length > 0) {
+    ctx.explain?.({
+      line: 'done.tell',
+      value: notified.join(', '),
+      sends: say`notifies ${formatMapReduceTasks(notified)}`,
+    })
   }
 }
 
 /** Returns the current location of a reducer's partition of one map output. */
-function sourceOf(job: Job, map: number, reduce: number): Source {
+function outputLocation(job: MapReduceJob, map: number, reduce: number): MapOutputLocation {
   const { output, report, attempts } = job.maps[map] as MapTask
   if (output === null || report === null) {
     return { map, attempt: attempts.length - 1, worker: null, bytes: 0 }
@@ -254,17 +265,17 @@ function sourceOf(job: Job, map: number, reduce: number): Source {
 }
 
 /** Kills the remaining attempts at a task after one attempt has finished. */
-function killOthers(
-  m: MasterState,
+function killOtherAttempts(
+  m: MapReduceMasterState,
   { attempts }: MapTask | ReduceTask,
-  kind: TaskKind,
+  kind: MapReduceTaskKind,
   task: number,
   ctx: MapReduceContext,
 ): void {
   for (const record of attempts) {
     if (record.state !== 'running') continue
-    const attempt = attemptId(kind, task, record.attempt)
-    end(m, record, attempt, 'killed', ctx)
+    const attempt = formatAttemptId(kind, task, record.attempt)
+    endAttempt(m, record, attempt, 'killed', ctx)
     ctx.send(record.worker, { kind: 'kill', attempt })
     ctx.explain?.({
       line: 'done.kill',
@@ -275,10 +286,10 @@ function killOthers(
 }
 
 /** Records the end of an attempt and frees its slot. */
-function end(
-  m: MasterState,
+function endAttempt(
+  m: MapReduceMasterState,
   record: AttemptRecord,
-  id: AttemptId,
+  id: TaskAttemptId,
   state: Exclude<AttemptRecord['state'], 'running'>,
   ctx: MapReduceContext,
 ): void {
@@ -289,12 +300,12 @@ function end(
   w.reduces = w.reduces.filter((other) => other !== id)
 }
 
-function failures({ attempts, earlier }: MapTask | ReduceTask): number {
+function countFailures({ attempts, earlier }: MapTask | ReduceTask): number {
   return attempts.slice(earlier).filter(({ state }) => state === 'failed').length
 }
 
 /** Ignores a duplicate or outdated task report. */
-function notCounted(ctx: MapReduceContext): void {
+function ignoreReport(ctx: MapReduceContext): void {
   ctx.announce?.({
     line: 'done.first',
     outcome: false,

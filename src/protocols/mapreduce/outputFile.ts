@@ -1,15 +1,23 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { pairsIn, writePairs } from './pairs.ts'
-import { type Bytes, MASTER, type MapReduceState, type Pair, type ReduceReport } from './state.ts'
+import { parsePairs, serializePairs } from './pairs.ts'
+import {
+  type ByteString,
+  type KeyValuePair,
+  MAPREDUCE_MASTER,
+  type MapReduceState,
+  type ReduceReport,
+} from './state.ts'
 import { STRING_MARK, withoutStringMark } from './text.ts'
 
 /** An output file as Hadoop writes it: plain text, in which the string "3" and the number 3 look the same. */
-export function formatOutputFile(pairs: readonly Pair[]): Bytes {
-  return writePairs(pairs.map(([key, value]) => [key, typeof value === 'number' ? value : withoutStringMark(value)]))
+export function formatOutputFile(pairs: readonly KeyValuePair[]): ByteString {
+  return serializePairs(
+    pairs.map(([key, value]) => [key, typeof value === 'number' ? value : withoutStringMark(value)]),
+  )
 }
 
 /** The type information that an output file lacks. The reduce task reports it to the master. */
-export function stringLinesOf(pairs: readonly Pair[]): Pick<ReduceReport, 'stringLines'> {
+export function numericStringLines(pairs: readonly KeyValuePair[]): Pick<ReduceReport, 'stringLines'> {
   const lines = pairs.flatMap(([, value], line) =>
     typeof value === 'string' && value.startsWith(STRING_MARK) && Number.isFinite(Number(value)) ? [line] : [],
   )
@@ -17,14 +25,14 @@ export function stringLinesOf(pairs: readonly Pair[]): Pick<ReduceReport, 'strin
 }
 
 /** The pairs of an output file, with the types that reduce returned. */
-export function parseOutputFile(content: Bytes, stringLines: string | undefined): Pair[] {
+export function parseOutputFile(content: ByteString, stringLines: string | undefined): KeyValuePair[] {
   const lines = new Set(stringLines?.split(',').map(Number))
-  return pairsIn(content).map((pair, line) => (lines.has(line) ? [pair[0], STRING_MARK + pair[1]] : pair))
+  return parsePairs(content).map((pair, line) => (lines.has(line) ? [pair[0], STRING_MARK + pair[1]] : pair))
 }
 
 /** The report of a reduce task. Its file is complete before the master has the report, so workers are searched too. */
 export function reduceReportOf(world: World<MapReduceState>, task: number): ReduceReport | undefined {
-  const master = world.state(MASTER)
+  const master = world.state(MAPREDUCE_MASTER)
   const winner = master?.role === 'master' ? master.job?.reduces[task]?.winner : undefined
   if (winner) return winner.report
   for (const address of world.addresses) {

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { type MapReduceConfig, workersOf } from './config.ts'
-import { inputFiles } from './input.ts'
-import { splitCount } from './splits.ts'
+import { type MapReduceConfig, workerConfigsOf } from './config.ts'
+import { jobInputFiles } from './input.ts'
+import { countInputSplits } from './splits.ts'
 
 const PARTITIONERS = {
   hash: 'partitioning by String hash',
@@ -12,17 +12,17 @@ const PARTITIONERS = {
 const counted = (count: number, thing: string) => `${count} ${thing}${count === 1 ? '' : 's'}`
 
 /** Returns a short description of each job parameter that a user can set. */
-export function parameters({ config, files }: Scenario): Record<string, string> {
+export function describeMapReduceParameters({ config, files }: Scenario): Record<string, string> {
   const job = config as MapReduceConfig
   const bytes = job.split_bytes ?? job.block_bytes
-  const mappers = inputFiles(job, files).reduce((sum, { data }) => sum + splitCount(data.length, bytes), 0)
+  const mappers = jobInputFiles(job, files).reduce((sum, { data }) => sum + countInputSplits(data.length, bytes), 0)
   return {
     functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
     words: job.words === 'plain' ? 'case and punctuation ignored' : 'case and punctuation kept',
     mappers: counted(mappers, 'mapper'),
     reducers: counted(job.reducers, 'reducer'),
-    workers: counted(workersOf(job).length, 'worker'),
-    racks: counted(new Set(workersOf(job).map(({ rack }) => rack)).size, 'rack'),
+    workers: counted(workerConfigsOf(job).length, 'worker'),
+    racks: counted(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
     combiner: job.combiner ? 'a combiner' : 'no combiner',
     partitioner: PARTITIONERS[job.partitioner],
     speculative: job.speculative ? 'backup tasks' : 'no backup tasks',

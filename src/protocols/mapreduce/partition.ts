@@ -1,31 +1,31 @@
 import type { Partitioner } from './config.ts'
-import type { Bytes } from './state.ts'
-import { toText } from './text.ts'
+import type { ByteString } from './state.ts'
+import { decodeUtf8 } from './text.ts'
 
 /**
  * Returns the reducer that receives a key (OSDI 2004, section 4.1). Like Hadoop, masks the hash so that it is not
  * negative.
  */
-export function partitionOf(key: Bytes, partitioner: Partitioner, reducers: number): number {
+export function reducerForKey(key: ByteString, partitioner: Partitioner, reducers: number): number {
   switch (partitioner) {
     case 'hash':
-      return (stringHash(toText(key)) & 0x7fffffff) % reducers
+      return (javaStringHash(decodeUtf8(key)) & 0x7fffffff) % reducers
     case 'text':
-      return (textHash(key) & 0x7fffffff) % reducers
+      return (hadoopTextHash(key) & 0x7fffffff) % reducers
     case 'firstLetter':
-      return letterRange(key, reducers)
+      return reducerForFirstLetter(key, reducers)
   }
 }
 
 /** Java's `String.hashCode`: a signed 32-bit hash of the UTF-16 code units. */
-export function stringHash(text: string): number {
+export function javaStringHash(text: string): number {
   let hash = 0
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0
   return hash
 }
 
 /** Hadoop's `Text.hashCode`: a hash of the signed UTF-8 bytes, starting from 1. */
-export function textHash(bytes: Bytes): number {
+export function hadoopTextHash(bytes: ByteString): number {
   let hash = 1
   for (let i = 0; i < bytes.length; i++) {
     const signed = (bytes.charCodeAt(i) << 24) >> 24
@@ -49,15 +49,15 @@ function rangeStart(reducer: number, reducers: number): number {
  * Divides the alphabet into ranges of about equal length, ignoring case. Keys that begin with any other character, such
  * as a digit, a quotation mark or é, go to the first reducer.
  */
-function letterRange(key: Bytes, reducers: number): number {
-  const letter = letterOf(key)
+function reducerForFirstLetter(key: ByteString, reducers: number): number {
+  const letter = firstLetterIndex(key)
   if (letter === undefined) return 0
   // The last reducer whose range starts at or before the letter: `rangeStart` solved for the reducer.
   return Math.ceil(((2 * letter + 1) * reducers) / (2 * LETTERS)) - 1
 }
 
 /** Returns the alphabet index of a key's first letter, with 0 for "a". Returns undefined for any other character. */
-export function letterOf(key: Bytes): number | undefined {
+export function firstLetterIndex(key: ByteString): number | undefined {
   const letter = (key.charCodeAt(0) | 0x20) - CODE_OF_A
   return letter >= 0 && letter < LETTERS ? letter : undefined
 }
@@ -66,7 +66,7 @@ export function letterOf(key: Bytes): number | undefined {
  * Returns the letters that the `firstLetter` partitioner assigns to a reducer, such as "a to i", or an empty string if
  * there are none.
  */
-export function lettersOf(reducer: number, reducers: number, separator = ' to '): string {
+export function formatReducerLetterRange(reducer: number, reducers: number, separator = ' to '): string {
   const from = rangeStart(reducer, reducers)
   const to = rangeStart(reducer + 1, reducers) - 1
   const letter = (index: number) => String.fromCharCode(CODE_OF_A + index)

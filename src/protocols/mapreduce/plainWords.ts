@@ -1,5 +1,5 @@
 /** Matches the common case that needs no segmenter: ASCII letters and digits, surrounded only by punctuation. */
-export const SIMPLE_WORD = /^[!-/:-@[-`{-~]*([A-Za-z0-9]+)[!-/:-@[-`{-~]*$/
+export const SIMPLE_WORD_PATTERN = /^[!-/:-@[-`{-~]*([A-Za-z0-9]+)[!-/:-@[-`{-~]*$/
 
 /** `Intl.Segmenter` copies the whole text for each word, so it is given at most this many characters at a time. */
 export const MAX_SEGMENTED_LENGTH = 1000
@@ -18,8 +18,8 @@ let segmenter: Intl.Segmenter | undefined
  * Splits a whitespace-delimited token into lowercase words without punctuation: "Rose," gives "rose", and "well-known"
  * gives two words. In languages without spaces, the dictionaries of the browser or Node.js determine the words.
  */
-export function plainWords(text: string): readonly string[] {
-  const simple = SIMPLE_WORD.exec(text)?.[1]
+export function normalizeWords(text: string): readonly string[] {
+  const simple = SIMPLE_WORD_PATTERN.exec(text)?.[1]
   if (simple !== undefined) return [simple.toLowerCase()]
   segmenter ??= new Intl.Segmenter('en', { granularity: 'word' })
   const words: string[] = []

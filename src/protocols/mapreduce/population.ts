@@ -1,40 +1,43 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { type MapReduceConfig, type Worker, workersOf } from './config.ts'
+import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
 import type { NamenodeState } from './hdfs/state.ts'
-import { inputFiles } from './input.ts'
-import { mapOf } from './settings.ts'
+import { jobInputFiles } from './input.ts'
+import { mapInputModeOf } from './settings.ts'
 import {
-  CLIENT,
-  type ClientState,
-  MASTER,
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceClientState,
+  type MapReduceMasterState,
   type MapReduceState,
-  type MasterState,
+  type MapReduceWorkerState,
   NAMENODE,
-  type WorkerState,
 } from './state.ts'
 
 /**
  * Returns the initial cluster (H4): the client, the master, the namenode, and the workers, which are already
  * registered. HDFS is empty, and the client holds the input.
  */
-export function population(
+export function mapReduceInitialNodes(
   config: MapReduceConfig,
   texts: Readonly<Record<string, string>> | undefined,
 ): [Address, MapReduceState][] {
-  const workers = workersOf(config)
+  const workers = workerConfigsOf(config)
   return [
-    [CLIENT, clientState(config, texts)],
-    [MASTER, masterState(workers)],
+    [MAPREDUCE_CLIENT, clientState(config, texts)],
+    [MAPREDUCE_MASTER, masterState(workers)],
     [NAMENODE, namenodeState(config, workers)],
     ...workers.map((worker): [Address, MapReduceState] => [worker.name, workerState(worker)]),
   ]
 }
 
-function clientState(config: MapReduceConfig, texts: Readonly<Record<string, string>> | undefined): ClientState {
+function clientState(
+  config: MapReduceConfig,
+  texts: Readonly<Record<string, string>> | undefined,
+): MapReduceClientState {
   return {
     role: 'client',
-    input: inputFiles(config, texts),
-    map: mapOf(config),
+    input: jobInputFiles(config, texts),
+    map: mapInputModeOf(config),
     ...(config.job === 'wordcount' ? {} : { own: config.job }),
     phase: 'idle',
     written: 0,
@@ -47,7 +50,7 @@ function clientState(config: MapReduceConfig, texts: Readonly<Record<string, str
   }
 }
 
-function masterState(workers: readonly Worker[]): MasterState {
+function masterState(workers: readonly MapReduceWorkerConfig[]): MapReduceMasterState {
   return {
     role: 'master',
     workers: Object.fromEntries(
@@ -60,7 +63,10 @@ function masterState(workers: readonly Worker[]): MasterState {
   }
 }
 
-function namenodeState({ replication, input }: MapReduceConfig, workers: readonly Worker[]): NamenodeState {
+function namenodeState(
+  { replication, input }: MapReduceConfig,
+  workers: readonly MapReduceWorkerConfig[],
+): NamenodeState {
   return {
     role: 'namenode',
     replication,
@@ -80,7 +86,7 @@ function namenodeState({ replication, input }: MapReduceConfig, workers: readonl
   }
 }
 
-function workerState({ rack, speed }: Worker): WorkerState {
+function workerState({ rack, speed }: MapReduceWorkerConfig): MapReduceWorkerState {
   return {
     role: 'worker',
     rack,

@@ -7,81 +7,94 @@ import {
   vacuousVerdict,
 } from '../../engine/explore/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { checkMapOutput } from './functions/outputLimit.ts'
-import { FunctionError, orFailure } from './functions/sandbox.ts'
+import { checkMapOutputSize } from './functions/outputLimit.ts'
+import { catchUserFunctionError, UserFunctionError } from './functions/sandbox.ts'
 import type { BlockInfo } from './hdfs/state.ts'
-import { isDataAtNamenode, misread, notAppended, replicated } from './hdfs/verdicts.ts'
-import { formatOutputFile } from './outputFile.ts'
-import { pairsIn } from './pairs.ts'
-import { plainWords } from './plainWords.ts'
-import { recordsIn } from './records.ts'
 import {
-  type ClientState,
-  type MapFunction,
+  checkAppendedAtLeastOnce,
+  checkBlocksReplicated,
+  findIncorrectReads,
+  isDataAtNamenode,
+} from './hdfs/verdicts.ts'
+import { formatOutputFile } from './outputFile.ts'
+import { parsePairs } from './pairs.ts'
+import { normalizeWords } from './plainWords.ts'
+import { readSplitRecords } from './records.ts'
+import {
+  type KeyValuePair,
+  type MapInputMode,
+  type MapReduceClientState,
   type MapReduceState,
   NAMENODE,
-  type OwnJob,
-  type Pair,
+  type PairValue,
   type ReduceAttempt,
-  type Value,
+  type UserJobFunctions,
 } from './state.ts'
-import { toText } from './text.ts'
-import { runMap, runReduce } from './wordCount.ts'
-import { type Cluster, clusterOf, contentOf, outputBlocks } from './world.ts'
+import { decodeUtf8 } from './text.ts'
+import { executeMapTask, executeReduceTask } from './wordCount.ts'
+import { type MapReduceCluster, mapReduceClusterOf, outputFileBlocks, readHdfsFileContent } from './world.ts'
 
 /** The expected result of a job, computed sequentially without tasks. */
-interface DirectCount {
-  readonly counts: ReadonlyMap<string, Value>
+interface SequentialResult {
+  readonly counts: ReadonlyMap<string, PairValue>
   readonly sum: number
   /** A user function failed on the whole input, so there is nothing to compare the output with. */
   readonly hasFailed?: boolean
 }
 
-const directCounts = new WeakMap<ClientState['input'], DirectCount>()
+const sequentialResults = new WeakMap<MapReduceClientState['input'], SequentialResult>()
 
 /**
  * Returns the expected result for a client's input. The built-in word count is checked by an independent implementation
  * that reads each file whole. User functions are run on the whole input without a combiner.
  */
-export function directCount({ input, map, own }: Pick<ClientState, 'input' | 'map' | 'own'>): DirectCount {
-  const known = directCounts.get(input)
+export function sequentialJobResult({
+  input,
+  map,
+  own,
+}: Pick<MapReduceClientState, 'input' | 'map' | 'own'>): SequentialResult {
+  const known = sequentialResults.get(input)
   if (known !== undefined) return known
-  const count = own === undefined ? countWords(input, map) : runDirectly(own, input, map)
-  directCounts.set(input, count)
+  const count = own === undefined ? countWords(input, map) : runSequentially(own, input, map)
+  sequentialResults.set(input, count)
   return count
 }
 
-function runDirectly(own: OwnJob, input: ClientState['input'], map: MapFunction): DirectCount {
+function runSequentially(
+  own: UserJobFunctions,
+  input: MapReduceClientState['input'],
+  map: MapInputMode,
+): SequentialResult {
   const shape = { map, own, combiner: false, partitioner: 'hash', reducers: 1 } as const
   const unsplit = { shape, fileCount: input.length, splitBytes: Number.MAX_SAFE_INTEGER }
-  const done = orFailure(() => {
+  const done = catchUserFunctionError(() => {
     const pieces = input.flatMap(({ name, data }) => {
       const whole = { offset: 0, length: data.length, fileBytes: data.length }
-      return checkMapOutput(runMap(recordsIn(whole, data, map), shape, name), whole, unsplit).output
+      return checkMapOutputSize(executeMapTask(readSplitRecords(whole, data, map), shape, name), whole, unsplit).output
     })
-    return runReduce(pieces, pieces.length, own).output
+    return executeReduceTask(pieces, pieces.length, own).output
   })
-  if (done instanceof FunctionError) return { counts: new Map(), sum: 0, hasFailed: true }
+  if (done instanceof UserFunctionError) return { counts: new Map(), sum: 0, hasFailed: true }
   // Output files have no types, so the expected pairs are written and read in the same way.
-  const pairs = pairsIn(formatOutputFile(done))
-  return { counts: new Map(pairs.map(([key, value]) => [toText(key), value])), sum: sumOf(pairs) }
+  const pairs = parsePairs(formatOutputFile(done))
+  return { counts: new Map(pairs.map(([key, value]) => [decodeUtf8(key), value])), sum: sumOf(pairs) }
 }
 
 /** The sum of the values that are numbers. */
-function sumOf(pairs: readonly Pair[]): number {
+function sumOf(pairs: readonly KeyValuePair[]): number {
   return pairs.reduce((sum, [, value]) => (typeof value === 'number' ? sum + value : sum), 0)
 }
 
 /** Floating-point addition depends on the order, so the same pairs in several files can give a slightly different sum. */
-function hasExpectedSum({ sum, words, wrong, expected }: Output): boolean {
+function hasExpectedSum({ sum, words, wrong, expected }: OutputCheck): boolean {
   return sum === expected.sum || (wrong.length === 0 && words === expected.counts.size)
 }
 
-function countWords(input: ClientState['input'], map: MapFunction): DirectCount {
+function countWords(input: MapReduceClientState['input'], map: MapInputMode): SequentialResult {
   const counts = new Map<string, number>()
   let sum = 0
   for (const { data } of input) {
-    for (const [key, value] of directPairs(toText(data).replace(/^\ufeff/, ''), map)) {
+    for (const [key, value] of directPairs(decodeUtf8(data).replace(/^\ufeff/, ''), map)) {
       counts.set(key, (counts.get(key) ?? 0) + value)
       sum += value
     }
@@ -89,10 +102,10 @@ function countWords(input: ClientState['input'], map: MapFunction): DirectCount 
   return { counts, sum }
 }
 
-function directPairs(text: string, map: MapFunction): (readonly [string, number])[] {
+function directPairs(text: string, map: MapInputMode): (readonly [string, number])[] {
   if (map !== 'pairs') {
     const words = text.split(/[ \t\n\r\f]/).filter((word) => word !== '')
-    return (map === 'words' ? words : words.flatMap(plainWords)).map((word) => [word, 1])
+    return (map === 'words' ? words : words.flatMap(normalizeWords)).map((word) => [word, 1])
   }
   const lines = text.split('\n').filter((line) => line !== '')
   return lines.map((line) => {
@@ -102,33 +115,37 @@ function directPairs(text: string, map: MapFunction): (readonly [string, number]
 }
 
 /** An output file, compared with the sequential result. */
-interface Part {
+interface OutputFileCheck {
   readonly words: number
   readonly sum: number
   /** The keys that have a wrong value or appear twice. */
   readonly wrong: readonly string[]
 }
 
-const parts = new WeakMap<readonly BlockInfo[], Part>()
+const outputFileChecks = new WeakMap<readonly BlockInfo[], OutputFileCheck>()
 
 /** Compares an output file with the expected result. A complete file does not change, so the comparison is cached. */
-function partOf(blocks: readonly BlockInfo[], cluster: Cluster, expected: DirectCount): Part {
-  const known = parts.get(blocks)
+function checkOutputFile(
+  blocks: readonly BlockInfo[],
+  cluster: MapReduceCluster,
+  expected: SequentialResult,
+): OutputFileCheck {
+  const known = outputFileChecks.get(blocks)
   if (known !== undefined) return known
-  const pairs = pairsIn(contentOf(blocks, cluster.workers) ?? '')
+  const pairs = parsePairs(readHdfsFileContent(blocks, cluster.workers) ?? '')
   const part = {
     words: pairs.length,
     sum: sumOf(pairs),
     wrong: wrongPairs(pairs, expected),
   }
-  parts.set(blocks, part)
+  outputFileChecks.set(blocks, part)
   return part
 }
 
-function wrongPairs(pairs: readonly Pair[], { counts }: DirectCount): string[] {
+function wrongPairs(pairs: readonly KeyValuePair[], { counts }: SequentialResult): string[] {
   const seen = new Set<string>()
   return pairs.flatMap(([bytes, value]) => {
-    const key = toText(bytes)
+    const key = decodeUtf8(bytes)
     const isRight = counts.get(key) === value && !seen.has(key)
     seen.add(key)
     return isRight ? [] : [key]
@@ -136,8 +153,8 @@ function wrongPairs(pairs: readonly Pair[], { counts }: DirectCount): string[] {
 }
 
 /** All output files, compared with the sequential result. */
-interface Output {
-  readonly expected: DirectCount
+interface OutputCheck {
+  readonly expected: SequentialResult
   /** The number of complete output files, and the number expected (0 before a job exists). */
   readonly files: number
   readonly reducers: number
@@ -150,12 +167,12 @@ interface Output {
  * Checks the output so far. The files and the input are cached, so repeated checks do not slow down with the size of
  * the text.
  */
-function outputOf(cluster: Cluster): Output {
-  const expected = directCount(cluster.client)
+function checkOutput(cluster: MapReduceCluster): OutputCheck {
+  const expected = sequentialJobResult(cluster.client)
   const reduces = cluster.master.job?.reduces ?? []
   const found = reduces.flatMap((_, reduce) => {
-    const blocks = outputBlocks(cluster.namenode, reduce)
-    return blocks === undefined ? [] : [partOf(blocks, cluster, expected)]
+    const blocks = outputFileBlocks(cluster.namenode, reduce)
+    return blocks === undefined ? [] : [checkOutputFile(blocks, cluster, expected)]
   })
   return {
     expected,
@@ -169,13 +186,13 @@ function outputOf(cluster: Cluster): Output {
 
 interface Survey {
   readonly world: World<MapReduceState>
-  readonly cluster: Cluster
-  readonly output: Output
+  readonly cluster: MapReduceCluster
+  readonly output: OutputCheck
 }
 
 function survey(world: World<MapReduceState>): Survey {
-  const cluster = clusterOf(world)
-  return { world, cluster, output: outputOf(cluster) }
+  const cluster = mapReduceClusterOf(world)
+  return { world, cluster, output: checkOutput(cluster) }
 }
 
 const repeated = new WeakMap<readonly number[], { readonly length: number; readonly where: readonly string[] }>()
@@ -184,7 +201,7 @@ const repeated = new WeakMap<readonly number[], { readonly length: number; reado
  * Returns the reduce attempt's id if it has fetched a map output twice, or else an empty list. `copied` only grows, so
  * the result is cached by its length.
  */
-export function copiedTwice({ copied, id }: ReduceAttempt): readonly string[] {
+export function findDuplicateFetch({ copied, id }: ReduceAttempt): readonly string[] {
   const known = repeated.get(copied)
   if (known?.length === copied.length) return known.where
   const where = new Set(copied).size === copied.length ? [] : [id]
@@ -195,11 +212,11 @@ export function copiedTwice({ copied, id }: ReduceAttempt): readonly string[] {
 const NO_JOB = undecidedVerdict('no job yet')
 const FAILED = vacuousVerdict('the job has failed')
 
-const NO_DIRECT_COUNT = undecidedVerdict('your functions fail even on one machine')
+const NO_SEQUENTIAL_RESULT = undecidedVerdict('your functions fail even on one machine')
 
-function whenComplete({ files, reducers, wrong, expected }: Output, holds: boolean): PropertyVerdict {
+function whenComplete({ files, reducers, wrong, expected }: OutputCheck, holds: boolean): PropertyVerdict {
   if (reducers === 0) return NO_JOB
-  if (files === reducers && expected.hasFailed) return NO_DIRECT_COUNT
+  if (files === reducers && expected.hasFailed) return NO_SEQUENTIAL_RESULT
   if (files === reducers && holds) return VERDICT_HOLDS
   return { holds: false, ...(wrong.length > 0 ? { where: wrong } : {}) }
 }
@@ -215,7 +232,7 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     check({ cluster }) {
       const { job } = cluster.master
       if (job === null) return vacuousVerdict('no job yet')
-      const where = cluster.workers.flatMap(({ state }) => Object.values(state.reduces).flatMap(copiedTwice))
+      const where = cluster.workers.flatMap(({ state }) => Object.values(state.reduces).flatMap(findDuplicateFetch))
       return where.length === 0 && job.phase === 'failed' ? FAILED : holdsUnless(where)
     },
   },
@@ -241,7 +258,7 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     meaning:
       'Once a file is completely written, each of its blocks is on as many live datanodes as the replication factor requires (GFS, SOSP 2003).',
     kind: 'eventually',
-    check: ({ world, cluster }) => replicated(world, cluster),
+    check: ({ world, cluster }) => checkBlocksReplicated(world, cluster),
   },
   {
     name: 'NoDataThroughNamenode',
@@ -257,7 +274,7 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     meaning:
       'A read returns the bytes that were written at that position. After appends, it returns only whole records and padding.',
     kind: 'always',
-    check: ({ world, cluster }) => holdsUnless(misread(world, cluster)),
+    check: ({ world, cluster }) => holdsUnless(findIncorrectReads(world, cluster)),
   },
   {
     name: 'AppendedAtLeastOnce',
@@ -265,6 +282,6 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     meaning:
       'If the client was told that an append succeeded, the record is at the same offset on every replica (GFS, section 3.3).',
     kind: 'always',
-    check: ({ world, cluster }) => notAppended(world, cluster),
+    check: ({ world, cluster }) => checkAppendedAtLeastOnce(world, cluster),
   },
 ])

@@ -2,40 +2,40 @@ import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/bends.ts'
-import { client } from './client.ts'
-import { type MapReduceAction, type MapReduceConfig, workersOf } from './config.ts'
-import { exploring } from './exploring.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { mapReduceClientRole } from './client.ts'
+import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
+import { mapReduceModelCheckSpec } from './exploring.ts'
+import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceFormat } from './format.ts'
-import { namenode } from './hdfs/namenode.ts'
+import { namenodeRole } from './hdfs/namenode.ts'
 import { isMaintenancePending, isRepairBlocked, startMaintenanceOnDemand } from './hdfs/onDemand.ts'
-import { HDFS_LISTING, LISTING } from './listing.ts'
-import { master } from './master.ts'
+import { HDFS_LISTING, MAPREDUCE_LISTING } from './listing.ts'
+import { mapReduceMasterRole } from './master.ts'
 import {
-  label,
+  type HdfsUserCommand,
   type MapReduceCommand,
   type MapReduceMessage,
   type MapReduceTimer,
-  type UserCommand,
+  mapReduceMessageLabel,
 } from './messages.ts'
-import { monitors } from './monitors.ts'
-import { objections } from './objections.ts'
-import { parameters } from './parameters.ts'
-import { population } from './population.ts'
+import { mapReduceMonitors } from './monitors.ts'
+import { mapReducePreconditionErrors } from './objections.ts'
+import { describeMapReduceParameters } from './parameters.ts'
+import { mapReduceInitialNodes } from './population.ts'
 import { mapReduceProperties } from './properties.ts'
-import { result } from './result.ts'
-import { settingsOf } from './settings.ts'
-import { skipsAction } from './skipsAction.ts'
-import { CLIENT, MASTER, type MapReduceState, NAMENODE } from './state.ts'
-import { ownFault, stuck } from './stuck.ts'
-import { worker } from './worker.ts'
-import { clusterOf, isRunning } from './world.ts'
+import { mapReduceResult } from './result.ts'
+import { mapReduceSettingsOf } from './settings.ts'
+import { mapReduceSkipsAction } from './skipsAction.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
+import { findUserFunctionFailure, mapReduceStuckWork } from './stuck.ts'
+import { mapReduceWorkerRole } from './worker.ts'
+import { isJobRunning, mapReduceClusterOf } from './world.ts'
 
 export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
-const asked = (user: string | undefined, command: UserCommand): KernelInstruction<MapReduceCommand> => ({
+const userInstruction = (user: string | undefined, command: HdfsUserCommand): KernelInstruction<MapReduceCommand> => ({
   do: 'command',
-  node: user ?? CLIENT,
+  node: user ?? MAPREDUCE_CLIENT,
   command,
 })
 
@@ -45,26 +45,26 @@ type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceC
  * The protocol definition of MapReduce on HDFS. A job starts with `submit`, when the client writes the input to HDFS
  * and submits the job.
  */
-export const mapreduce: MapReduceProtocol = {
+export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
   lessonStartsAt: 'inputWritten',
   format: mapReduceFormat,
   suite: mapReduceProperties,
-  fieldLabels,
-  skipsAction,
-  monitors,
-  modelCheckSpec: exploring,
-  listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : LISTING),
-  parameters,
+  fieldLabels: mapReduceFieldLabels,
+  skipsAction: mapReduceSkipsAction,
+  monitors: mapReduceMonitors,
+  modelCheckSpec: mapReduceModelCheckSpec,
+  listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : MAPREDUCE_LISTING),
+  parameters: describeMapReduceParameters,
   behavior: (scenario) => {
-    const settings = settingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
+    const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
     const roles: Readonly<Record<string, AnyRole>> = {
-      [CLIENT]: client(settings) as unknown as AnyRole,
-      [MASTER]: master(settings) as unknown as AnyRole,
-      [NAMENODE]: namenode(settings) as unknown as AnyRole,
+      [MAPREDUCE_CLIENT]: mapReduceClientRole(settings) as unknown as AnyRole,
+      [MAPREDUCE_MASTER]: mapReduceMasterRole(settings) as unknown as AnyRole,
+      [NAMENODE]: namenodeRole(settings) as unknown as AnyRole,
     }
-    const workerRole = worker(settings) as unknown as AnyRole
+    const workerRole = mapReduceWorkerRole(settings) as unknown as AnyRole
     return {
       role: (address: Address) => roles[address] ?? workerRole,
       spawn: () => undefined,
@@ -74,48 +74,48 @@ export const mapreduce: MapReduceProtocol = {
         message.kind === 'heartbeat' && message.blocks !== undefined && message.isBack !== true,
     }
   },
-  initialNodes: (scenario) => population(scenario.config as MapReduceConfig, scenario.files),
+  initialNodes: (scenario) => mapReduceInitialNodes(scenario.config as MapReduceConfig, scenario.files),
   // With a job, datanodes send heartbeats in response to the master's pings. Without a job, they must start their own
   // timers.
   startupInstructions: ({ config }) => {
     const { input, workers } = config as MapReduceConfig
     if (input !== undefined) return []
-    return workersOf({ workers }).map(({ name }) => ({ do: 'command', node: name, command: { do: 'beat' } }))
+    return workerConfigsOf({ workers }).map(({ name }) => ({ do: 'command', node: name, command: { do: 'beat' } }))
   },
   instructions: (action) => {
     const own = action as unknown as MapReduceAction
     switch (own.do) {
       case 'submit':
       case 'resubmit':
-        return [{ do: 'command', node: CLIENT, command: { do: own.do } }]
+        return [{ do: 'command', node: MAPREDUCE_CLIENT, command: { do: own.do } }]
       case 'slow':
         return [{ do: 'command', node: own.node, command: { do: 'slow', factor: own.factor } }]
       case 'read': {
         // A user action comes directly from the UI, so fields with defaults may be missing.
         const { file, length } = own
         const offset: number | undefined = own.offset
-        return [asked(own.client, { do: 'read', file, offset: offset ?? 0, length })]
+        return [userInstruction(own.client, { do: 'read', file, offset: offset ?? 0, length })]
       }
       case 'write':
-        return [asked(own.client, { do: 'write', file: own.file, bytes: own.bytes })]
+        return [userInstruction(own.client, { do: 'write', file: own.file, bytes: own.bytes })]
       case 'delete':
-        return [asked(own.client, { do: 'delete', file: own.file })]
+        return [userInstruction(own.client, { do: 'delete', file: own.file })]
       case 'append':
-        return [asked(own.client, { do: 'append', file: own.file, bytes: own.bytes })]
+        return [userInstruction(own.client, { do: 'append', file: own.file, bytes: own.bytes })]
       case 'rebalance':
         return [{ do: 'command', node: NAMENODE, command: { do: 'rebalance' } }]
     }
   },
-  checkPreconditions: objections,
+  checkPreconditions: mapReducePreconditionErrors,
   isTimerAddedAfterRelease: ({ kind }) => kind === 'mapped',
   hasUnfinishedWork: (world) => {
-    const cluster = clusterOf(world)
-    return (world.status(MASTER) === 'up' && isRunning(cluster)) || isMaintenancePending(world, cluster)
+    const cluster = mapReduceClusterOf(world)
+    return (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) || isMaintenancePending(world, cluster)
   },
   whenSettled: startMaintenanceOnDemand,
   shouldStopWaiting: isRepairBlocked,
-  stuck,
-  userCodeFailure: ownFault,
-  label,
-  result,
+  stuck: mapReduceStuckWork,
+  userCodeFailure: findUserFunctionFailure,
+  label: mapReduceMessageLabel,
+  result: mapReduceResult,
 }

@@ -1,39 +1,39 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { encodeFailure } from './failureCodes.ts'
-import type { Failure } from './failures.ts'
-import { checkReduceOutput } from './functions/outputLimit.ts'
-import { FunctionError, orFailure } from './functions/sandbox.ts'
-import { startWrite, stopWrite } from './hdfs/writer.ts'
+import type { JobFailure } from './failures.ts'
+import { checkReduceOutputSize } from './functions/outputLimit.ts'
+import { catchUserFunctionError, UserFunctionError } from './functions/sandbox.ts'
+import { startFileWrite, stopFileWrite } from './hdfs/writer.ts'
 import type { JobMessage } from './messages.ts'
-import { formatOutputFile, stringLinesOf } from './outputFile.ts'
-import { writeGroups, writePairs } from './pairs.ts'
-import { reportFailure } from './reportFailure.ts'
-import type { MapReduceContext, Settings } from './settings.ts'
+import { formatOutputFile, numericStringLines } from './outputFile.ts'
+import { serializeKeyGroups, serializePairs } from './pairs.ts'
+import { reportAttemptFailure } from './reportFailure.ts'
+import type { MapReduceContext, MapReduceSettings } from './settings.ts'
 import {
-  attemptId,
-  MASTER,
+  formatAttemptId,
+  MAPREDUCE_MASTER,
   type MapAttempt,
-  type Partition,
-  partName,
+  type MapOutputLocation,
+  type MapOutputPartition,
+  type MapReduceWorkerState,
+  outputFileName,
   type ReduceAttempt,
   type ReduceReport,
-  type Source,
-  type WorkerState,
 } from './state.ts'
-import { runReduce } from './wordCount.ts'
-import { briefly, counted, formatTasks } from './words.ts'
+import { executeReduceTask } from './wordCount.ts'
+import { formatMapReduceTasks, formatNounCount, formatPartitionBriefly } from './words.ts'
 
 type Received<K extends JobMessage['kind']> = Extract<JobMessage, { kind: K }>
 
 /** Starts a reduce task that the master has assigned to this worker. */
-export function startReduce(
-  w: WorkerState,
+export function startReduceAttempt(
+  w: MapReduceWorkerState,
   message: Received<'assignReduce'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { task, attempt, version, sources } = message
-  const id = attemptId('reduce', task, attempt)
+  const id = formatAttemptId('reduce', task, attempt)
   if (Object.hasOwn(w.reduces, id)) {
     ctx.announce?.({
       routine: true,
@@ -43,7 +43,7 @@ export function startReduce(
   }
   ctx.explain?.({
     line: 'reduce.for',
-    value: counted(sources.length, 'map task'),
+    value: formatNounCount(sources.length, 'map task'),
     says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts reducer ${task}`)}`,
   })
   const started: ReduceAttempt = {
@@ -66,16 +66,16 @@ export function startReduce(
     why: null,
   }
   w.reduces[id] = started
-  for (const source of sources) if (source !== null) note(started, source, ctx)
-  copyNext(w, started, settings, ctx)
+  for (const source of sources) if (source !== null) recordSource(started, source, ctx)
+  fetchNextPartition(w, started, settings, ctx)
 }
 
 /** Handles the master's update about map outputs that are available or lost. */
-export function hearOfOutputs(
-  w: WorkerState,
+export function onMapOutputLocations(
+  w: MapReduceWorkerState,
   a: ReduceAttempt,
   message: Received<'outputs'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   if (message.version <= a.version) {
@@ -90,24 +90,24 @@ export function hearOfOutputs(
   if (message.complete) a.version = message.version
   else if (message.version === a.version + 1) a.version = message.version
   if (a.phase !== 'copying') return
-  for (const source of message.sources) note(a, source, ctx)
+  for (const source of message.sources) recordSource(a, source, ctx)
   const lost = message.sources.filter(({ worker }) => worker === null).map(({ map }) => `m${map}`)
-  const there = message.sources.filter(({ worker }) => worker !== null).map(({ map }) => `m${map}`)
+  const available = message.sources.filter(({ worker }) => worker !== null).map(({ map }) => `m${map}`)
   ctx.explain?.({
     line: 'reduce.for',
     value: message.sources
       .map(({ map, worker }) => (worker === null ? `m${map} lost` : `m${map} on ${worker}`))
       .join(', '),
     says:
-      there.length > 0
-        ? say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns where to fetch the output of ${formatTasks(there)}`
-        : say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that the output of ${formatTasks(lost)} is lost`,
+      available.length > 0
+        ? say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns where to fetch the output of ${formatMapReduceTasks(available)}`
+        : say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that the output of ${formatMapReduceTasks(lost)} is lost`,
   })
-  copyNext(w, a, settings, ctx)
+  fetchNextPartition(w, a, settings, ctx)
 }
 
 /** Records the location of a map output, and queues the fetch. */
-function note(a: ReduceAttempt, source: Source, ctx: MapReduceContext): void {
+function recordSource(a: ReduceAttempt, source: MapOutputLocation, ctx: MapReduceContext): void {
   const { map } = source
   if (a.copied.includes(map)) return
   a.sources[map] = { ...source }
@@ -123,20 +123,25 @@ function note(a: ReduceAttempt, source: Source, ctx: MapReduceContext): void {
  * Fetches the next partition, or starts sorting once all partitions are present. Partitions on the local disk are read
  * without a message.
  */
-function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
-  const localPieces: Partition[] = []
+function fetchNextPartition(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const localPieces: MapOutputPartition[] = []
   while (a.phase === 'copying' && a.fetching === null && a.queue.length > 0) {
     const map = a.queue.shift() as number
-    const { attempt, worker, bytes } = a.sources[map] as Source
-    const piece = worker === ctx.self ? ownOutput(w, map, attempt)?.output[a.task] : undefined
+    const { attempt, worker, bytes } = a.sources[map] as MapOutputLocation
+    const piece = worker === ctx.self ? localMapOutput(w, map, attempt)?.output[a.task] : undefined
     if (worker === null) continue
     if (piece !== undefined) {
-      take(a, map, attempt, worker, piece)
+      storePartition(a, map, attempt, worker, piece)
       localPieces.push(piece)
-      ctx.explain?.({ line: 'reduce.fetch', value: briefly(piece) })
+      ctx.explain?.({ line: 'reduce.fetch', value: formatPartitionBriefly(piece) })
     } else if (worker === ctx.self) {
       a.stalled.push(map)
-      reportLoss(a, map, attempt, true, ctx)
+      reportFetchFailure(a, map, attempt, true, ctx)
     } else {
       const reducer = a.id
       a.fetching = { map, attempt, worker }
@@ -152,7 +157,7 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
   const [first] = localPieces
   if (first !== undefined)
     ctx.explain?.({
-      says: say`It reads ${changeSegment(localPieces.length === 1 ? briefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
+      says: say`It reads ${changeSegment(localPieces.length === 1 ? formatPartitionBriefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
     })
   const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
@@ -160,34 +165,45 @@ function copyNext(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: Map
   const bytes = a.pieces.reduce((sum, piece) => sum + piece.bytes, 0)
   const duration_us = settings.reduceTime(bytes, w.speed / w.slow)
   a.timer = ctx.setTimer({ kind: 'worked', attempt: a.id }, duration_us, 'background')
-  ctx.send(MASTER, { kind: 'copied', attempt: a.id })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'copied', attempt: a.id })
   ctx.explain?.({
     line: 'reduce.sort',
-    value: counted(bytes, 'byte'),
+    value: formatNounCount(bytes, 'byte'),
     says: say`It ${changeSegment('has all its input')} and starts to sort`,
   })
 }
 
-function ownOutput(w: WorkerState, map: number, attempt: number): MapAttempt | undefined {
-  const id = attemptId('map', map, attempt)
+function localMapOutput(w: MapReduceWorkerState, map: number, attempt: number): MapAttempt | undefined {
+  const id = formatAttemptId('map', map, attempt)
   const own = Object.hasOwn(w.maps, id) ? w.maps[id] : undefined
   return own?.phase === 'done' ? own : undefined
 }
 
-function take(a: ReduceAttempt, map: number, attempt: number, worker: string, piece: Partition): void {
+function storePartition(
+  a: ReduceAttempt,
+  map: number,
+  attempt: number,
+  worker: string,
+  piece: MapOutputPartition,
+): void {
   a.copied.push(map)
   a.pieces.push({ map, attempt, worker, ...piece })
 }
 
 /** Sends a reducer its partition of a map output: step (5), the remote read. */
-export function serveFetch(w: WorkerState, message: Received<'fetch'>, from: string, ctx: MapReduceContext): void {
+export function serveMapOutput(
+  w: MapReduceWorkerState,
+  message: Received<'fetch'>,
+  from: string,
+  ctx: MapReduceContext,
+): void {
   const { map, attempt, partition, reducer } = message
-  const found = ownOutput(w, map, attempt)?.output[partition]
+  const found = localMapOutput(w, map, attempt)?.output[partition]
   const piece = found === undefined ? null : { ...found }
   ctx.send(from, { kind: 'piece', map, attempt, reducer, piece })
   ctx.explain?.({
     line: 'fetch.return',
-    value: piece === null ? 'none' : counted(piece.records, 'pair'),
+    value: piece === null ? 'none' : formatNounCount(piece.records, 'pair'),
     says:
       piece === null
         ? say`Worker ${nodeSegment(ctx.self)} no longer has the output of map task ${map}`
@@ -195,15 +211,15 @@ export function serveFetch(w: WorkerState, message: Received<'fetch'>, from: str
     sends:
       piece === null
         ? say`reports this to reducer ${partition} on ${nodeSegment(from)}`
-        : say`sends ${callSegment(briefly(piece))} to reducer ${partition} on ${nodeSegment(from)}`,
+        : say`sends ${callSegment(formatPartitionBriefly(piece))} to reducer ${partition} on ${nodeSegment(from)}`,
   })
 }
 
-export function receivePiece(
-  w: WorkerState,
+export function onPartitionFetched(
+  w: MapReduceWorkerState,
   a: ReduceAttempt,
   message: Received<'piece'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { map, attempt, piece } = message
@@ -221,20 +237,25 @@ export function receivePiece(
     ctx.explain?.({
       says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} has lost its map output`,
     })
-    reportLoss(a, map, attempt, true, ctx)
+    reportFetchFailure(a, map, attempt, true, ctx)
   } else {
-    take(a, map, attempt, worker, piece)
+    storePartition(a, map, attempt, worker, piece)
     ctx.explain?.({
       line: 'reduce.fetch',
-      value: counted(piece.records, 'pair'),
-      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} receives ${changeSegment(briefly(piece))} from map task ${map}`,
+      value: formatNounCount(piece.records, 'pair'),
+      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} receives ${changeSegment(formatPartitionBriefly(piece))} from map task ${map}`,
     })
   }
-  copyNext(w, a, settings, ctx)
+  fetchNextPartition(w, a, settings, ctx)
 }
 
 /** Handles a fetch timeout: reports it to the master, and continues with the other partitions. */
-export function noPiece(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
+export function onFetchTimeout(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   if (a.fetching === null) return
   const { map, attempt, worker } = a.fetching
   a.fetching = null
@@ -243,24 +264,35 @@ export function noPiece(w: WorkerState, a: ReduceAttempt, settings: Settings, ct
   ctx.explain?.({
     says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} times out waiting for ${nodeSegment(worker)}`,
   })
-  reportLoss(a, map, attempt, false, ctx)
-  copyNext(w, a, settings, ctx)
+  reportFetchFailure(a, map, attempt, false, ctx)
+  fetchNextPartition(w, a, settings, ctx)
 }
 
 /** Retries the failed fetches once nothing else is left to fetch. */
-export function retryStalled(w: WorkerState, a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
+export function retryFailedFetches(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   if (a.phase !== 'copying' || a.fetching !== null || a.stalled.length === 0) return
   a.queue.push(...a.stalled)
   a.stalled = []
-  copyNext(w, a, settings, ctx)
+  fetchNextPartition(w, a, settings, ctx)
 }
 
-function reportLoss(a: ReduceAttempt, map: number, attempt: number, gone: boolean, ctx: MapReduceContext): void {
-  ctx.send(MASTER, { kind: 'fetchFailed', map, attempt, reducer: a.id, gone })
+function reportFetchFailure(
+  a: ReduceAttempt,
+  map: number,
+  attempt: number,
+  gone: boolean,
+  ctx: MapReduceContext,
+): void {
+  ctx.send(MAPREDUCE_MASTER, { kind: 'fetchFailed', map, attempt, reducer: a.id, gone })
   ctx.explain?.({
     line: 'reduce.wait',
     value: `m${map} failed`,
-    sends: say`reports to the ${nodeSegment(MASTER)} that the fetch from map task ${map} failed`,
+    sends: say`reports to the ${nodeSegment(MAPREDUCE_MASTER)} that the fetch from map task ${map} failed`,
   })
 }
 
@@ -274,66 +306,66 @@ function stopFetching(a: ReduceAttempt, ctx: MapReduceContext): void {
  * Runs reduce on the fetched partitions. If sorting is disabled, each partition is reduced separately, so a key from
  * two map tasks appears twice.
  */
-function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: Settings) {
-  const whole = runReduce(pieces, sources.length, shape.own)
+function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: MapReduceSettings) {
+  const whole = executeReduceTask(pieces, sources.length, shape.own)
   if (lines.sorts) return whole
-  const each = pieces.map((piece) => runReduce([piece], 1, shape.own))
+  const each = pieces.map((piece) => executeReduceTask([piece], 1, shape.own))
   const output = each.flatMap((one) => one.output)
   const groups = each.flatMap((one) => one.groups)
   return { groups, output, report: { ...whole.report, outputRecords: output.length } }
 }
 
 /** Called when the computation time has elapsed. Sorts, reduces, and starts step (6), writing the output to HDFS. */
-export function finishSort(a: ReduceAttempt, settings: Settings, ctx: MapReduceContext): void {
+export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
   a.timer = null
-  const done = orFailure(() => checkReduceOutput(reducePieces(a, settings), settings))
-  if (done instanceof FunctionError) return failReduce(a, done.failure, ctx)
+  const done = catchUserFunctionError(() => checkReduceOutputSize(reducePieces(a, settings), settings))
+  if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
   const { groups, output, report } = done
   a.phase = 'writing'
-  a.grouped = writeGroups(groups)
-  a.output = writePairs(output)
-  a.report = { ...report, ...stringLinesOf(output) }
-  ctx.explain?.({ line: 'reduce.sort', value: counted(groups.length, 'key') })
+  a.grouped = serializeKeyGroups(groups)
+  a.output = serializePairs(output)
+  a.report = { ...report, ...numericStringLines(output) }
+  ctx.explain?.({ line: 'reduce.sort', value: formatNounCount(groups.length, 'key') })
   ctx.explain?.({
     line: 'reduce.emit',
-    value: briefly({ data: a.output, records: output.length }),
-    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} groups ${counted(report.inputRecords, 'pair')} by key and ${changeSegment(`reduces them to ${counted(output.length, 'pair')}`)}`,
+    value: formatPartitionBriefly({ data: a.output, records: output.length }),
+    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} groups ${formatNounCount(report.inputRecords, 'pair')} by key and ${changeSegment(`reduces them to ${formatNounCount(output.length, 'pair')}`)}`,
   })
-  a.write = startWrite(a.id, partName(a.task), formatOutputFile(output), settings, ctx)
+  a.write = startFileWrite(a.id, outputFileName(a.task), formatOutputFile(output), settings, ctx)
 }
 
 /** Called after each event of the output write. Finishes or fails the attempt when the write ends. */
-export function reduceGoesOn(a: ReduceAttempt, ctx: MapReduceContext): void {
+export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.phase !== 'writing' || a.write === null) return
-  if (a.write.phase === 'failed') return failReduce(a, a.write.why as Failure, ctx)
+  if (a.write.phase === 'failed') return failReduce(a, a.write.why as JobFailure, ctx)
   if (a.write.phase !== 'done') return
   a.phase = 'done'
   ctx.explain?.({
-    says: say`Worker ${nodeSegment(ctx.self)} has ${changeSegment(`written output file ${partName(a.task)}`)} to HDFS`,
+    says: say`Worker ${nodeSegment(ctx.self)} has ${changeSegment(`written output file ${outputFileName(a.task)}`)} to HDFS`,
   })
-  reportReduce(a, ctx)
+  reportReduceDone(a, ctx)
 }
 
 /** Reports to the master that the reduce task is done. The report is repeated if a ping still lists the attempt. */
-export function reportReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
+export function reportReduceDone(a: ReduceAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
-  ctx.send(MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceReport) } })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceReport) } })
   ctx.explain?.({
     line: 'reduce.done',
     value: `r${task}`,
-    sends: say`tells the ${nodeSegment(MASTER)} that reducer ${task} is done`,
+    sends: say`tells the ${nodeSegment(MAPREDUCE_MASTER)} that reducer ${task} is done`,
   })
 }
 
-function failReduce(a: ReduceAttempt, failure: Failure, ctx: MapReduceContext): void {
+function failReduce(a: ReduceAttempt, failure: JobFailure, ctx: MapReduceContext): void {
   stopReduce(a, ctx)
   a.phase = 'failed'
   a.why = encodeFailure(failure)
-  reportFailure(a.id, a.why, ctx)
+  reportAttemptFailure(a.id, a.why, ctx)
 }
 
 /** Stops a running reduce attempt that the master no longer needs. */
-export function killReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
+export function killReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.phase === 'failed' || a.phase === 'done') return
   stopReduce(a, ctx)
   a.phase = 'killed'
@@ -341,5 +373,5 @@ export function killReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
 
 function stopReduce(a: ReduceAttempt, ctx: MapReduceContext): void {
   stopFetching(a, ctx)
-  if (a.write !== null) stopWrite(a.write, ctx)
+  if (a.write !== null) stopFileWrite(a.write, ctx)
 }

@@ -1,14 +1,14 @@
 import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import { type FailureCode, formatFailureCode } from './failureCodes.ts'
+import { formatFailureCode, type JobFailureCode } from './failureCodes.ts'
 import type { MapReduceContext } from './settings.ts'
-import { type AttemptId, MASTER } from './state.ts'
-import { formatTask } from './taskNames.ts'
+import { MAPREDUCE_MASTER, type TaskAttemptId } from './state.ts'
+import { formatMapReduceTask } from './taskNames.ts'
 
 /** Reports a failed task attempt to the master. */
-export function reportFailure(attempt: AttemptId, why: FailureCode, ctx: MapReduceContext): void {
-  ctx.send(MASTER, { kind: 'attemptFailed', attempt, why })
+export function reportAttemptFailure(attempt: TaskAttemptId, why: JobFailureCode, ctx: MapReduceContext): void {
+  ctx.send(MAPREDUCE_MASTER, { kind: 'attemptFailed', attempt, why })
   ctx.explain?.({
-    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`cannot finish ${formatTask(attempt)}`)}: ${formatFailureCode(why)}`,
-    sends: say`reports the failure to the ${nodeSegment(MASTER)}`,
+    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`cannot finish ${formatMapReduceTask(attempt)}`)}: ${formatFailureCode(why)}`,
+    sends: say`reports the failure to the ${nodeSegment(MAPREDUCE_MASTER)}`,
   })
 }

@@ -2,19 +2,19 @@ import type { Address, HandlerContext } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { TransitDelays } from '../../engine/network/transit.ts'
 import { codeVariantOf } from '../../engine/scenario/bends.ts'
-import { type MapReduceConfig, workersOf } from './config.ts'
-import { countFiles } from './input.ts'
+import { type MapReduceConfig, workerConfigsOf } from './config.ts'
+import { countInputFiles } from './input.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
-import type { MapFunction } from './state.ts'
-import type { JobShape } from './wordCount.ts'
+import type { MapInputMode } from './state.ts'
+import type { JobPipeline } from './wordCount.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer>
 
-export { MAX_TRIES } from './constants.ts'
+export { MAX_REQUEST_TRIES as MAX_TRIES } from './constants.ts'
 
 /** The parameters of a scenario, in the form that the roles use. */
-export interface Settings {
-  readonly shape: JobShape
+export interface MapReduceSettings {
+  readonly shape: JobPipeline
   /** The number of input files. */
   readonly fileCount: number
   readonly blockBytes: number
@@ -52,37 +52,37 @@ export interface Settings {
 }
 
 /** Returns how map treats the input: pairs are passed through, and text is split into words. */
-export function mapOf({ input, job, words }: Pick<MapReduceConfig, 'input' | 'job' | 'words'>): MapFunction {
+export function mapInputModeOf({ input, job, words }: Pick<MapReduceConfig, 'input' | 'job' | 'words'>): MapInputMode {
   if (input !== undefined && 'pairs' in input) return 'pairs'
   return job === 'wordcount' && words === 'plain' ? 'plainWords' : 'words'
 }
 
 /** HDFS sends a block in packets of 64 KB. */
-const PACKET = 64 * 1024
+const PACKET_BYTES = 64 * 1024
 
 /** The rate at which a datanode sends blocks for the balancer (`dfs.datanode.balance.bandwidthPerSec`). */
 const BALANCER_mb_s = 1
 
-export function settingsOf(config: MapReduceConfig, code = codeVariantOf({})): Settings {
+export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({})): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const timeout_us = fromSeconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
   const hdfsAlone = config.input === undefined
-  const racks = new Map<Address, string>(workersOf(config).map(({ name, rack }) => [name, rack]))
+  const racks = new Map<Address, string>(workerConfigsOf(config).map(({ name, rack }) => [name, rack]))
   const crossesRacks = (from: Address, to: Address) =>
     racks.has(from) && racks.has(to) && racks.get(from) !== racks.get(to)
   const work_us = (bytes_us: number, speed: number) => Math.round((fromSeconds(task_start_s) + bytes_us) / speed)
   return {
     shape: {
-      map: mapOf(config),
+      map: mapInputModeOf(config),
       ...(config.job === 'wordcount' ? {} : { own: config.job }),
       combiner: config.combiner,
       ...(code.formOf('map.combine') === 'average' ? { averages: true } : {}),
       partitioner: config.partitioner,
       reducers: config.reducers,
     },
-    fileCount: countFiles(config),
+    fileCount: countInputFiles(config),
     blockBytes: config.block_bytes,
     splitBytes: config.split_bytes ?? config.block_bytes,
     slowstart: config.slowstart,
@@ -93,7 +93,7 @@ export function settingsOf(config: MapReduceConfig, code = codeVariantOf({})): S
     mapTime: (bytes, speed) => work_us(bytes / read_mb_s + bytes / map_mb_s, speed),
     reduceTime: (bytes, speed) => work_us(bytes / reduce_mb_s, speed),
     transit(message, network, from, to) {
-      if (!hdfsAlone) return network.delay() + transfer_us(dataIn(message))
+      if (!hdfsAlone) return network.delay() + transfer_us(messageDataBytes(message))
       // A path between racks has twice as many links as a path within a rack (Hadoop's NetworkTopology).
       const delay_us = network.delay() + (crossesRacks(from, to) ? network.delay() : 0)
       // A datanode forwards each packet while it receives the next, so each further hop adds only the time for one
@@ -101,7 +101,7 @@ export function settingsOf(config: MapReduceConfig, code = codeVariantOf({})): S
       const isForwarded =
         (message.kind === 'write' || message.kind === 'push') &&
         message.at > (message.route[0] === message.route[1] ? 2 : 1)
-      const bytes = isForwarded ? Math.min(PACKET, dataIn(message)) : dataIn(message)
+      const bytes = isForwarded ? Math.min(PACKET_BYTES, messageDataBytes(message)) : messageDataBytes(message)
       // The balancer is throttled to leave bandwidth for other traffic.
       const isMove = message.kind === 'replica' && message.moves === true
       return delay_us + (isMove ? Math.ceil(bytes / Math.min(net_mb_s, BALANCER_mb_s)) : transfer_us(bytes))
@@ -120,7 +120,7 @@ export function settingsOf(config: MapReduceConfig, code = codeVariantOf({})): S
 }
 
 /** Returns the bytes of file data in a message. Requests and reports count as 0. */
-export function dataIn(message: MapReduceMessage): number {
+export function messageDataBytes(message: MapReduceMessage): number {
   switch (message.kind) {
     case 'write':
     case 'push':

@@ -1,13 +1,13 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { objections } from './objections.ts'
+import { mapReducePreconditionErrors } from './objections.ts'
 import type { MapReduceState } from './state.ts'
 
 /**
  * The client ignores a submission if it has no job to submit. A refused HDFS request is not skipped: the result lists
- * its outcome. See `Protocol.skipsAction`.
+ * its outcome. See `Protocol.mapReduceSkipsAction`.
  */
-export function skipsAction(action: ScenarioAction, world: World<MapReduceState>): true | undefined {
+export function mapReduceSkipsAction(action: ScenarioAction, world: World<MapReduceState>): true | undefined {
   const isSubmission = action.do === 'submit' || action.do === 'resubmit'
-  return isSubmission && objections(action, world).length > 0 ? true : undefined
+  return isSubmission && mapReducePreconditionErrors(action, world).length > 0 ? true : undefined
 }

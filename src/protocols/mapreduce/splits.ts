@@ -1,22 +1,22 @@
 /** The part of a file that one map task reads. */
-export interface Range {
+export interface SplitRange {
   readonly offset: number
   readonly length: number
 }
 
 /** As in Hadoop, the last split of a file may be up to 10% larger than the split size. */
-const SLOP = 1.1
+const SPLIT_SLOP = 1.1
 
 /** Returns the number of splits for a file of this size. An empty file has one split, as in Hadoop. */
-export function splitCount(bytes: number, splitBytes: number): number {
-  let cuts = Math.max(0, Math.floor(bytes / splitBytes) - 1)
-  while ((bytes - cuts * splitBytes) / splitBytes > SLOP) cuts++
-  return cuts + 1
+export function countInputSplits(bytes: number, splitBytes: number): number {
+  let fullSplits = Math.max(0, Math.floor(bytes / splitBytes) - 1)
+  while ((bytes - fullSplits * splitBytes) / splitBytes > SPLIT_SLOP) fullSplits++
+  return fullSplits + 1
 }
 
 /** Returns the splits for a file of this size, like Hadoop's `FileInputFormat.getSplits`. */
-export function splitRanges(bytes: number, splitBytes: number): Range[] {
-  const count = splitCount(bytes, splitBytes)
+export function inputSplitRanges(bytes: number, splitBytes: number): SplitRange[] {
+  const count = countInputSplits(bytes, splitBytes)
   return Array.from({ length: count }, (_, i) => {
     const offset = i * splitBytes
     return { offset, length: i === count - 1 ? bytes - offset : splitBytes }

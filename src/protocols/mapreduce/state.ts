@@ -1,63 +1,71 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { FailureCode } from './failureCodes.ts'
-import type { Appending, FileRead, FileWrite, NamenodeState, Relay, StoredBlock, User } from './hdfs/state.ts'
+import type { JobFailureCode } from './failureCodes.ts'
+import type {
+  DatanodeAppendState,
+  FileRead,
+  FileWrite,
+  HdfsClientState,
+  NamenodeState,
+  PipelineRelay,
+  StoredBlock,
+} from './hdfs/state.ts'
 
 /**
  * The addresses of the nodes other than the workers. The master is Hadoop's jobtracker, and the client is the paper's
  * user program.
  */
-export const CLIENT = 'client'
-export const MASTER = 'master'
+export const MAPREDUCE_CLIENT = 'client'
+export const MAPREDUCE_MASTER = 'master'
 export { NAMENODE } from './constants.ts'
 
 /** `m0`, `m1`, … for map tasks, and `r0`, `r1`, … for reduce tasks. */
-export type TaskId = string
+export type MapReduceTaskId = string
 /** One execution of a task: `m2.0` is the first attempt at m2, `m2.1` the second. */
-export type AttemptId = string
+export type TaskAttemptId = string
 
-export type TaskKind = 'map' | 'reduce'
+export type MapReduceTaskKind = 'map' | 'reduce'
 
 /** Where a map task's input is stored relative to its worker: on the same node, in the same rack, or elsewhere. */
-export type Locality = 'node' | 'rack' | 'remote'
+export type DataLocality = 'node' | 'rack' | 'remote'
 
 /**
  * A string in which each character is one byte (0..255). Data on disks and in messages uses this form, so that sizes
  * and boundaries match Hadoop's. `decodeUtf8` converts it to text.
  */
-export type Bytes = string
+export type ByteString = string
 
 /** A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with `STRING_MARK`. */
-export type Value = number | Bytes
+export type PairValue = number | ByteString
 
-export type Pair = readonly [key: Bytes, value: Value]
+export type KeyValuePair = readonly [key: ByteString, value: PairValue]
 
 // ---- The client
 
-export interface InputFile {
+export interface JobInputFile {
   readonly name: string
-  readonly data: Bytes
+  readonly data: ByteString
 }
 
 /**
  * How map treats a record: count the words of a line as they are (`words`), count them without case and punctuation
- * (`plainWords`), or parse the line as a pair (`pairs`).
+ * (`normalizeWords`), or parse the line as a pair (`pairs`).
  */
-export type MapFunction = 'words' | 'plainWords' | 'pairs'
+export type MapInputMode = 'words' | 'plainWords' | 'pairs'
 
 /** The JavaScript source code of a job's user-defined functions. */
-export interface OwnJob {
+export interface UserJobFunctions {
   readonly map: string
   /** If omitted, the reduce function also serves as the combiner, as in Hadoop's examples. */
   readonly combine?: string
   readonly reduce: string
 }
 
-export interface ClientState extends User {
+export interface MapReduceClientState extends HdfsClientState {
   role: 'client'
-  readonly input: readonly InputFile[]
-  readonly map: MapFunction
+  readonly input: readonly JobInputFile[]
+  readonly map: MapInputMode
   /** The user-defined functions. If omitted, the job is the built-in word count. */
-  readonly own?: OwnJob
+  readonly own?: UserJobFunctions
   /** The client writes the input to HDFS, submits the job, and then waits for the result. */
   phase: 'idle' | 'writing' | 'submitting' | 'waiting' | 'done' | 'failed'
   /** The number of input files already written to HDFS. */
@@ -72,17 +80,17 @@ export interface ClientState extends User {
   tries: number
   timer: TimerId | null
   /** The reason why the job failed, or null. */
-  why: FailureCode | null
+  why: JobFailureCode | null
 }
 
 // ---- The master (OSDI 2004, section 3.2)
 
-export interface MasterState {
+export interface MapReduceMasterState {
   role: 'master'
   /** The workers by name. */
   workers: Record<string, TrackedWorker>
   /** Null until a job is submitted. */
-  job: Job | null
+  job: MapReduceJob | null
 }
 
 /** The master's record of a worker. */
@@ -97,14 +105,14 @@ export interface TrackedWorker {
   /** The tick (`MapReduceJob.tick`) of the worker's last heartbeat. */
   heard: number
   /** The attempts that the master believes to be running on the worker. */
-  maps: AttemptId[]
-  reduces: AttemptId[]
+  maps: TaskAttemptId[]
+  reduces: TaskAttemptId[]
 }
 
-export interface Job {
+export interface MapReduceJob {
   /** In the `splitting` phase, the master is waiting for the input's block locations from the namenode. */
   phase: 'splitting' | 'running' | 'done' | 'failed'
-  why: FailureCode | null
+  why: JobFailureCode | null
   /** The run number of the client's job, starting at 1. */
   readonly run: number
   readonly files: readonly string[]
@@ -123,8 +131,8 @@ export interface Job {
   /** The number of times that the map phase has ended. It ends again if a lost output is recomputed. */
   barriers: number
   /** The durations of the finished attempts in ticks, used to detect stragglers. */
-  mapTicks: Durations
-  reduceTicks: Durations
+  mapTicks: TaskDurations
+  reduceTicks: TaskDurations
   /** The number of map output updates sent to reducers, used to detect lost updates. */
   version: number
   /** The number of requests to the namenode, or notifications to the client, that timed out. */
@@ -132,13 +140,13 @@ export interface Job {
   timer: TimerId | null
 }
 
-export interface Durations {
+export interface TaskDurations {
   sum: number
   count: number
 }
 
 /** The part of a file that one map task reads: `length` bytes starting at `offset`. */
-export interface Split {
+export interface InputSplit {
   readonly file: string
   readonly offset: number
   readonly length: number
@@ -148,16 +156,16 @@ export interface Split {
   readonly hosts: readonly string[]
 }
 
-export interface Task {
-  readonly id: TaskId
+export interface MapReduceTask {
+  readonly id: MapReduceTaskId
   state: 'waiting' | 'running' | 'done'
   attempts: AttemptRecord[]
   /** The number of attempts that belong to earlier, failed runs of the job. */
   readonly earlier: number
 }
 
-export interface MapTask extends Task {
-  readonly split: Split
+export interface MapTask extends MapReduceTask {
+  readonly split: InputSplit
   /** The location of the winning attempt's output, or null if there is no output. */
   output: { worker: string; attempt: number } | null
   /** The winning attempt's report. If the output is lost, the report remains until the task has been re-executed. */
@@ -166,7 +174,7 @@ export interface MapTask extends Task {
   fetchFailures: number
 }
 
-export interface ReduceTask extends Task {
+export interface ReduceTask extends MapReduceTask {
   /** The winning attempt and its report, or null until the task is done. */
   winner: { worker: string; attempt: number; report: ReduceReport } | null
 }
@@ -181,7 +189,7 @@ export interface AttemptRecord {
    */
   state: 'running' | 'done' | 'failed' | 'lost' | 'killed'
   /** How close the worker is to the input split. Null for a reduce task. */
-  readonly locality: Locality | null
+  readonly locality: DataLocality | null
   /** Whether the attempt is a backup for a straggler (section 3.6). */
   readonly backup: boolean
   /** The operation whose `invoked_us` and `returned_us` are the times at which the attempt began and ended. */
@@ -190,7 +198,7 @@ export interface AttemptRecord {
   /** Whether a reduce attempt has fetched all its input and no longer needs the map outputs. */
   copied: boolean
   /** The reason why the attempt failed, or null. */
-  why: FailureCode | null
+  why: JobFailureCode | null
 }
 
 /** The record counts and partition sizes that a finished map task reports. */
@@ -203,7 +211,7 @@ export interface MapReport {
   readonly combineInputRecords: number
   readonly combineOutputRecords: number
   /** The size of each partition, so that reducers can skip empty partitions. */
-  readonly partitions: readonly Omit<Partition, 'data'>[]
+  readonly partitions: readonly Omit<MapOutputPartition, 'data'>[]
 }
 
 export interface ReduceReport {
@@ -219,7 +227,7 @@ export interface ReduceReport {
 
 // ---- A worker: a tasktracker and a datanode on one node (see the slide of H4)
 
-export interface WorkerState extends User, Appending {
+export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendState {
   role: 'worker'
   readonly rack: string
   /** The relative speed: 1 matches the scenario's `costs`, and 2 is twice as fast. */
@@ -231,12 +239,12 @@ export interface WorkerState extends User, Appending {
   /** The blocks on the datanode's disk, by block id. They survive a crash. */
   blocks: Record<string, StoredBlock>
   /** The blocks forwarded down a write pipeline that the next datanode has not acknowledged yet. */
-  relays: Record<string, Relay>
+  relays: Record<string, PipelineRelay>
   /** Whether it has started to send block reports on demand, in a scenario with a job. */
   reportsBlocks?: true
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
-  maps: Record<AttemptId, MapAttempt>
-  reduces: Record<AttemptId, ReduceAttempt>
+  maps: Record<TaskAttemptId, MapAttempt>
+  reduces: Record<TaskAttemptId, ReduceAttempt>
   /** Fires if the master has been silent for too long. */
   watchdog: TimerId | null
   /** The number of registration attempts since the last ping. */
@@ -244,40 +252,40 @@ export interface WorkerState extends User, Appending {
 }
 
 export interface MapAttempt {
-  readonly id: AttemptId
+  readonly id: TaskAttemptId
   /** Index of the task. */
   readonly task: number
   readonly attempt: number
-  readonly split: Split
+  readonly split: InputSplit
   /** `writing`: map has emitted its pairs, which are combined, partitioned and written next. */
   phase: 'reading' | 'mapping' | 'writing' | 'done' | 'failed' | 'killed'
   /** The read of the input split, including the bytes received so far. */
   read: FileRead
   /** The output partitions on the local disk. Empty until the attempt is done. */
-  output: Partition[]
+  output: MapOutputPartition[]
   report: MapReport | null
   /** The timers for the attempt's two steps: `mapped` and `worked`. */
   timers: TimerId[]
-  why: FailureCode | null
+  why: JobFailureCode | null
 }
 
 /** The sorted pairs of one partition, as `key\tvalue\n` lines. `parsePairs` reads them. */
-export interface Partition {
+export interface MapOutputPartition {
   readonly records: number
   /** The size of the keys and values, which determines transfer and sort times. */
   readonly bytes: number
   /** The size of the file that Hadoop would write, which is used for its counters. */
   readonly fileBytes: number
-  readonly data: Bytes
+  readonly data: ByteString
 }
 
 export interface ReduceAttempt {
-  readonly id: AttemptId
+  readonly id: TaskAttemptId
   readonly task: number
   readonly attempt: number
   phase: 'copying' | 'sorting' | 'writing' | 'done' | 'failed' | 'killed'
   /** The location of each map output, indexed by map task. Null if not known yet. */
-  sources: (Source | null)[]
+  sources: (MapOutputLocation | null)[]
   /** The version of the last map output update that arrived in order. */
   version: number
   /** The map tasks whose output is ready to be fetched, in order. */
@@ -289,23 +297,23 @@ export interface ReduceAttempt {
   /** The map tasks whose output has been fetched, in order of arrival. */
   copied: number[]
   /** The fetched partitions in order of arrival. Empty partitions are not included. */
-  pieces: Piece[]
+  pieces: FetchedPartition[]
   /** The sorted groups, as one `key\tvalue value …\n` line per key (see `parseKeyGroups`). Null before the sort. */
-  grouped: Bytes | null
+  grouped: ByteString | null
   /** The output pairs, `key\tvalue\n` each. They are written to HDFS without their string marks. */
-  output: Bytes | null
+  output: ByteString | null
   /** The write of the output file to HDFS. */
   write: FileWrite | null
   report: ReduceReport | null
   timer: TimerId | null
-  why: FailureCode | null
+  why: JobFailureCode | null
 }
 
 /**
  * The location of a map task's output. A null `worker` means that the output is lost, and the master will send a new
  * location.
  */
-export interface Source {
+export interface MapOutputLocation {
   readonly map: number
   readonly attempt: number
   readonly worker: string | null
@@ -314,27 +322,27 @@ export interface Source {
 }
 
 /** A reducer's partition of one map's output. */
-export interface Piece extends Partition {
+export interface FetchedPartition extends MapOutputPartition {
   readonly map: number
   readonly attempt: number
   /** The worker that the partition was fetched from. */
   readonly worker: string
 }
 
-export type MapReduceState = ClientState | MasterState | NamenodeState | WorkerState
+export type MapReduceState = MapReduceClientState | MapReduceMasterState | NamenodeState | MapReduceWorkerState
 
 /** Returns an attempt id such as `m2.1`. */
-export function attemptId(kind: TaskKind, task: number, attempt: number): AttemptId {
+export function formatAttemptId(kind: MapReduceTaskKind, task: number, attempt: number): TaskAttemptId {
   return `${kind === 'map' ? 'm' : 'r'}${task}.${attempt}`
 }
 
 /** Splits an attempt id into the task kind, the task index and the attempt number. */
-export function taskOf(id: AttemptId): { kind: TaskKind; task: number; attempt: number } {
+export function parseAttemptId(id: TaskAttemptId): { kind: MapReduceTaskKind; task: number; attempt: number } {
   const [task, attempt] = id.slice(1).split('.').map(Number)
   return { kind: id.startsWith('m') ? 'map' : 'reduce', task: task ?? -1, attempt: attempt ?? -1 }
 }
 
 /** Returns the name of a reduce task's output file, such as `part-r-00000`. */
-export function partName(task: number): string {
+export function outputFileName(task: number): string {
   return `part-r-${String(task).padStart(5, '0')}`
 }

@@ -1,10 +1,10 @@
-import type { Bytes, Value } from './state.ts'
+import type { ByteString, PairValue } from './state.ts'
 
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 
 /** A number of arguments that `String.fromCharCode` accepts in every browser. */
-const CHUNK = 8192
+const MAX_CALL_ARGUMENTS = 8192
 
 /** Whether every character is ASCII, so that text and its UTF-8 bytes are the same string. */
 function isAscii(text: string): boolean {
@@ -13,21 +13,21 @@ function isAscii(text: string): boolean {
 }
 
 /** Encodes text as a UTF-8 byte string. A lone surrogate becomes U+FFFD, as elsewhere in the browser. */
-export function toBytes(text: string): Bytes {
+export function encodeUtf8(text: string): ByteString {
   return isAscii(text) ? text : bytesOf(encoder.encode(text))
 }
 
 /** Converts a buffer to a byte string. */
-function bytesOf(buffer: Uint8Array): Bytes {
+function bytesOf(buffer: Uint8Array): ByteString {
   const parts: string[] = []
-  for (let at = 0; at < buffer.length; at += CHUNK) {
-    parts.push(String.fromCharCode(...buffer.subarray(at, at + CHUNK)))
+  for (let at = 0; at < buffer.length; at += MAX_CALL_ARGUMENTS) {
+    parts.push(String.fromCharCode(...buffer.subarray(at, at + MAX_CALL_ARGUMENTS)))
   }
   return parts.join('')
 }
 
 /** Decodes a UTF-8 byte string. Invalid bytes become U+FFFD. */
-export function toText(bytes: Bytes): string {
+export function decodeUtf8(bytes: ByteString): string {
   return isAscii(bytes) ? bytes : decoder.decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)))
 }
 
@@ -38,16 +38,16 @@ export function toText(bytes: Bytes): string {
  */
 export const STRING_MARK = '\t'
 
-export function withoutStringMark(value: Bytes): Bytes {
+export function withoutStringMark(value: ByteString): ByteString {
   return value.startsWith(STRING_MARK) ? value.slice(STRING_MARK.length) : value
 }
 
 /** Decodes a string value and removes its `STRING_MARK`. Numbers are returned unchanged. */
-export function valueToText(value: Value): Value {
-  return typeof value === 'number' ? value : toText(withoutStringMark(value))
+export function decodePairValue(value: PairValue): PairValue {
+  return typeof value === 'number' ? value : decodeUtf8(withoutStringMark(value))
 }
 
 /** Returns a value for figures and narration. Numbers are rounded to three decimals. */
-export function shownValue(value: Value): Value {
-  return typeof value === 'number' ? Math.round(value * 1000) / 1000 : valueToText(value)
+export function displayPairValue(value: PairValue): PairValue {
+  return typeof value === 'number' ? Math.round(value * 1000) / 1000 : decodePairValue(value)
 }

@@ -2,27 +2,27 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { BlockInfo, NamenodeState } from './hdfs/state.ts'
 import {
-  type Bytes,
-  CLIENT,
-  type ClientState,
-  MASTER,
+  type ByteString,
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceClientState,
+  type MapReduceMasterState,
   type MapReduceState,
-  type MasterState,
+  type MapReduceWorkerState,
   NAMENODE,
-  partName,
-  type WorkerState,
+  outputFileName,
 } from './state.ts'
 
 /** The states of all nodes, grouped by role. */
-export interface Cluster {
-  readonly client: ClientState
-  readonly master: MasterState
+export interface MapReduceCluster {
+  readonly client: MapReduceClientState
+  readonly master: MapReduceMasterState
   readonly namenode: NamenodeState
   /** The workers in the scenario's order. */
-  readonly workers: readonly { readonly name: string; readonly isUp: boolean; readonly state: WorkerState }[]
+  readonly workers: readonly { readonly name: string; readonly isUp: boolean; readonly state: MapReduceWorkerState }[]
 }
 
-export function clusterOf(world: World<MapReduceState>): Cluster {
+export function mapReduceClusterOf(world: World<MapReduceState>): MapReduceCluster {
   const state = (address: Address) => world.state(address)
   const workers = world.addresses.flatMap((address) => {
     const found = state(address)
@@ -30,20 +30,23 @@ export function clusterOf(world: World<MapReduceState>): Cluster {
     return [{ name: String(address), isUp: world.status(address) === 'up', state: found }]
   })
   return {
-    client: state(CLIENT) as ClientState,
-    master: state(MASTER) as MasterState,
+    client: state(MAPREDUCE_CLIENT) as MapReduceClientState,
+    master: state(MAPREDUCE_MASTER) as MapReduceMasterState,
     namenode: state(NAMENODE) as NamenodeState,
     workers,
   }
 }
 
 /** Whether the master has a job that has not ended. */
-export function isRunning({ master }: Pick<Cluster, 'master'>): boolean {
+export function isJobRunning({ master }: Pick<MapReduceCluster, 'master'>): boolean {
   return master.job?.phase === 'splitting' || master.job?.phase === 'running'
 }
 
 /** Assembles a file from its blocks on the workers' disks. Returns undefined if a block has no replica. */
-export function contentOf(blocks: readonly BlockInfo[], workers: Cluster['workers']): Bytes | undefined {
+export function readHdfsFileContent(
+  blocks: readonly BlockInfo[],
+  workers: MapReduceCluster['workers'],
+): ByteString | undefined {
   const parts = blocks.map(({ id, replicas }) => {
     const holder = workers.find(({ name, state }) => replicas.includes(name) && state.blocks[id] !== undefined)
     return holder?.state.blocks[id]?.data
@@ -52,7 +55,7 @@ export function contentOf(blocks: readonly BlockInfo[], workers: Cluster['worker
 }
 
 /** Returns the blocks of a reduce task's output file, or undefined until the file is complete. */
-export function outputBlocks({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
-  const name = partName(reduce)
+export function outputFileBlocks({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
+  const name = outputFileName(reduce)
   return Object.hasOwn(files, name) ? files[name] : undefined
 }

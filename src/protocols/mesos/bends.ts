@@ -1,7 +1,7 @@
 import type { CodeMutation, CodeVariant } from '../../engine/scenario/bends.ts'
 
 /** The lines of the Mesos listing that a scenario can disable or replace. */
-export const bends: readonly CodeMutation[] = [
+export const mesosMutations: readonly CodeMutation[] = [
   { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
   { line: 'accept.book', canDisable: true },
   { line: 'decline.back', canDisable: true },
@@ -12,7 +12,7 @@ export const bends: readonly CodeMutation[] = [
 ]
 
 /** The behavior that remains after a scenario's mutations, as flags that the roles read. */
-export interface Lines {
+export interface MesosCodeFlags {
   readonly countsTwice: boolean
   readonly recordsAllocations: boolean
   readonly freesDeclined: boolean
@@ -22,7 +22,7 @@ export interface Lines {
   readonly rescindsOffers: boolean
 }
 
-export const linesOf = (code: CodeVariant): Lines => ({
+export const mesosCodeFlagsOf = (code: CodeVariant): MesosCodeFlags => ({
   countsTwice: code.formOf('register.agent') === 'twice',
   recordsAllocations: code.has('accept.book'),
   freesDeclined: code.has('decline.back'),

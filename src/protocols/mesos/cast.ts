@@ -1,20 +1,20 @@
 import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
-import { taskNames } from './specs.ts'
-import { masterNames } from './state.ts'
+import { expandTaskNames } from './specs.ts'
+import { mesosMasterNames } from './state.ts'
 
-export type Fields = Record<string, unknown>
-export type Path = readonly (string | number)[]
+export type RawScenarioObject = Record<string, unknown>
+export type MesosFieldPath = readonly (string | number)[]
 /** Returns whether the schema accepted the value at a path. */
-export type Sound = (path: Path) => boolean
+export type MesosPathValidity = (path: MesosFieldPath) => boolean
 
 /** Returns the list of objects in the field `name`, or an empty list if that field is not an array. */
-export function listAt(fields: Fields, name: string): Fields[] {
+export function objectListAt(fields: RawScenarioObject, name: string): RawScenarioObject[] {
   const found = fields?.[name]
   return Array.isArray(found) ? found : []
 }
 
 /** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
-export class Cast {
+export class ClusterRoster {
   /** Whether some names could not be parsed. If so, an unknown name is not necessarily an error. */
   isIncomplete = false
   /** Total number of tasks. */
@@ -26,11 +26,11 @@ export class Cast {
   readonly #tasksOf = new Map<unknown, Set<string>>()
 
   constructor(masters: number) {
-    this.masters = masterNames(masters)
+    this.masters = mesosMasterNames(masters)
   }
 
   /** Adds an agent or a framework. Returns a validation error if the name is already in use. */
-  addNode(name: unknown, role: 'agent' | 'framework', path: Path): ValidationError[] {
+  addNode(name: unknown, role: 'agent' | 'framework', path: MesosFieldPath): ValidationError[] {
     if (this.#roles.has(name) || this.masters.includes(name as string)) {
       return [validationError(formatDocumentPath(path), 'a name that is not already in use', name)]
     }
@@ -67,31 +67,33 @@ export class Cast {
   }
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
-  addTasks(framework: Fields, path: Path): ValidationError[] {
-    return listAt(framework, 'tasks').flatMap((task, i) => this.addTask(framework.name, task, [...path, 'tasks', i]))
+  addTasks(framework: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
+    return objectListAt(framework, 'tasks').flatMap((task, i) =>
+      this.addTask(framework.name, task, [...path, 'tasks', i]),
+    )
   }
 
-  addTask(framework: unknown, task: Fields, path: Path): ValidationError[] {
+  addTask(framework: unknown, task: RawScenarioObject, path: MesosFieldPath): ValidationError[] {
     const count = (task.count as number | undefined) ?? 1
     const known = this.#tasksOf.get(framework) ?? new Set<string>()
     this.#tasksOf.set(framework, known)
     this.tasks += count
-    const names = taskNames(task.name as string | undefined, count, known.size)
-    const twice = names.find((name) => known.has(name))
+    const names = expandTaskNames(task.name as string | undefined, count, known.size)
+    const duplicate = names.find((name) => known.has(name))
     for (const name of names) known.add(name)
-    return twice === undefined
+    return duplicate === undefined
       ? []
       : [
           validationError(
             formatDocumentPath([...path, 'name']),
             'a task name that is unique within the framework',
-            twice,
+            duplicate,
           ),
         ]
   }
 
   /** Returns a validation error for each name that is not an agent at any time in the scenario. */
-  validateAgentNames(names: unknown, path: Path): ValidationError[] {
+  validateAgentNames(names: unknown, path: MesosFieldPath): ValidationError[] {
     if (this.isIncomplete || !Array.isArray(names)) return []
     return names.flatMap((name, i) =>
       this.#roles.get(name) === 'agent'

@@ -1,24 +1,24 @@
 import type { LiveWorld } from '../../engine/kernel/world.ts'
-import { bookOf } from './leader.ts'
-import { NOTHING, type Resources } from './resources.ts'
+import { leadingMasterState } from './leader.ts'
+import { NO_RESOURCES, type Resources } from './resources.ts'
 import {
-  hasAny,
-  hasNotRun,
-  isOverloaded,
-  itselfOf,
-  offeredOf,
-  type Standings,
-  standingOf,
-  survey,
+  checkAgentEntry,
+  findMesosViolations,
+  hasEntries,
+  hasTaskNotRun,
+  isAgentOverloaded,
+  liveAgentState,
+  type MesosViolations,
+  offeredResourcesByAgent,
 } from './standings.ts'
-import type { FrameworkState, MasterState, MesosState } from './state.ts'
+import type { FrameworkState, MesosMasterState, MesosState } from './state.ts'
 
 /**
  * Tracks incrementally which nodes violate the invariants. After a step, it checks only the node that ran and the
  * agents whose entries changed at the master. States must be immutable, because an object with the same identity is not
  * checked again.
  */
-export class ClusterInMotion implements Standings {
+export class MesosViolationTracker implements MesosViolations {
   hasAgents: boolean
   hasTasks: boolean
   readonly overloaded: Set<string>
@@ -28,7 +28,7 @@ export class ClusterInMotion implements Standings {
   readonly waiting: Set<string>
   readonly #world: LiveWorld<MesosState>
   #steps: number
-  #master: MasterState
+  #master: MesosMasterState
   #offered: ReadonlyMap<string, Resources>
   /** For each framework, the task that was most recently found to have never run. */
   readonly #unstartedTask = new Map<string, string>()
@@ -36,9 +36,9 @@ export class ClusterInMotion implements Standings {
   constructor(world: LiveWorld<MesosState>) {
     this.#world = world
     this.#steps = world.steps
-    this.#master = bookOf(world)
-    this.#offered = offeredOf(this.#master)
-    const { hasAgents, hasTasks, overloaded, unbalanced, offeredTwice, outOfSync, waiting } = survey(world)
+    this.#master = leadingMasterState(world)
+    this.#offered = offeredResourcesByAgent(this.#master)
+    const { hasAgents, hasTasks, overloaded, unbalanced, offeredTwice, outOfSync, waiting } = findMesosViolations(world)
     this.hasAgents = hasAgents
     this.hasTasks = hasTasks
     this.overloaded = new Set(overloaded)
@@ -60,11 +60,11 @@ export class ClusterInMotion implements Standings {
       const isLive = this.#world.status(address) === 'up'
       if (state?.role === 'agent') {
         agents.add(name)
-        put(this.overloaded, name, isLive && isOverloaded(state))
+        setMembership(this.overloaded, name, isLive && isAgentOverloaded(state))
       }
       if (state?.role !== 'framework') continue
-      put(this.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
-      this.hasTasks ||= hasAny(state.tasks)
+      setMembership(this.waiting, name, isLive && this.#hasUnstartedTask(name, state.tasks))
+      this.hasTasks ||= hasEntries(state.tasks)
     }
     this.#collectChangedAgents(agents)
     for (const name of agents) this.#checkAgent(name)
@@ -73,31 +73,31 @@ export class ClusterInMotion implements Standings {
   /** Adds to `agents` each agent whose entry at the master, or whose resources in open offers, may have changed. */
   #collectChangedAgents(agents: Set<string>): void {
     const before = this.#master
-    const now = bookOf(this.#world)
+    const now = leadingMasterState(this.#world)
     if (now === before) return
     this.#master = now
     if (now.agents !== before.agents) {
-      this.hasAgents = hasAny(now.agents)
+      this.hasAgents = hasEntries(now.agents)
       for (const name of Object.keys(now.agents)) if (now.agents[name] !== before.agents[name]) agents.add(name)
       // A new leader may not have entries for these agents yet.
       if (now.epoch !== before.epoch) for (const name in before.agents) agents.add(name)
     }
     if (now.offers !== before.offers) {
       for (const name of this.#offered.keys()) agents.add(name)
-      this.#offered = offeredOf(now)
+      this.#offered = offeredResourcesByAgent(now)
       for (const name of this.#offered.keys()) agents.add(name)
     }
   }
 
   #checkAgent(name: string): void {
     const entry = this.#master.agents[name]
-    const standing =
+    const checks =
       entry?.state === 'active'
-        ? standingOf(entry, this.#offered.get(name) ?? NOTHING, itselfOf(this.#world, name, entry))
+        ? checkAgentEntry(entry, this.#offered.get(name) ?? NO_RESOURCES, liveAgentState(this.#world, name, entry))
         : undefined
-    put(this.unbalanced, name, standing?.isBalanced === false)
-    put(this.offeredTwice, name, standing?.isOfferedOnce === false)
-    put(this.outOfSync, name, standing?.isInSync === false)
+    setMembership(this.unbalanced, name, checks?.isBalanced === false)
+    setMembership(this.offeredTwice, name, checks?.isOfferedOnce === false)
+    setMembership(this.outOfSync, name, checks?.isInSync === false)
   }
 
   /**
@@ -106,9 +106,9 @@ export class ClusterInMotion implements Standings {
    */
   #hasUnstartedTask(framework: string, tasks: FrameworkState['tasks']): boolean {
     const known = this.#unstartedTask.get(framework)
-    if (known !== undefined && hasNotRun(tasks[known]?.state)) return true
+    if (known !== undefined && hasTaskNotRun(tasks[known]?.state)) return true
     for (const name in tasks) {
-      if (!hasNotRun(tasks[name]?.state)) continue
+      if (!hasTaskNotRun(tasks[name]?.state)) continue
       this.#unstartedTask.set(framework, name)
       return true
     }
@@ -117,7 +117,7 @@ export class ClusterInMotion implements Standings {
   }
 }
 
-function put(names: Set<string>, name: string, belongs: boolean): void {
+function setMembership(names: Set<string>, name: string, belongs: boolean): void {
   if (belongs) names.add(name)
   else names.delete(name)
 }

@@ -18,18 +18,18 @@ export const MESOS_LIMITS = {
 } as const
 
 /** Default number of seconds between two reports of an agent. */
-export const REPORT_INTERVAL_s = 15
+export const DEFAULT_REPORT_INTERVAL_s = 15
 
 /**
  * Returns the schema of a name. Names are used as object keys, so properties of `Object.prototype` are rejected: they
  * would look like existing entries.
  */
 function name(what: string) {
-  const words = `${what}: a letter, then up to 23 letters, digits, spaces, "_", "." or "-"`
+  const expected = `${what}: a letter, then up to 23 letters, digits, spaces, "_", "." or "-"`
   return v.pipe(
-    v.string(words),
-    v.regex(/^[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?$/, words),
-    v.check((found) => !(found in Object.prototype), words),
+    v.string(expected),
+    v.regex(/^[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?$/, expected),
+    v.check((found) => !(found in Object.prototype), expected),
   )
 }
 
@@ -44,12 +44,12 @@ const isThousandths = (amount: number) => Math.abs(amount * 1000 - Math.round(am
 const amount = (meaning: string, max: number) => quantity(meaning, 0.001, max)
 
 function quantity(meaning: string, min: number, max: number) {
-  const words = `a number from ${min} to ${max} with at most 3 decimal places`
+  const expected = `a number from ${min} to ${max} with at most 3 decimal places`
   return v.pipe(
-    v.number(words),
-    v.minValue(min, words),
-    v.maxValue(max, words),
-    v.check(isThousandths, words),
+    v.number(expected),
+    v.minValue(min, expected),
+    v.maxValue(max, expected),
+    v.check(isThousandths, expected),
     v.description(meaning),
     v.transform((found) => Math.round(found * 1000) / 1000),
   )
@@ -58,27 +58,27 @@ function quantity(meaning: string, min: number, max: number) {
 const cpus = amount('Number of CPUs. Fractions are allowed.', 10_000)
 const mem_gb = amount('Memory in GB.', 1_000_000)
 /** Resource kinds that most scenarios omit. */
-const rare = {
+const optionalResources = {
   gpus: v.optional(quantity('Number of GPUs.', 0, 10_000)),
   net_mbps: v.optional(quantity('Network bandwidth in Mb/s.', 0, 10_000_000)),
 }
-const resources = { cpus, mem_gb, ...rare }
+const resources = { cpus, mem_gb, ...optionalResources }
 const weight = withDescription(
   'Weight for fair sharing. A weight of 2 gives twice the share.',
   numberSchema(0.001, 1000),
 )
 const seconds = (min: number) => numberSchema(min, MESOS_LIMITS.seconds)
-const ROLE_WORDS =
+const EXPECTED_ROLE =
   '"*" or a role name of at most 24 characters. A name starts with a letter and may contain letters, digits, spaces, "_", "." and "-". Use "/" to nest roles'
 const role = withDescription(
   'The role: a group of frameworks that can be given a weight and a quota. "a/b" is a role nested in "a".',
   v.pipe(
-    v.string(ROLE_WORDS),
+    v.string(EXPECTED_ROLE),
     v.regex(
       /^(?:\*|[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?(?:\/[A-Za-z](?:[A-Za-z0-9 _.-]{0,22}[A-Za-z0-9_.-])?){0,4})$/,
-      ROLE_WORDS,
+      EXPECTED_ROLE,
     ),
-    v.check((found) => !(found in Object.prototype), ROLE_WORDS),
+    v.check((found) => !(found in Object.prototype), EXPECTED_ROLE),
   ),
 )
 const topRole = withDescription(
@@ -93,14 +93,14 @@ const quotaFields = {
   role: topRole,
   cpus: v.optional(quantity('Number of CPUs guaranteed to the role.', 0, 10_000)),
   mem_gb: v.optional(quantity('Memory in GB guaranteed to the role.', 0, 1_000_000)),
-  ...rare,
+  ...optionalResources,
   limit: v.optional(
     withDescription(
       'The maximum resources that the role may hold. If omitted, there is no limit.',
       strictObjectSchema({
         cpus: v.optional(quantity('Number of CPUs.', 0, 10_000)),
         mem_gb: v.optional(quantity('Memory in GB.', 0, 1_000_000)),
-        ...rare,
+        ...optionalResources,
       }),
     ),
   ),
@@ -161,7 +161,7 @@ const refuse_s = withDescription(
 )
 
 /** A framework's own decision times override those of the cluster. */
-const thinking = {
+const decisionTimeFields = {
   decision_s: v.optional(
     withDescription('Seconds that the scheduler needs per job to decide where the tasks run.', seconds(0)),
   ),
@@ -204,7 +204,7 @@ const framework = strictObjectSchema({
     ),
   ),
   tasks: v.optional(withDescription('The framework’s tasks, in queue order.', tasks), []),
-  ...thinking,
+  ...decisionTimeFields,
 })
 
 export const mesosConfigSchema = strictObjectSchema({
@@ -238,7 +238,7 @@ export const mesosConfigSchema = strictObjectSchema({
       'Seconds between an agent’s reports. The master marks an agent dead after five missed reports.',
       seconds(0.1),
     ),
-    REPORT_INTERVAL_s,
+    DEFAULT_REPORT_INTERVAL_s,
   ),
   quota: v.optional(
     withDescription(
@@ -260,7 +260,7 @@ export const mesosConfigSchema = strictObjectSchema({
     ),
     'mesos',
   ),
-  ...thinking,
+  ...decisionTimeFields,
 })
 
 const frameworkName = withDescription('The name of the framework.', nodeName)
@@ -271,7 +271,7 @@ const launch = strictObjectSchema({
   agent: withDescription('An agent that is included in the offer.', nodeName),
   cpus: v.optional(cpus),
   mem_gb: v.optional(mem_gb),
-  ...rare,
+  ...optionalResources,
   duration_s: v.optional(
     withDescription(
       'Running time of a new task in seconds. If omitted, the task runs until a finish action ends it.',
@@ -362,8 +362,8 @@ export const mesosActionSchema = v.variant('do', [...ownActions, ...commonAction
 export type MesosConfig = v.InferOutput<typeof mesosConfigSchema>
 export type MesosAction = v.InferOutput<(typeof ownActions)[number]>
 export type AllocatorName = MesosConfig['allocator']
-export type SchedulerName = MesosConfig['scheduler']
+export type SchedulerArchitecture = MesosConfig['scheduler']
 export type QuotaConfig = NonNullable<MesosConfig['quota']>[number]
-export type AgentConfig = v.InferOutput<typeof agent>
+export type MesosAgentConfig = v.InferOutput<typeof agent>
 export type FrameworkConfig = v.InferOutput<typeof framework>
-export type TaskConfig = v.InferOutput<typeof task>
+export type MesosTaskConfig = v.InferOutput<typeof task>

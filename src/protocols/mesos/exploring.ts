@@ -1,7 +1,7 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/explore/exploring.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MesosMessage, MesosTimer } from './messages.ts'
-import type { AgentEntry, AgentState, FrameworkState, MasterState, MesosState, Task } from './state.ts'
+import type { AgentEntry, AgentState, FrameworkState, FrameworkTask, MesosMasterState, MesosState } from './state.ts'
 
 const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   taskEnds: 'work',
@@ -19,9 +19,9 @@ const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   session: 'watch',
 }
 
-const SIGNS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
+const HEARTBEAT_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
 
-export function exploring(
+export function mesosModelCheckSpec(
   _: Scenario,
   __: string | undefined,
   { losses, duplicates }: ModelCheckBounds,
@@ -30,9 +30,9 @@ export function exploring(
   return {
     ignoresOperations: true,
     classifyTimer: ({ kind }) => TIMINGS[kind],
-    isHeartbeat: ({ kind }) => SIGNS.has(kind),
-    canonicalState: (state) => essence(state, isReliable),
-    arrivesImmediately: (message) => isReliable && confirms(message),
+    isHeartbeat: ({ kind }) => HEARTBEAT_KINDS.has(kind),
+    canonicalState: (state) => canonicalState(state, isReliable),
+    arrivesImmediately: (message) => isReliable && isConfirmation(message),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'agent',
     rules: [
       'Only agents can crash; masters and frameworks cannot.',
@@ -42,7 +42,7 @@ export function exploring(
 }
 
 /** Returns whether a message only confirms an expected result, so its delivery time does not matter. */
-function confirms(message: MesosMessage): boolean {
+function isConfirmation(message: MesosMessage): boolean {
   switch (message.kind) {
     case 'agentRegistered':
     case 'acknowledge':
@@ -56,25 +56,25 @@ function confirms(message: MesosMessage): boolean {
   }
 }
 
-function essence(state: MesosState, isReliable: boolean): MesosState {
+function canonicalState(state: MesosState, isReliable: boolean): MesosState {
   switch (state.role) {
     case 'master':
-      return ofMaster(state, isReliable)
+      return canonicalMaster(state, isReliable)
     case 'agent':
-      return ofAgent(state)
+      return canonicalAgent(state)
     case 'framework':
-      return ofFramework(state, isReliable)
+      return canonicalFramework(state, isReliable)
   }
 }
 
 /** Clears the fields that the master keeps only for narration and for deciding when a run ends. */
-function ofMaster(m: MasterState, isReliable: boolean): MasterState {
-  const agents = Object.entries(m.agents).map(([name, entry], place): [string, AgentEntry] => [
+function canonicalMaster(m: MesosMasterState, isReliable: boolean): MesosMasterState {
+  const agents = Object.entries(m.agents).map(([name, entry], index): [string, AgentEntry] => [
     name,
     // The order of agent registration affects behavior, and no other field records it.
     {
       ...entry,
-      operation: place,
+      operation: index,
       executors: entry.executors.toSorted(),
       silent: entry.state === 'active' ? entry.silent : 0,
     },
@@ -103,13 +103,13 @@ function ofMaster(m: MasterState, isReliable: boolean): MasterState {
 }
 
 /** Resets the counters of how often unacknowledged messages were sent. */
-function ofAgent(a: AgentState): AgentState {
+function canonicalAgent(a: AgentState): AgentState {
   return { ...a, tries: 0, updates: a.updates.map((update) => ({ ...update, sent: 1 })) }
 }
 
 /** Clears the record of answered offers, which a framework needs only if messages can be lost or duplicated. */
-function ofFramework(f: FrameworkState, isReliable: boolean): FrameworkState {
-  const tasks = Object.entries(f.tasks).map(([name, task]): [string, Task] => [
+function canonicalFramework(f: FrameworkState, isReliable: boolean): FrameworkState {
+  const tasks = Object.entries(f.tasks).map(([name, task]): [string, FrameworkTask] => [
     name,
     task.state === 'staging' || task.state === 'running' ? task : { ...task, agent: null, offer: null },
   ])

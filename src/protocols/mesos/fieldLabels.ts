@@ -1,5 +1,5 @@
 /** Display names of the state fields whose raw names are not plain English. */
-export const fieldLabels: Readonly<Record<string, string>> = {
+export const mesosFieldLabels: Readonly<Record<string, string>> = {
   accepted: 'accepted offers',
   again: 'is a repeated offer',
   allocated: 'allocated resources',

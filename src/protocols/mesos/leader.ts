@@ -1,26 +1,26 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { MASTER, MAX_LEADERS, type MasterState, type MesosState } from './state.ts'
+import { FIRST_MESOS_MASTER, MAX_MASTER_EPOCH, type MesosMasterState, type MesosState } from './state.ts'
 
 /** Returns the name of the most recent leader: the leading master with the highest epoch, even if it has crashed. */
-export function leaderOf(world: World<MesosState>): string {
-  const { masters } = world.state(MASTER) as MasterState
+export function mesosLeaderOf(world: World<MesosState>): string {
+  const { masters } = world.state(FIRST_MESOS_MASTER) as MesosMasterState
   const epochOf = (name: string) => {
-    const { leading, epoch } = world.state(name) as MasterState
+    const { leading, epoch } = world.state(name) as MesosMasterState
     return leading ? epoch : 0
   }
-  return masters.reduce((latest, name) => (epochOf(name) > epochOf(latest) ? name : latest), MASTER)
+  return masters.reduce((latest, name) => (epochOf(name) > epochOf(latest) ? name : latest), FIRST_MESOS_MASTER)
 }
 
 /** Returns the state of the leading master, which holds the allocation state of the cluster. */
-export function bookOf(world: World<MesosState>): MasterState {
-  return world.state(leaderOf(world)) as MasterState
+export function leadingMasterState(world: World<MesosState>): MesosMasterState {
+  return world.state(mesosLeaderOf(world)) as MesosMasterState
 }
 
 /** Returns whether a live standby master can take over when the leader fails. */
-export function hasSuccessor(world: World<MesosState>): boolean {
-  const { masters } = world.state(MASTER) as MasterState
+export function hasStandbyMaster(world: World<MesosState>): boolean {
+  const { masters } = world.state(FIRST_MESOS_MASTER) as MesosMasterState
   return masters.some((name) => {
-    const { leading, epoch } = world.state(name) as MasterState
-    return world.status(name) === 'up' && !leading && epoch < MAX_LEADERS
+    const { leading, epoch } = world.state(name) as MesosMasterState
+    return world.status(name) === 'up' && !leading && epoch < MAX_MASTER_EPOCH
   })
 }

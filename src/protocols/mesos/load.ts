@@ -1,10 +1,10 @@
 import { type ValidationError, validationError } from '../../engine/scenario/fault.ts'
-import { type Fields, listAt, type Sound } from './cast.ts'
-import { type MesosConfig, REPORT_INTERVAL_s, type TaskConfig } from './config.ts'
-import { amountOf, KINDS, type Resources, sum } from './resources.ts'
-import { agentSpecs } from './specs.ts'
+import { type MesosPathValidity, objectListAt, type RawScenarioObject } from './cast.ts'
+import { DEFAULT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
+import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from './resources.ts'
+import { toAgentSpecs } from './specs.ts'
 
-type TaskInFile = Partial<Pick<TaskConfig, 'count' | 'duration_s'>> & Resources
+type TaskInFile = Partial<Pick<MesosTaskConfig, 'count' | 'duration_s'>> & Resources
 
 /**
  * Maximum number of agent reports in a run. Reports are most of the steps of a long run, and the page records every
@@ -17,42 +17,42 @@ const MAX_REPORTS = 500_000
  * agents and a short interval would consist almost entirely of reports. The error names the shortest allowed interval.
  * The check is skipped unless the schema has accepted the config, the actions and `until_ms`.
  */
-export function reportFaults(document: Fields, sound: Sound): ValidationError[] {
-  if (!sound(['config']) || !sound(['actions']) || !sound(['until_ms'])) return []
-  const config = document.config as Fields
-  const agents = agentSpecs(config.agents as MesosConfig['agents'])
-  const tasks = [...listAt(config, 'frameworks').flatMap(tasksOf), ...tasksOfScript(document)]
-  const seconds = scriptedSeconds(document) + workSeconds(tasks, sum(agents))
-  const least_s = Math.ceil((seconds * agents.length * 10) / MAX_REPORTS) / 10
-  const interval_s = (config.report_interval_s as number | undefined) ?? REPORT_INTERVAL_s
-  if (interval_s >= least_s) return []
+export function validateReportInterval(document: RawScenarioObject, isValidAt: MesosPathValidity): ValidationError[] {
+  if (!isValidAt(['config']) || !isValidAt(['actions']) || !isValidAt(['until_ms'])) return []
+  const config = document.config as RawScenarioObject
+  const agents = toAgentSpecs(config.agents as MesosConfig['agents'])
+  const tasks = [...objectListAt(config, 'frameworks').flatMap(tasksOf), ...tasksOfScript(document)]
+  const seconds = scriptedSeconds(document) + estimateWorkSeconds(tasks, sumResources(agents))
+  const minInterval_s = Math.ceil((seconds * agents.length * 10) / MAX_REPORTS) / 10
+  const interval_s = (config.report_interval_s as number | undefined) ?? DEFAULT_REPORT_INTERVAL_s
+  if (interval_s >= minInterval_s) return []
   return [
     validationError(
       'config.report_interval_s',
-      `at least ${least_s} for this number of agents and this run length`,
+      `at least ${minInterval_s} for this number of agents and this run length`,
       interval_s,
     ),
   ]
 }
 
 /** Returns how many seconds the scenario's actions and `until_ms` make the run wait. */
-function scriptedSeconds(document: Fields): number {
-  const ends_ms = [document, ...listAt(document, 'actions')].map(({ until_ms, at_ms }) =>
+function scriptedSeconds(document: RawScenarioObject): number {
+  const ends_ms = [document, ...objectListAt(document, 'actions')].map(({ until_ms, at_ms }) =>
     Number(until_ms ?? at_ms ?? 0),
   )
-  const waits_s = listAt(document, 'actions').map(({ seconds }) => Number(seconds ?? 0))
+  const waits_s = objectListAt(document, 'actions').map(({ seconds }) => Number(seconds ?? 0))
   return Math.max(...ends_ms) / 1000 + waits_s.reduce((all, one) => all + one, 0)
 }
 
 /** Returns a framework's tasks as written in the file, before defaults are applied. */
-function tasksOf(framework: Fields): TaskInFile[] {
-  return listAt(framework, 'tasks') as unknown as TaskInFile[]
+function tasksOf(framework: RawScenarioObject): TaskInFile[] {
+  return objectListAt(framework, 'tasks') as unknown as TaskInFile[]
 }
 
-function tasksOfScript(document: Fields): TaskInFile[] {
-  return listAt(document, 'actions').flatMap(({ do: verb, task, framework }) => {
+function tasksOfScript(document: RawScenarioObject): TaskInFile[] {
+  return objectListAt(document, 'actions').flatMap(({ do: verb, task, framework }) => {
     if (verb === 'submit') return [task as TaskInFile]
-    return verb === 'addFramework' ? tasksOf(framework as Fields) : []
+    return verb === 'addFramework' ? tasksOf(framework as RawScenarioObject) : []
   })
 }
 
@@ -60,11 +60,11 @@ function tasksOfScript(document: Fields): TaskInFile[] {
  * Estimates how long the tasks take: the duration of the longest task, plus the time for all tasks if they are packed
  * perfectly into the cluster.
  */
-function workSeconds(tasks: readonly TaskInFile[], total: Resources): number {
+function estimateWorkSeconds(tasks: readonly TaskInFile[], total: Resources): number {
   const packed = tasks.map((task) => {
-    const shares = KINDS.map((kind) => {
-      const [needed, there] = [amountOf(task, kind), amountOf(total, kind)]
-      return needed === 0 ? 0 : there === 0 ? 1 : Math.min(1, needed / there)
+    const shares = RESOURCE_KINDS.map((kind) => {
+      const [needed, available] = [resourceAmount(task, kind), resourceAmount(total, kind)]
+      return needed === 0 ? 0 : available === 0 ? 1 : Math.min(1, needed / available)
     })
     return (task.duration_s ?? 0) * (task.count ?? 1) * Math.max(...shares)
   })

@@ -1,10 +1,18 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import type { Quota } from './allocator/quota.ts'
-import { type Part, type Resources, words } from './resources.ts'
+import type { RoleQuota } from './allocator/quota.ts'
+import { type AgentResources, formatResources, type Resources } from './resources.ts'
 import type { SchedulerState } from './schedulers/state.ts'
-import type { AgentSpec, FrameworkSpec, TaskSpec } from './specs.ts'
-import type { Answer, Attempt, Ending, FrameworkInfo, Launch, Placement, Registry } from './state.ts'
+import type { AgentSpec, FrameworkSpec, MesosTaskSpec } from './specs.ts'
+import type {
+  FrameworkInfo,
+  MasterRegistry,
+  MesosTaskAttempt,
+  MesosTaskPlacement,
+  OfferReply,
+  TaskLaunch,
+  TerminalTaskState,
+} from './state.ts'
 
 /** A task launch that the user requests. The resource amounts are optional if the task is already queued. */
 export interface ManualLaunch extends Partial<Resources> {
@@ -14,12 +22,12 @@ export interface ManualLaunch extends Partial<Resources> {
 }
 
 /** The status of a task attempt, as reported by an agent or the master. */
-export interface Update extends Attempt {
-  readonly state: 'running' | Ending
+export interface TaskStatusUpdate extends MesosTaskAttempt {
+  readonly state: 'running' | TerminalTaskState
 }
 
 /** A task that its framework considers staging or running, with the offer that was used to launch it. */
-export interface Believed extends Attempt {
+export interface ExpectedTask extends MesosTaskAttempt {
   readonly agent: string
   readonly offer: number
   /** Whether the framework has received the status update "running". */
@@ -27,11 +35,11 @@ export interface Believed extends Attempt {
 }
 
 /** The contents of an offer, as sent in an `offer` message and repeated in heartbeats. */
-export interface Offered {
+export interface OfferPayload {
   readonly offer: number
-  readonly parts: readonly Part[]
+  readonly parts: readonly AgentResources[]
   /** The tasks to launch on these resources. Set only by a global scheduler. */
-  readonly tasks?: readonly Placement[] | undefined
+  readonly tasks?: readonly MesosTaskPlacement[] | undefined
   /** Whether earlier offers went unused so often that the run does not wait for the answer to this offer. */
   readonly again: boolean
 }
@@ -44,7 +52,7 @@ export type MesosMessage =
       readonly total: Resources
       readonly rack: string | null
       /** The tasks running on the agent. A new master has no other source for this information. */
-      readonly tasks: readonly Launch[]
+      readonly tasks: readonly TaskLaunch[]
       /** The frameworks that have an executor on the agent. A new master needs these too. */
       readonly executors: Readonly<Record<string, FrameworkInfo>>
     }
@@ -53,13 +61,13 @@ export type MesosMessage =
   | {
       readonly kind: 'report'
       readonly session: number
-      readonly tasks: readonly Attempt[]
-      readonly updates: readonly Update[]
+      readonly tasks: readonly MesosTaskAttempt[]
+      readonly updates: readonly TaskStatusUpdate[]
     }
   | {
       readonly kind: 'runTask'
       readonly session: number
-      readonly launch: Launch
+      readonly launch: TaskLaunch
       readonly info: FrameworkInfo
     }
   /**
@@ -70,14 +78,14 @@ export type MesosMessage =
       readonly kind: 'statusUpdate'
       readonly session: number | null
       readonly agent: string
-      readonly update: Update
+      readonly update: TaskStatusUpdate
     }
   /** Sent by a framework to the master, which forwards it to the agent. */
   | {
       readonly kind: 'acknowledge'
       readonly session: number
       readonly agent: string
-      readonly update: Update
+      readonly update: TaskStatusUpdate
     }
   | { readonly kind: 'shutdownFramework'; readonly framework: string }
   /** The master has dropped the agent. The agent kills its tasks and registers again, unless `stop` is set. */
@@ -94,21 +102,21 @@ export type MesosMessage =
   /** `scheduler` is set only if the scheduler architecture is not Mesos. */
   | { readonly kind: 'frameworkRegistered'; readonly scheduler?: SchedulerState['kind'] | undefined }
   /** Sends all of a framework's waiting tasks to the global scheduler. */
-  | { readonly kind: 'handOver'; readonly tasks: readonly TaskSpec[] }
+  | { readonly kind: 'handOver'; readonly tasks: readonly MesosTaskSpec[] }
   /**
    * The master's liveness check. It lists the framework's unanswered offers; `latest` is the highest offer ID so far.
    */
-  | { readonly kind: 'heartbeat'; readonly offers: readonly Offered[]; readonly latest: number }
+  | { readonly kind: 'heartbeat'; readonly offers: readonly OfferPayload[]; readonly latest: number }
   /** The reply to a heartbeat. It says whether the framework wants offers and which tasks it expects to be running. */
   | {
       readonly kind: 'alive'
       readonly suppressed: boolean
       readonly instructed: boolean
       readonly wishes: number
-      readonly tasks: readonly Believed[]
+      readonly tasks: readonly ExpectedTask[]
     }
-  | ({ readonly kind: 'offer' } & Offered)
-  | Answer
+  | ({ readonly kind: 'offer' } & OfferPayload)
+  | OfferReply
   | { readonly kind: 'rescind'; readonly offer: number; readonly again: boolean }
   /** Shared state only: the resources chosen for these tasks are no longer free. */
   | { readonly kind: 'conflict'; readonly offer: number; readonly tasks: readonly string[] }
@@ -121,7 +129,7 @@ export type MesosMessage =
   /** Announces a new leader, with which all nodes must register. It models the notification from ZooKeeper. */
   | { readonly kind: 'newMaster'; readonly epoch: number; readonly again: boolean }
   /** The leader's heartbeat to the standby masters. It carries the registry, which every master stores. */
-  | { readonly kind: 'registry'; readonly epoch: number; readonly registry: Registry }
+  | { readonly kind: 'registry'; readonly epoch: number; readonly registry: MasterRegistry }
 
 export type MesosTimer =
   /** `epoch` lets a master ignore timers left over from an earlier period as the leader. */
@@ -135,7 +143,7 @@ export type MesosTimer =
   | { readonly kind: 'offerTimeout'; readonly offer: number }
   | { readonly kind: 'filterEnds'; readonly framework: string; readonly filter: number }
   | { readonly kind: 'report' }
-  | ({ readonly kind: 'taskEnds' } & Attempt)
+  | ({ readonly kind: 'taskEnds' } & MesosTaskAttempt)
   | { readonly kind: 'register' }
   | { readonly kind: 'patience'; readonly job: string }
   /** A framework's decision time for an offer has elapsed. */
@@ -154,11 +162,11 @@ export type MesosCommand =
   // Commands for the master
   | { readonly do: 'allocate' }
   | { readonly do: 'setWeight'; readonly role: string; readonly weight: number }
-  | { readonly do: 'setQuota'; readonly role: string; readonly quota: Quota }
+  | { readonly do: 'setQuota'; readonly role: string; readonly quota: RoleQuota }
   | { readonly do: 'removeAgent'; readonly agent: string }
   | { readonly do: 'removeFramework'; readonly framework: string }
   // Commands for a framework
-  | { readonly do: 'submit'; readonly tasks: readonly TaskSpec[] }
+  | { readonly do: 'submit'; readonly tasks: readonly MesosTaskSpec[] }
   | {
       readonly do: 'accept'
       readonly launches: readonly ManualLaunch[]
@@ -180,10 +188,10 @@ export type MesosCommand =
   | { readonly do: 'finish'; readonly framework: string; readonly task: string }
 
 /** Returns the text shown on a message capsule. */
-export function label(message: MesosMessage): string {
+export function formatMesosMessage(message: MesosMessage): string {
   switch (message.kind) {
     case 'registerAgent':
-      return `register(${words(message.total)})`
+      return `register(${formatResources(message.total)})`
     case 'registerFramework':
       return 'register'
     case 'newMaster':
@@ -194,17 +202,17 @@ export function label(message: MesosMessage): string {
     case 'report':
       return message.tasks.length === 1 ? 'report: 1 task' : `report: ${message.tasks.length} tasks`
     case 'offer':
-      return `offer(${agentList(message.parts)})`
+      return `offer(${formatAgentList(message.parts)})`
     case 'accept':
-      return `accept(${shortList(message.launches.map(({ task, agent }) => `${task} on ${agent}`))})`
+      return `accept(${formatShortList(message.launches.map(({ task, agent }) => `${task} on ${agent}`))})`
     case 'decline':
-      return message.agents === null ? 'decline' : `decline(${shortList(message.agents)})`
+      return message.agents === null ? 'decline' : `decline(${formatShortList(message.agents)})`
     case 'rescind':
       return 'rescind'
     case 'handOver':
       return message.tasks.length === 1 ? 'jobs: 1 task' : `jobs: ${message.tasks.length} tasks`
     case 'conflict':
-      return `conflict(${shortList(message.tasks)})`
+      return `conflict(${formatShortList(message.tasks)})`
     case 'runTask':
       return `run(${message.launch.task})`
     case 'statusUpdate':
@@ -227,14 +235,14 @@ export function label(message: MesosMessage): string {
 }
 
 /** Formats launches briefly enough to fit beside a line of the listing: "task 1 on S1, task 2 on S2", or "7 tasks". */
-export function besideLine(launches: readonly { readonly task: string; readonly agent: string }[]): string {
+export function formatLaunches(launches: readonly { readonly task: string; readonly agent: string }[]): string {
   return launches.length > 2
     ? `${launches.length} tasks`
     : launches.map(({ task, agent }) => `${task} on ${agent}`).join(', ')
 }
 
 /** Formats a task with its job: "task 3 (job 1)". */
-export function taskWords({ task, job }: { readonly task: string; readonly job: string | null }): string {
+export function formatTaskWithJob({ task, job }: { readonly task: string; readonly job: string | null }): string {
   return job === null ? task : `${task} (${job})`
 }
 
@@ -242,18 +250,18 @@ export function taskWords({ task, job }: { readonly task: string; readonly job: 
  * Formats a task name for use in a sentence, adding a noun or an article if needed: "task 1", "the large task", "task
  * m0".
  */
-export function formatTask(name: string): string {
+export function formatMesosTask(name: string): string {
   if (/^task\b|^\p{L}+ \d/iu.test(name)) return name
   return /\btask\b/i.test(name) ? `the ${name}` : `task ${name}`
 }
 
 /** Lists the agents of an offer, up to three: "S1, S2, S3 and 2 more". */
-export function agentList(parts: readonly Part[]): string {
-  return shortList(parts.map(({ agent }) => agent))
+export function formatAgentList(parts: readonly AgentResources[]): string {
+  return formatShortList(parts.map(({ agent }) => agent))
 }
 
 /** Lists up to three names and counts the rest: "A, B, C and 2 more". */
-export function shortList(names: readonly string[]): string {
+export function formatShortList(names: readonly string[]): string {
   const more = names.length - 3
   return more > 0 ? `${names.slice(0, 3).join(', ')} and ${more} more` : names.join(', ')
 }

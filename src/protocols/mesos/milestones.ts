@@ -1,8 +1,8 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { RELEASED_LABELS } from './releasedLabels.ts'
+import { MESOS_RELEASED_LABELS } from './releasedLabels.ts'
 
-export const milestones = defineMilestones(
+export const mesosMilestones = defineMilestones(
   {
     offer: (framework: Address) => `Offer to ${framework}`,
     rescindOffer: (framework: Address) => `Offer to ${framework} withdrawn`,
@@ -21,5 +21,5 @@ export const milestones = defineMilestones(
     shareState: (count: number, ...firstFrameworks: string[]) =>
       `Cluster state sent to ${firstFrameworks.join(', ')}${count > firstFrameworks.length ? ` and ${count - firstFrameworks.length} more` : ''}`,
   },
-  RELEASED_LABELS,
+  MESOS_RELEASED_LABELS,
 )

@@ -1,16 +1,16 @@
 import type { LiveWorld } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
-import { bookOf } from './leader.ts'
-import { NOTHING, type Resources } from './resources.ts'
-import { isOverloaded, offeredOf, standingOf } from './standings.ts'
-import type { AgentEntry, MasterState, MesosState } from './state.ts'
+import { leadingMasterState } from './leader.ts'
+import { NO_RESOURCES, type Resources } from './resources.ts'
+import { checkAgentEntry, isAgentOverloaded, offeredResourcesByAgent } from './standings.ts'
+import type { AgentEntry, MesosMasterState, MesosState } from './state.ts'
 
 /**
  * Creates invariant monitors that work on mutable states. `MesosViolationTracker` needs immutable states, and copying
  * the master's state at every step takes several times as long as the run itself. These monitors keep shallow copies
  * instead, which is safe because the master replaces resource amounts and never changes them in place.
  */
-export function monitors(world: LiveWorld<MesosState>): InvariantMonitors {
+export function createMesosMonitors(world: LiveWorld<MesosState>): InvariantMonitors {
   const lastEntries = new Map<string, AgentEntry & { readonly taskCount: number }>()
   let lastOffers: readonly unknown[] = []
   let offered: ReadonlyMap<string, Resources> = new Map()
@@ -22,7 +22,7 @@ export function monitors(world: LiveWorld<MesosState>): InvariantMonitors {
     if (entry === undefined) return
     lastEntries.set(name, { ...entry, taskCount: entry.tasks.length })
     if (entry.state !== 'active') return
-    const { isBalanced, isOfferedOnce } = standingOf(entry, offered.get(name) ?? NOTHING, undefined)
+    const { isBalanced, isOfferedOnce } = checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, undefined)
     isUnbalanced ||= !isBalanced
     isOfferedTwice ||= !isOfferedOnce
   }
@@ -40,12 +40,12 @@ export function monitors(world: LiveWorld<MesosState>): InvariantMonitors {
     )
   }
 
-  function checkAllocationState(master: MasterState): void {
+  function checkAllocationState(master: MesosMasterState): void {
     const offers = master.offers.map(({ parts }) => parts)
     if (offers.length !== lastOffers.length || offers.some((parts, i) => parts !== lastOffers[i])) {
       const before = offered
       lastOffers = offers
-      offered = offeredOf(master)
+      offered = offeredResourcesByAgent(master)
       for (const name of new Set([...before.keys(), ...offered.keys()])) checkAgent(name, master.agents[name])
     }
     for (const name in master.agents) {
@@ -58,7 +58,7 @@ export function monitors(world: LiveWorld<MesosState>): InvariantMonitors {
   function update(state: MesosState | undefined): void {
     if (state?.role !== 'master' || checkedStep === world.steps) return
     checkedStep = world.steps
-    checkAllocationState(bookOf(world))
+    checkAllocationState(leadingMasterState(world))
   }
 
   return {
@@ -66,7 +66,7 @@ export function monitors(world: LiveWorld<MesosState>): InvariantMonitors {
       afterStep(node) {
         const state = world.state(node)
         update(state)
-        return isUnbalanced || (state?.role === 'agent' && world.status(node) === 'up' && isOverloaded(state))
+        return isUnbalanced || (state?.role === 'agent' && world.status(node) === 'up' && isAgentOverloaded(state))
       },
     },
     OneOfferAtATime: {

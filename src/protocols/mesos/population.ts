@@ -2,27 +2,27 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from './config.ts'
-import { schedulerOf } from './schedulers/start.ts'
-import { agentSpecs, frameworkSpec, newAgent, newFramework, quotaSpec } from './specs.ts'
-import { MASTER, type MasterState, type MesosState, masterNames } from './state.ts'
+import { createSchedulerState } from './schedulers/start.ts'
+import { createAgentState, createFrameworkState, toAgentSpecs, toFrameworkSpec, toRoleQuota } from './specs.ts'
+import { FIRST_MESOS_MASTER, type MesosMasterState, type MesosState, mesosMasterNames } from './state.ts'
 
 /** Returns the initial states of a scenario's masters, agents and frameworks, before any node has registered. */
-export function population(scenario: Scenario): [Address, MesosState][] {
+export function createMesosNodes(scenario: Scenario): [Address, MesosState][] {
   const config = scenario.config as MesosConfig
   const report_us = fromSeconds(config.report_interval_s)
-  const masters = masterNames(config.masters)
+  const masters = mesosMasterNames(config.masters)
   return [
-    ...masters.map((name): [Address, MesosState] => [name, newMaster(scenario, masters, name === MASTER)]),
-    ...agentSpecs(config.agents).map((spec): [Address, MesosState] => [spec.name, newAgent(spec, report_us)]),
+    ...masters.map((name): [Address, MesosState] => [name, newMaster(scenario, masters, name === FIRST_MESOS_MASTER)]),
+    ...toAgentSpecs(config.agents).map((spec): [Address, MesosState] => [spec.name, createAgentState(spec, report_us)]),
     ...config.frameworks
-      .map((one) => frameworkSpec(one, config))
-      .map((spec): [Address, MesosState] => [spec.name, newFramework(spec)]),
+      .map((one) => toFrameworkSpec(one, config))
+      .map((spec): [Address, MesosState] => [spec.name, createFrameworkState(spec)]),
   ]
 }
 
-function newMaster(scenario: Scenario, masters: readonly string[], leading: boolean): MasterState {
+function newMaster(scenario: Scenario, masters: readonly string[], leading: boolean): MesosMasterState {
   const config = scenario.config as MesosConfig
-  const quotas = (config.quota ?? []).map((quota) => [quota.role, quotaSpec(quota)])
+  const quotas = (config.quota ?? []).map((quota) => [quota.role, toRoleQuota(quota)])
   return {
     role: 'master',
     masters: [...masters],
@@ -31,7 +31,7 @@ function newMaster(scenario: Scenario, masters: readonly string[], leading: bool
     calls: 0,
     missed: 0,
     registry: { agents: {}, frameworks: {}, weights: {}, quotas: Object.fromEntries(quotas) },
-    watchers: [...agentSpecs(config.agents).map(({ name }) => name), ...config.frameworks.map(({ name }) => name)],
+    watchers: [...toAgentSpecs(config.agents).map(({ name }) => name), ...config.frameworks.map(({ name }) => name)],
     allocator: config.allocator,
     interval_us: fromSeconds(config.allocation_interval_s),
     offerTimeout_us: config.offer_timeout_s === undefined ? null : fromSeconds(config.offer_timeout_s),
@@ -44,6 +44,6 @@ function newMaster(scenario: Scenario, masters: readonly string[], leading: bool
     accepted: [],
     fruitless: 0,
     ledger: [],
-    scheduler: schedulerOf(scenario),
+    scheduler: createSchedulerState(scenario),
   }
 }

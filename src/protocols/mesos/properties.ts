@@ -5,22 +5,22 @@ import {
   type PropertyVerdict,
   vacuousVerdict,
 } from '../../engine/explore/property.ts'
-import { ClusterInMotion } from './clusterInMotion.ts'
-import { type Standings, survey } from './standings.ts'
+import { MesosViolationTracker } from './clusterInMotion.ts'
+import { findMesosViolations, type MesosViolations } from './standings.ts'
 import type { MesosState } from './state.ts'
 
-const ofAgents = ({ hasAgents }: Standings, ...inTheWay: ReadonlySet<string>[]): PropertyVerdict =>
-  hasAgents ? holdsUnless(inTheWay.flatMap((names) => [...names])) : vacuousVerdict('no agents yet')
+const agentVerdict = ({ hasAgents }: MesosViolations, ...violators: ReadonlySet<string>[]): PropertyVerdict =>
+  hasAgents ? holdsUnless(violators.flatMap((names) => [...names])) : vacuousVerdict('no agents yet')
 
 /** The invariants of a Mesos cluster. */
-const properties: readonly (Property & { readonly check: (found: Standings) => PropertyVerdict })[] = [
+const properties: readonly (Property & { readonly check: (found: MesosViolations) => PropertyVerdict })[] = [
   {
     name: 'NoAgentOverCapacity',
     label: 'No agent exceeds its capacity',
     meaning:
       'The tasks on an agent never use more than the agent’s capacity. In the master’s records, the allocated, offered and free resources add up to that capacity (Mesos paper, NSDI 2011, section 3.1).',
     kind: 'always',
-    check: (found) => ofAgents(found, found.overloaded, found.unbalanced),
+    check: (found) => agentVerdict(found, found.overloaded, found.unbalanced),
   },
   {
     name: 'OneOfferAtATime',
@@ -28,7 +28,7 @@ const properties: readonly (Property & { readonly check: (found: Standings) => P
     meaning:
       'A resource that is allocated or offered to one framework is never offered to another at the same time (CS162 slide 60).',
     kind: 'always',
-    check: (found) => ofAgents(found, found.offeredTwice),
+    check: (found) => agentVerdict(found, found.offeredTwice),
   },
   {
     name: 'BooksAgree',
@@ -36,7 +36,7 @@ const properties: readonly (Property & { readonly check: (found: Standings) => P
     meaning:
       'The tasks that the master has recorded are exactly the tasks that the agents are running (Mesos paper, NSDI 2011, section 3.2).',
     kind: 'eventually',
-    check: (found) => ofAgents(found, found.outOfSync),
+    check: (found) => agentVerdict(found, found.outOfSync),
   },
   {
     name: 'EveryTaskRuns',
@@ -48,20 +48,24 @@ const properties: readonly (Property & { readonly check: (found: Standings) => P
 ]
 
 /** Drops the list of violating nodes from a verdict. That list is computed again when it is displayed. */
-function inShort(verdict: PropertyVerdict): PropertyVerdict {
-  return verdict.where === undefined ? verdict : NOT_SO
+function withoutViolators(verdict: PropertyVerdict): PropertyVerdict {
+  return verdict.where === undefined ? verdict : VIOLATED
 }
 
-const NOT_SO: PropertyVerdict = { holds: false }
+const VIOLATED: PropertyVerdict = { holds: false }
 
-export const mesosProperties = createPropertySuite<MesosState, Standings>(survey, properties, (world) => {
-  const cluster = new ClusterInMotion(world)
-  return {
-    sent: () => {},
-    ended: () => {},
-    verdicts() {
-      cluster.update()
-      return properties.map(({ check }) => inShort(check(cluster)))
-    },
-  }
-})
+export const mesosProperties = createPropertySuite<MesosState, MesosViolations>(
+  findMesosViolations,
+  properties,
+  (world) => {
+    const cluster = new MesosViolationTracker(world)
+    return {
+      sent: () => {},
+      ended: () => {},
+      verdicts() {
+        cluster.update()
+        return properties.map(({ check }) => withoutViolators(check(cluster)))
+      },
+    }
+  },
+)

@@ -5,49 +5,56 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { agentRole } from './agent/role.ts'
-import { linesOf } from './bends.ts'
+import { mesosAgentRole } from './agent/role.ts'
+import { mesosCodeFlagsOf } from './bends.ts'
 import type { MesosAction, MesosConfig } from './config.ts'
-import { crashWords } from './crashWords.ts'
-import { exploring } from './exploring.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { describeMesosCrash } from './crashWords.ts'
+import { mesosModelCheckSpec } from './exploring.ts'
+import { mesosFieldLabels } from './fieldLabels.ts'
 import { mesosFormat } from './format.ts'
-import { frameworkRole } from './framework/role.ts'
-import { bookOf, leaderOf } from './leader.ts'
+import { createFrameworkRole } from './framework/role.ts'
+import { leadingMasterState, mesosLeaderOf } from './leader.ts'
 import { mesosListing } from './listing.ts'
-import { masterRole } from './master/role.ts'
-import { label, type MesosCommand, type MesosMessage, type MesosTimer } from './messages.ts'
-import { monitors } from './monitors.ts'
-import { objections } from './objections.ts'
-import { parameters } from './parameters.ts'
-import { population } from './population.ts'
-import { unfinished } from './progress.ts'
+import { createMesosMasterRole } from './master/role.ts'
+import { formatMesosMessage, type MesosCommand, type MesosMessage, type MesosTimer } from './messages.ts'
+import { createMesosMonitors } from './monitors.ts'
+import { checkMesosPreconditions } from './objections.ts'
+import { describeMesosParameters } from './parameters.ts'
+import { createMesosNodes } from './population.ts'
+import { mesosHasPendingWork } from './progress.ts'
 import { mesosProperties } from './properties.ts'
-import { result } from './result.ts'
-import { skipsAction } from './skipsAction.ts'
-import { agentSpec, frameworkSpec, newAgent, newFramework, quotaSpec, taskSpecs } from './specs.ts'
-import { spellOut } from './spellOut.ts'
+import { buildMesosResult } from './result.ts'
+import { skipsMesosAction } from './skipsAction.ts'
+import {
+  createAgentState,
+  createFrameworkState,
+  toAgentSpec,
+  toFrameworkSpec,
+  toMesosTaskSpecs,
+  toRoleQuota,
+} from './specs.ts'
+import { parseMesosAction } from './spellOut.ts'
 import type { MesosState } from './state.ts'
-import { stuck } from './stuck.ts'
+import { diagnoseMesosStuck } from './stuck.ts'
 
 export type MesosProtocol = LabProtocol<MesosState, MesosMessage, MesosTimer, MesosCommand>
 type MesosRole = Role<MesosState, MesosMessage, MesosTimer, MesosCommand>
 /** Periodic messages. The run does not wait for them, because they never stop. */
-const MAINTENANCE: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
-const LONGEST_DELAY_us = fromSeconds(60)
+const MAINTENANCE_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
+const MAX_DELAY_us = fromSeconds(60)
 
-type Do = KernelInstruction<MesosCommand>
+type MesosInstruction = KernelInstruction<MesosCommand>
 
 /**
  * Returns a role that dispatches on `state.role`. The address cannot determine the role, because agents and frameworks
  * may join under any name.
  */
-function nodeOf(scenario: Scenario): MesosRole {
-  const lines = linesOf(codeVariantOf(scenario))
+function createDispatchingRole(scenario: Scenario): MesosRole {
+  const flags = mesosCodeFlagsOf(codeVariantOf(scenario))
   const roles = {
-    master: masterRole(lines) as MesosRole,
-    agent: agentRole as MesosRole,
-    framework: frameworkRole(lines) as MesosRole,
+    master: createMesosMasterRole(flags) as MesosRole,
+    agent: mesosAgentRole as MesosRole,
+    framework: createFrameworkRole(flags) as MesosRole,
   } as const
   return {
     onMessage: (state, message, from, ctx) => roles[state.role].onMessage(state, message, from, ctx),
@@ -58,89 +65,96 @@ function nodeOf(scenario: Scenario): MesosRole {
 }
 
 /** The Mesos protocol definition that the engine runs. */
-export const mesos: MesosProtocol = {
+export const mesosProtocol: MesosProtocol = {
   lab: 'mesos',
   lessonStartsAt: 'offer',
   format: mesosFormat,
   suite: mesosProperties,
-  monitors,
-  fieldLabels,
-  skipsAction,
-  modelCheckSpec: exploring,
+  monitors: createMesosMonitors,
+  fieldLabels: mesosFieldLabels,
+  skipsAction: skipsMesosAction,
+  modelCheckSpec: mesosModelCheckSpec,
   listing: (scenario) => mesosListing(scenario.config as MesosConfig),
-  parameters,
+  parameters: describeMesosParameters,
   behavior: (scenario) => {
-    const node = nodeOf(scenario)
+    const node = createDispatchingRole(scenario)
     return {
       role: () => node,
       spawn,
       // Real Mesos connections time out, so delays are capped. An unbounded delay would make the run endless.
-      transit: (_, network) => Math.min(network.delay(), LONGEST_DELAY_us),
+      transit: (_, network) => Math.min(network.delay(), MAX_DELAY_us),
       isBackground: isMaintenance,
     }
   },
-  initialNodes: population,
-  startupInstructions: (scenario) => population(scenario).map(([address]) => command(String(address), { do: 'start' })),
+  initialNodes: createMesosNodes,
+  startupInstructions: (scenario) =>
+    createMesosNodes(scenario).map(([address]) => command(String(address), { do: 'start' })),
   instructions: (action, world, { config }) => {
-    const own = spellOut(action)
-    return own === undefined ? [] : instructions(own, world, config as MesosConfig)
+    const mesosAction = parseMesosAction(action)
+    return mesosAction === undefined ? [] : instructions(mesosAction, world, config as MesosConfig)
   },
-  checkPreconditions: objections,
-  hasUnfinishedWork: unfinished,
-  stuck,
-  label,
-  explainCrash: (node, world) => crashWords(String(node), world),
+  checkPreconditions: checkMesosPreconditions,
+  hasUnfinishedWork: mesosHasPendingWork,
+  stuck: diagnoseMesosStuck,
+  label: formatMesosMessage,
+  explainCrash: (node, world) => describeMesosCrash(String(node), world),
   // A new master repeats its announcement to the nodes that have not registered.
   isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
-  result,
+  result: buildMesosResult,
 }
 
 function isMaintenance(message: MesosMessage): boolean {
-  return MAINTENANCE.has(message.kind) || ('again' in message && message.again)
+  return MAINTENANCE_KINDS.has(message.kind) || ('again' in message && message.again)
 }
 
 function spawn(_: unknown, { ...given }: MesosCommand): MesosState | undefined {
   if (given.do !== 'start') return undefined
-  if (given.agent !== undefined) return newAgent(given.agent, given.report_us as number)
-  return given.framework && newFramework(given.framework)
+  if (given.agent !== undefined) return createAgentState(given.agent, given.report_us as number)
+  return given.framework && createFrameworkState(given.framework)
 }
 
-const command = (address: string, given: MesosCommand): Do => ({
+const command = (address: string, given: MesosCommand): MesosInstruction => ({
   do: 'command',
   node: address,
   command: given,
 })
 
-function instructions(action: MesosAction, world: World<MesosState>, config: MesosConfig): Do[] {
+function instructions(action: MesosAction, world: World<MesosState>, config: MesosConfig): MesosInstruction[] {
   switch (action.do) {
     case 'addAgent': {
       const { name } = action.agent
-      const { report_us } = bookOf(world)
-      return added(name, { do: 'start', agent: agentSpec(action.agent), report_us }, world)
+      const { report_us } = leadingMasterState(world)
+      return startNewNode(name, { do: 'start', agent: toAgentSpec(action.agent), report_us }, world)
     }
     case 'addFramework':
-      return added(action.framework.name, { do: 'start', framework: frameworkSpec(action.framework, config) }, world)
+      return startNewNode(
+        action.framework.name,
+        { do: 'start', framework: toFrameworkSpec(action.framework, config) },
+        world,
+      )
     case 'removeAgent':
-      return [command(leaderOf(world), { do: 'removeAgent', agent: action.agent })]
+      return [command(mesosLeaderOf(world), { do: 'removeAgent', agent: action.agent })]
     case 'removeFramework':
-      return [command(leaderOf(world), { do: 'removeFramework', framework: action.framework })]
+      return [command(mesosLeaderOf(world), { do: 'removeFramework', framework: action.framework })]
     case 'setWeight':
-      return [command(leaderOf(world), { do: 'setWeight', role: action.role, weight: action.weight })]
+      return [command(mesosLeaderOf(world), { do: 'setWeight', role: action.role, weight: action.weight })]
     case 'setQuota':
-      return [command(leaderOf(world), { do: 'setQuota', role: action.role, quota: quotaSpec(action) })]
+      return [command(mesosLeaderOf(world), { do: 'setQuota', role: action.role, quota: toRoleQuota(action) })]
     case 'allocate':
-      return [command(leaderOf(world), { do: 'allocate' })]
+      return [command(mesosLeaderOf(world), { do: 'allocate' })]
     case 'failMaster':
-      return [{ do: 'crash', node: leaderOf(world), note: { says: crashWords(leaderOf(world), world) } }]
+      return [
+        { do: 'crash', node: mesosLeaderOf(world), note: { says: describeMesosCrash(mesosLeaderOf(world), world) } },
+      ]
     case 'finish':
-      return finish(action.framework, action.task, world)
+      return finishTask(action.framework, action.task, world)
     default:
-      return toFramework(action, world)
+      return frameworkInstructions(action, world)
   }
 }
 
 /** Starts a new node. Does nothing if a node with that name already exists. */
-function added(name: string, start: MesosCommand, world: World<MesosState>): Do[] {
+function startNewNode(name: string, start: MesosCommand, world: World<MesosState>): MesosInstruction[] {
   return world.status(name) === undefined ? [command(name, start)] : []
 }
 
@@ -148,7 +162,7 @@ function added(name: string, start: MesosCommand, world: World<MesosState>): Do[
  * Tells the agent that runs the task to finish it. If several agents run the task, picks the agent with the latest
  * attempt.
  */
-function finish(framework: string, task: string, world: World<MesosState>): Do[] {
+function finishTask(framework: string, task: string, world: World<MesosState>): MesosInstruction[] {
   const runs = world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role !== 'agent' || world.status(address) !== 'up') return []
@@ -159,15 +173,18 @@ function finish(framework: string, task: string, world: World<MesosState>): Do[]
   return last === undefined ? [] : [command(last.agent, { do: 'finish', framework, task })]
 }
 
-type ToFramework = Extract<MesosAction, { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }>
+type FrameworkAction = Extract<
+  MesosAction,
+  { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
+>
 
-function toFramework(action: ToFramework, world: World<MesosState>): Do[] {
+function frameworkInstructions(action: FrameworkAction, world: World<MesosState>): MesosInstruction[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework') return []
   const refuse_us = 'refuse_s' in action && action.refuse_s !== undefined ? fromSeconds(action.refuse_s) : null
   switch (action.do) {
     case 'submit': {
-      const tasks = taskSpecs([action.task], Object.keys(state.tasks).length)
+      const tasks = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length)
       return [command(action.framework, { do: 'submit', tasks })]
     }
     case 'accept': {

@@ -1,37 +1,48 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { dominantShare } from './allocator/modules.ts'
-import { bookOf } from './leader.ts'
-import { clusterTotal } from './master/book.ts'
-import { amountOf, amounts, KINDS, type Kind, kindsOf, NOTHING, type Resources, sum } from './resources.ts'
-import type { Attempt, MasterState, MesosState } from './state.ts'
+import { leadingMasterState } from './leader.ts'
+import { totalClusterResources } from './master/book.ts'
+import {
+  copyResources,
+  NO_RESOURCES,
+  RESOURCE_KINDS,
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+  resourceKindsOf,
+  sumResources,
+} from './resources.ts'
+import type { MesosMasterState, MesosState, MesosTaskAttempt } from './state.ts'
 
 // Roles cannot read the clock, so all times in the result come from operations. An operation spans an offer from
 // creation to outcome, a task from start to end, or an agent from registration to loss.
 
 /** The subject of an operation: an offer, a task attempt or an agent's membership. */
-export type Description =
+export type MesosOperationDescription =
   | {
       readonly of: 'offer'
       readonly framework: string
       readonly resources: Readonly<Record<string, Resources>>
     }
-  | ({ readonly of: 'task'; readonly agent: string; readonly session: number } & Attempt & Resources)
+  | ({ readonly of: 'task'; readonly agent: string; readonly session: number } & MesosTaskAttempt & Resources)
   | { readonly of: 'agent'; readonly agent: string; readonly session: number; readonly total: Resources }
 
-type Described<D> = Omit<UserOperation, 'description'> & { readonly description: D }
+type OperationWith<D> = Omit<UserOperation, 'description'> & { readonly description: D }
 
-function operationsOf<K extends Description['of']>(
+function operationsOf<K extends MesosOperationDescription['of']>(
   world: World<MesosState>,
   of: K,
-): Described<Extract<Description, { of: K }>>[] {
-  const all = world.operations as readonly Described<Description>[]
-  return all.filter((operation) => operation.description.of === of) as Described<Extract<Description, { of: K }>>[]
+): OperationWith<Extract<MesosOperationDescription, { of: K }>>[] {
+  const all = world.operations as readonly OperationWith<MesosOperationDescription>[]
+  return all.filter((operation) => operation.description.of === of) as OperationWith<
+    Extract<MesosOperationDescription, { of: K }>
+  >[]
 }
 
 /** Returns the result that the command line prints. The fields are documented in docs/mesos.md. */
-export function result(world: World<MesosState>): Record<string, unknown> {
-  const master = bookOf(world)
+export function buildMesosResult(world: World<MesosState>): Record<string, unknown> {
+  const master = leadingMasterState(world)
   // Only the current leader's offers are open. Unanswered offers of earlier leaders count as rescinded.
   const open = new Set(master.offers.map(({ operation }) => operation))
   return {
@@ -43,14 +54,14 @@ export function result(world: World<MesosState>): Record<string, unknown> {
     })),
     tasks: taskRows(world),
     agents: agentRows(world, master),
-    shares: sharesOf(master),
+    shares: dominantSharesOf(master),
     utilization: utilization(world),
   }
 }
 
 function taskRows(world: World<MesosState>) {
-  const runs = new Map<string, Described<Extract<Description, { of: 'task' }>>>()
-  const key = ({ framework, task, attempt }: Attempt) => JSON.stringify([framework, task, attempt])
+  const runs = new Map<string, OperationWith<Extract<MesosOperationDescription, { of: 'task' }>>>()
+  const key = ({ framework, task, attempt }: MesosTaskAttempt) => JSON.stringify([framework, task, attempt])
   for (const operation of operationsOf(world, 'task')) runs.set(key(operation.description), operation)
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
@@ -63,7 +74,7 @@ function taskRows(world: World<MesosState>) {
         task,
         job,
         agent,
-        ...amounts(one),
+        ...copyResources(one),
         state: one.state,
         started_us: run?.invoked_us ?? null,
         ended_us: run?.returned_us ?? null,
@@ -74,14 +85,14 @@ function taskRows(world: World<MesosState>) {
   })
 }
 
-function agentRows(world: World<MesosState>, master: MasterState) {
+function agentRows(world: World<MesosState>, master: MesosMasterState) {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role !== 'agent') return []
     const name = String(address)
     const entry = master.agents[name]
-    const { allocated, offered, free } = entry ?? { allocated: NOTHING, offered: NOTHING, free: NOTHING }
-    const standing = world.status(address) === 'up' ? (entry?.state ?? 'unregistered') : 'down'
+    const { allocated, offered, free } = entry ?? { allocated: NO_RESOURCES, offered: NO_RESOURCES, free: NO_RESOURCES }
+    const status = world.status(address) === 'up' ? (entry?.state ?? 'unregistered') : 'down'
     return [
       {
         name,
@@ -89,7 +100,7 @@ function agentRows(world: World<MesosState>, master: MasterState) {
         allocated,
         offered,
         free,
-        state: standing,
+        state: status,
         executors: Object.keys(state.executors),
       },
     ]
@@ -100,8 +111,10 @@ function agentRows(world: World<MesosState>, master: MasterState) {
  * Returns each framework's dominant share, computed from the resources allocated to its tasks (NSDI 2011, DRF, section
  * 4.1).
  */
-export function sharesOf(master: MasterState): Record<string, { dominant: number; resource: Kind }> {
-  const total = clusterTotal(master)
+export function dominantSharesOf(
+  master: MesosMasterState,
+): Record<string, { dominant: number; resource: ResourceKind }> {
+  const total = totalClusterResources(master)
   return Object.fromEntries(
     Object.entries(master.frameworks).map(([name, { allocated }]) => [name, dominantShare(allocated, total)]),
   )
@@ -111,25 +124,26 @@ export function sharesOf(master: MasterState): Record<string, { dominant: number
  * Returns the fraction of each resource that tasks used, averaged over the run: the time integral of the resources in
  * use, divided by the time integral of the registered agents' capacity. The fraction is 0 if there was no capacity.
  */
-function utilization(world: World<MesosState>): Partial<Record<Kind, number>> {
+function utilization(world: World<MesosState>): Partial<Record<ResourceKind, number>> {
   const memberships = operationsOf(world, 'agent')
   const leftAt = new Map(
     memberships.map(({ description: { agent, session }, returned_us }) => [`${agent} ${session}`, returned_us]),
   )
   const used = { cpus: 0, mem_gb: 0, gpus: 0, net_mbps: 0 }
-  const had = { ...used }
-  const add = (to: Record<Kind, number>, amount: Resources, from_us: Microseconds, to_us: Microseconds) => {
-    for (const kind of KINDS) to[kind] += amountOf(amount, kind) * (to_us - from_us)
+  const capacity = { ...used }
+  const add = (to: Record<ResourceKind, number>, amount: Resources, from_us: Microseconds, to_us: Microseconds) => {
+    for (const kind of RESOURCE_KINDS) to[kind] += resourceAmount(amount, kind) * (to_us - from_us)
   }
   for (const { description, invoked_us, returned_us } of memberships) {
-    add(had, description.total, invoked_us, returned_us ?? world.now_us)
+    add(capacity, description.total, invoked_us, returned_us ?? world.now_us)
   }
   for (const { description, invoked_us, returned_us } of operationsOf(world, 'task')) {
     const { agent, session } = description
     const end_us = Math.min(returned_us ?? world.now_us, leftAt.get(`${agent} ${session}`) ?? world.now_us)
     add(used, description, invoked_us, Math.max(invoked_us, end_us))
   }
-  const share = (kind: Kind) => (had[kind] === 0 ? 0 : Math.round((used[kind] / had[kind]) * 1e6) / 1e6)
-  const kinds = kindsOf(sum(memberships.map(({ description }) => description.total)))
+  const share = (kind: ResourceKind) =>
+    capacity[kind] === 0 ? 0 : Math.round((used[kind] / capacity[kind]) * 1e6) / 1e6
+  const kinds = resourceKindsOf(sumResources(memberships.map(({ description }) => description.total)))
   return Object.fromEntries(kinds.map((kind) => [kind, share(kind)]))
 }

@@ -1,17 +1,17 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosAction } from './config.ts'
-import { bookOf } from './leader.ts'
-import { spellOut } from './spellOut.ts'
+import { leadingMasterState } from './leader.ts'
+import { parseMesosAction } from './spellOut.ts'
 import type { MesosState } from './state.ts'
 
 /**
  * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
- * `Protocol.skipsAction`.
+ * `Protocol.skipsMesosAction`.
  */
-export function skipsAction(action: ScenarioAction, world: World<MesosState>): true | undefined {
-  const own = spellOut(action)
-  return own === undefined || hasTarget(own, world) ? undefined : true
+export function skipsMesosAction(action: ScenarioAction, world: World<MesosState>): true | undefined {
+  const mesosAction = parseMesosAction(action)
+  return mesosAction === undefined || hasTarget(mesosAction, world) ? undefined : true
 }
 
 function hasTarget(action: MesosAction, world: World<MesosState>): boolean {
@@ -23,9 +23,9 @@ function hasTarget(action: MesosAction, world: World<MesosState>): boolean {
     case 'decline':
       return offeredAgents(action.framework, world).some((agent) => action.agents?.includes(agent) ?? true)
     case 'removeAgent':
-      return isRegistered(bookOf(world).agents[action.agent])
+      return isRegistered(leadingMasterState(world).agents[action.agent])
     case 'removeFramework':
-      return isRegistered(bookOf(world).frameworks[action.framework])
+      return isRegistered(leadingMasterState(world).frameworks[action.framework])
     default:
       return true
   }

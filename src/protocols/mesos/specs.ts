@@ -1,9 +1,15 @@
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
-import type { Quota } from './allocator/quota.ts'
-import type { AgentConfig, FrameworkConfig, MesosConfig, QuotaConfig, TaskConfig } from './config.ts'
-import { amounts, KINDS, type Resources } from './resources.ts'
-import type { Thinking } from './schedulers/state.ts'
-import { type AgentState, type FrameworkState, MASTER, type Policy, type Task } from './state.ts'
+import type { RoleQuota } from './allocator/quota.ts'
+import type { FrameworkConfig, MesosAgentConfig, MesosConfig, MesosTaskConfig, QuotaConfig } from './config.ts'
+import { copyResources, RESOURCE_KINDS, type Resources } from './resources.ts'
+import type { SchedulerDecisionTime } from './schedulers/state.ts'
+import {
+  type AgentState,
+  FIRST_MESOS_MASTER,
+  type FrameworkPolicy,
+  type FrameworkState,
+  type FrameworkTask,
+} from './state.ts'
 
 // Converts a scenario's config into full node descriptions, with numbered names and times in microseconds.
 
@@ -14,7 +20,7 @@ export interface AgentSpec extends Resources {
 }
 
 /** The description of one task of a framework. */
-export interface TaskSpec extends Resources {
+export interface MesosTaskSpec extends Resources {
   readonly name: string
   readonly job: string | null
   readonly duration_us: Microseconds | null
@@ -26,38 +32,38 @@ export interface FrameworkSpec {
   readonly name: string
   readonly group: string
   readonly weight: number
-  readonly policy: Policy
+  readonly policy: FrameworkPolicy
   readonly wait_us: Microseconds
   readonly refuse_us: Microseconds
   readonly suppresses: boolean
   readonly tasksPerOffer: number | null
   readonly failover_us: Microseconds | null
-  readonly tasks: readonly TaskSpec[]
-  readonly thinking: Thinking | undefined
+  readonly tasks: readonly MesosTaskSpec[]
+  readonly thinking: SchedulerDecisionTime | undefined
 }
 
 /** Returns the agents that a scenario starts with. */
-export function agentSpecs(agents: MesosConfig['agents']): AgentSpec[] {
-  if (Array.isArray(agents)) return (agents as readonly AgentConfig[]).map(agentSpec)
+export function toAgentSpecs(agents: MesosConfig['agents']): AgentSpec[] {
+  if (Array.isArray(agents)) return (agents as readonly MesosAgentConfig[]).map(toAgentSpec)
   const { count, ...each } = agents as { count: number } & Resources
-  return Array.from({ length: count }, (_, i) => ({ name: `S${i + 1}`, ...amounts(each), rack: null }))
+  return Array.from({ length: count }, (_, i) => ({ name: `S${i + 1}`, ...copyResources(each), rack: null }))
 }
 
-export function agentSpec({ name, rack, ...total }: AgentConfig): AgentSpec {
-  return { name, ...amounts(total), rack: rack ?? null }
+export function toAgentSpec({ name, rack, ...total }: MesosAgentConfig): AgentSpec {
+  return { name, ...copyResources(total), rack: rack ?? null }
 }
 
 /** Converts a quota from the config. Resource kinds that it omits are neither guaranteed nor limited. */
-export function quotaSpec({ limit = {}, ...guarantee }: QuotaConfig): Quota {
-  return { guarantee: named(guarantee), limit: named(limit) }
+export function toRoleQuota({ limit = {}, ...guarantee }: QuotaConfig): RoleQuota {
+  return { guarantee: specifiedAmounts(guarantee), limit: specifiedAmounts(limit) }
 }
 
-function named(some: Partial<Resources>): Partial<Resources> {
-  return Object.fromEntries(KINDS.flatMap((kind) => (some[kind] === undefined ? [] : [[kind, some[kind]]])))
+function specifiedAmounts(some: Partial<Resources>): Partial<Resources> {
+  return Object.fromEntries(RESOURCE_KINDS.flatMap((kind) => (some[kind] === undefined ? [] : [[kind, some[kind]]])))
 }
 
 /** @param cluster Provides the default decision times for a framework that sets none. */
-export function frameworkSpec(config: FrameworkConfig, cluster: MesosConfig): FrameworkSpec {
+export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig): FrameworkSpec {
   return {
     name: config.name,
     group: config.role,
@@ -68,8 +74,8 @@ export function frameworkSpec(config: FrameworkConfig, cluster: MesosConfig): Fr
     suppresses: config.suppresses,
     tasksPerOffer: config.tasksPerOffer ?? null,
     failover_us: config.failover_timeout_s === undefined ? null : fromSeconds(config.failover_timeout_s),
-    tasks: taskSpecs(config.tasks),
-    thinking: thinkingOf({
+    tasks: toMesosTaskSpecs(config.tasks),
+    thinking: decisionTimeOf({
       decision_s: config.decision_s ?? cluster.decision_s,
       per_task_s: config.per_task_s ?? cluster.per_task_s,
       scheduler: cluster.scheduler,
@@ -81,23 +87,23 @@ export function frameworkSpec(config: FrameworkConfig, cluster: MesosConfig): Fr
  * Returns the scheduler's decision times, or undefined if decisions are instant. With static partitioning, each job is
  * planned only once.
  */
-export function thinkingOf({
+export function decisionTimeOf({
   decision_s = 0,
   per_task_s = 0,
   scheduler,
-}: Pick<MesosConfig, 'decision_s' | 'per_task_s' | 'scheduler'>): Thinking | undefined {
+}: Pick<MesosConfig, 'decision_s' | 'per_task_s' | 'scheduler'>): SchedulerDecisionTime | undefined {
   if (decision_s === 0 && per_task_s === 0) return undefined
   const times = { decision_us: fromSeconds(decision_s), perTask_us: fromSeconds(per_task_s) }
   return { ...times, planned: scheduler === 'static' ? [] : undefined }
 }
 
 /** Expands a task list into single tasks. `before` is the number of tasks that the framework already has. */
-export function taskSpecs(tasks: readonly TaskConfig[], before = 0): TaskSpec[] {
-  const specs: TaskSpec[] = []
+export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0): MesosTaskSpec[] {
+  const specs: MesosTaskSpec[] = []
   for (const { name, job, duration_s, prefers, count, ...needs } of tasks) {
-    for (const numbered of taskNames(name, count, before + specs.length)) {
+    for (const numbered of expandTaskNames(name, count, before + specs.length)) {
       const duration_us = duration_s === undefined ? null : fromSeconds(duration_s)
-      specs.push({ name: numbered, job: job ?? null, ...amounts(needs), duration_us, prefers: [...prefers] })
+      specs.push({ name: numbered, job: job ?? null, ...copyResources(needs), duration_us, prefers: [...prefers] })
     }
   }
   return specs
@@ -107,7 +113,7 @@ export function taskSpecs(tasks: readonly TaskConfig[], before = 0): TaskSpec[] 
  * Returns `count` consecutive names. "task 4" continues with "task 5", and a repeated name without a number is numbered
  * from 1. Without a name, the names start at "task N", where N is `before` + 1.
  */
-export function taskNames(name: string | undefined, count: number, before: number): string[] {
+export function expandTaskNames(name: string | undefined, count: number, before: number): string[] {
   if (name !== undefined && count === 1) return [name]
   const [, stem, first] = /^(.*?)(\d{1,6})?$/.exec(name ?? `task ${before + 1}`) as RegExpExecArray
   const spaced = first === undefined ? `${stem} ` : (stem as string)
@@ -115,13 +121,13 @@ export function taskNames(name: string | undefined, count: number, before: numbe
 }
 
 /** Returns the state of an agent that has not registered yet. */
-export function newAgent({ rack, ...total }: AgentSpec, report_us: Microseconds): AgentState {
+export function createAgentState({ rack, ...total }: AgentSpec, report_us: Microseconds): AgentState {
   return {
     role: 'agent',
-    total: amounts(total),
+    total: copyResources(total),
     rack,
     report_us,
-    master: MASTER,
+    master: FIRST_MESOS_MASTER,
     epoch: 1,
     session: 0,
     registered: false,
@@ -135,7 +141,7 @@ export function newAgent({ rack, ...total }: AgentSpec, report_us: Microseconds)
 }
 
 /** Returns the state of a framework that has not registered yet. */
-export function newFramework(spec: FrameworkSpec): FrameworkState {
+export function createFrameworkState(spec: FrameworkSpec): FrameworkState {
   return {
     role: 'framework',
     group: spec.group,
@@ -146,7 +152,7 @@ export function newFramework(spec: FrameworkSpec): FrameworkState {
     suppresses: spec.suppresses,
     tasksPerOffer: spec.tasksPerOffer,
     failover_us: spec.failover_us,
-    master: MASTER,
+    master: FIRST_MESOS_MASTER,
     epoch: 1,
     registered: false,
     tries: 0,
@@ -154,7 +160,7 @@ export function newFramework(spec: FrameworkSpec): FrameworkState {
     suppressed: spec.policy !== 'manual' && spec.suppresses && spec.tasks.length === 0,
     instructed: false,
     wishes: 0,
-    tasks: Object.fromEntries(spec.tasks.map((task) => [task.name, newTask(task)])),
+    tasks: Object.fromEntries(spec.tasks.map((task) => [task.name, createFrameworkTask(task)])),
     queue: spec.tasks.map(({ name }) => name),
     waits: {},
     offers: [],
@@ -165,10 +171,10 @@ export function newFramework(spec: FrameworkSpec): FrameworkState {
   }
 }
 
-export function newTask({ job, duration_us, prefers, ...needs }: TaskSpec): Task {
+export function createFrameworkTask({ job, duration_us, prefers, ...needs }: MesosTaskSpec): FrameworkTask {
   return {
     job,
-    ...amounts(needs),
+    ...copyResources(needs),
     duration_us,
     prefers: [...prefers],
     state: 'waiting',

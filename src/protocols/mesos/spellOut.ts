@@ -6,7 +6,7 @@ import { type MesosAction, mesosActionSchema } from './config.ts'
  * Parses an action and fills in its defaults. Actions from a file already have their defaults; actions from the page do
  * not. Returns undefined for an invalid action, which scenario validation reports in detail.
  */
-export function spellOut(action: ScenarioAction): MesosAction | undefined {
-  const read = v.safeParse(mesosActionSchema, action)
-  return read.success ? (read.output as MesosAction) : undefined
+export function parseMesosAction(action: ScenarioAction): MesosAction | undefined {
+  const parsed = v.safeParse(mesosActionSchema, action)
+  return parsed.success ? (parsed.output as MesosAction) : undefined
 }

@@ -1,36 +1,36 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import type { Candidate, Standing } from './allocator/modules.ts'
-import type { Quota } from './allocator/quota.ts'
-import type { PassedOver } from './allocator/round.ts'
+import type { AllocationCandidate, FrameworkShare } from './allocator/modules.ts'
+import type { RoleQuota } from './allocator/quota.ts'
+import type { SkippedFramework } from './allocator/round.ts'
 import type { AllocatorName } from './config.ts'
-import type { Part, Resources } from './resources.ts'
-import type { SchedulerState, Thinking } from './schedulers/state.ts'
+import type { AgentResources, Resources } from './resources.ts'
+import type { SchedulerDecisionTime, SchedulerState } from './schedulers/state.ts'
 
 /** The name of the initial leader. It is the only master unless the scenario configures more. */
-export const MASTER = 'master'
+export const FIRST_MESOS_MASTER = 'master'
 /** Returns "master", "master 2", "master 3" and so on. */
-export const masterNames = (count: number): string[] =>
-  Array.from({ length: count }, (_, i) => (i === 0 ? MASTER : `${MASTER} ${i + 1}`))
+export const mesosMasterNames = (count: number): string[] =>
+  Array.from({ length: count }, (_, i) => (i === 0 ? FIRST_MESOS_MASTER : `${FIRST_MESOS_MASTER} ${i + 1}`))
 
 /** One attempt of a framework to run a task. A lost task is retried with the next attempt number. */
-export interface Attempt {
+export interface MesosTaskAttempt {
   readonly framework: string
   readonly task: string
   /** Starts at 1. */
   readonly attempt: number
 }
 
-export const sameAttempt = (a: Attempt, b: Attempt): boolean =>
+export const isSameAttempt = (a: MesosTaskAttempt, b: MesosTaskAttempt): boolean =>
   a.framework === b.framework && a.task === b.task && a.attempt === b.attempt
 
 /** The final state of an attempt. Mesos calls these TASK_FINISHED, TASK_KILLED and TASK_LOST. */
-export type Ending = 'finished' | 'killed' | 'lost'
+export type TerminalTaskState = 'finished' | 'killed' | 'lost'
 
 // ---- Agents
 
 /** A task that an executor runs on an agent. */
-export interface RunningTask extends Attempt, Resources {
+export interface AgentTask extends MesosTaskAttempt, Resources {
   readonly job: string | null
   readonly duration_us: Microseconds | null
   /** The operation that records this attempt's start and end for the result. */
@@ -40,8 +40,8 @@ export interface RunningTask extends Attempt, Resources {
 }
 
 /** A status update that has not been acknowledged yet. The agent repeats it in every report. */
-export interface OpenUpdate extends Attempt {
-  readonly state: Ending
+export interface UnacknowledgedUpdate extends MesosTaskAttempt {
+  readonly state: TerminalTaskState
   /** Number of times the update has been sent. */
   sent: number
 }
@@ -64,8 +64,8 @@ export interface AgentState {
   reporting: boolean
   /** The frameworks that have an executor on this agent, with the information that a new master needs about them. */
   executors: Record<string, FrameworkInfo>
-  tasks: RunningTask[]
-  updates: OpenUpdate[]
+  tasks: AgentTask[]
+  updates: UnacknowledgedUpdate[]
   /** The latest attempt number started on this agent, by framework and task. Prevents starting an attempt twice. */
   started: Record<string, Record<string, number>>
 }
@@ -81,10 +81,10 @@ export interface FrameworkInfo {
   readonly failover_us: Microseconds | null
 }
 
-export type Policy = 'greedy' | 'delay' | 'manual'
+export type FrameworkPolicy = 'greedy' | 'delay' | 'manual'
 
 /** A task as recorded by its framework's scheduler. */
-export interface Task extends Resources {
+export interface FrameworkTask extends Resources {
   readonly job: string | null
   /** Null if the task runs until a finish action ends it. */
   readonly duration_us: Microseconds | null
@@ -100,7 +100,7 @@ export interface Task extends Resources {
 }
 
 /** Returns a new object with only the `FrameworkInfo` fields. */
-export const infoOf = ({ group, weight, failover_us }: FrameworkInfo): FrameworkInfo => ({
+export const copyFrameworkInfo = ({ group, weight, failover_us }: FrameworkInfo): FrameworkInfo => ({
   group,
   weight,
   failover_us,
@@ -109,14 +109,14 @@ export const infoOf = ({ group, weight, failover_us }: FrameworkInfo): Framework
 /** An offer that a framework has received and not answered yet. */
 export interface ReceivedOffer {
   readonly id: number
-  readonly parts: readonly Part[]
+  readonly parts: readonly AgentResources[]
   /** Fires when the framework's decision time for this offer has elapsed. */
   thought?: TimerId
 }
 
 export interface FrameworkState extends FrameworkInfo {
   role: 'framework'
-  policy: Policy
+  policy: FrameworkPolicy
   wait_us: Microseconds
   refuse_us: Microseconds
   /** Whether the framework suppresses offers while it has no waiting tasks. */
@@ -144,7 +144,7 @@ export interface FrameworkState extends FrameworkInfo {
    */
   wishes: number
   /** All tasks by name, in the order of submission. */
-  tasks: Record<string, Task>
+  tasks: Record<string, FrameworkTask>
   /** Names of the tasks that are waiting for resources, in FIFO order. */
   queue: string[]
   /**
@@ -159,15 +159,15 @@ export interface FrameworkState extends FrameworkInfo {
   /**
    * Replies that the master may not have received. They are kept until a heartbeat shows that their offers are closed.
    */
-  answers: Answer[]
+  answers: OfferReply[]
   /** The scheduler's decision times. Undefined if it answers immediately. */
-  thinking: Thinking | undefined
+  thinking: SchedulerDecisionTime | undefined
   /** The scheduler architecture, as announced by the master. Undefined means Mesos resource offers. */
   scheduler: SchedulerState['kind'] | undefined
 }
 
 /** A request to run a task attempt on an agent, with the resources that it needs. */
-export interface Launch extends Attempt, Resources {
+export interface TaskLaunch extends MesosTaskAttempt, Resources {
   readonly agent: string
   /** The job that the task belongs to. */
   readonly job: string | null
@@ -175,11 +175,11 @@ export interface Launch extends Attempt, Resources {
 }
 
 /** A framework's reply to one or more offers. */
-export type Answer =
+export type OfferReply =
   | {
       readonly kind: 'accept'
       readonly offers: readonly number[]
-      readonly launches: readonly Launch[]
+      readonly launches: readonly TaskLaunch[]
       /** How long the master must not offer the unused resources to this framework again. */
       readonly refuse_us: Microseconds
     }
@@ -196,7 +196,7 @@ export type Answer =
 // ---- The master
 
 /** A task in the master's allocation state. Its resources stay allocated until its terminal status update arrives. */
-export interface BookedTask extends Attempt, Resources {
+export interface AllocatedTask extends MesosTaskAttempt, Resources {
   readonly job: string | null
   readonly duration_us: Microseconds | null
   state: 'staging' | 'running'
@@ -217,7 +217,7 @@ export interface AgentEntry {
   allocated: Resources
   offered: Resources
   free: Resources
-  tasks: BookedTask[]
+  tasks: AllocatedTask[]
   /** Number of failure detection rounds since the agent's last report. */
   silent: number
   /** The frameworks that have an executor on this agent. */
@@ -256,7 +256,7 @@ export interface FrameworkEntry extends FrameworkInfo {
    * The resources that the framework has temporarily declined, by agent (NSDI 2011, section 3.2.3). Each decline has
    * its own filter.
    */
-  filters: Record<string, Filter[]>
+  filters: Record<string, OfferFilter[]>
 }
 
 /** An offer that has not been answered. */
@@ -264,47 +264,47 @@ export interface OpenOffer {
   readonly id: number
   readonly framework: string
   readonly operation: OperationId
-  parts: Part[]
+  parts: AgentResources[]
   timer: TimerId | null
   /** The tasks that a global scheduler has assigned to these resources. */
-  readonly tasks: readonly Placement[] | undefined
+  readonly tasks: readonly MesosTaskPlacement[] | undefined
   /** Whether earlier offers went unused so often that the run does not wait for the answer to this offer. */
   readonly again: boolean
 }
 
 /** The assignment of a task to an agent. */
-export interface Placement {
+export interface MesosTaskPlacement {
   readonly task: string
   readonly agent: string
 }
 
 /** Until the filter expires, the master does not offer the framework this amount, or less, of an agent's resources. */
-export interface Filter extends Resources {
+export interface OfferFilter extends Resources {
   readonly id: number
 }
 
 /** One decision of the allocation module: the shares of all frameworks and the resulting offer. */
-export interface Decision {
+export interface AllocationDecision {
   readonly offer: number
   readonly picked: string
-  readonly parts: readonly Part[]
+  readonly parts: readonly AgentResources[]
   /** The shares of all frameworks, in allocation order. */
-  readonly standings: readonly Standing[]
+  readonly standings: readonly FrameworkShare[]
   /** The frameworks that ranked higher but received no offer. */
-  readonly passed: readonly PassedOver[]
+  readonly passed: readonly SkippedFramework[]
   /** Why the picked framework ranked above the next one. Null if there was no next framework. */
-  readonly reason: Reason | null
+  readonly reason: AllocationReason | null
 }
 
 /** The criterion that ordered two frameworks, or their roles if they belong to different roles. */
-export interface Reason {
+export interface AllocationReason {
   readonly by: 'figure' | 'allocations' | 'name'
-  readonly first: Candidate
-  readonly second: Candidate
+  readonly first: AllocationCandidate
+  readonly second: AllocationCandidate
 }
 
 /** The state that must survive a master failure. The leader replicates it to all standby masters. */
-export interface Registry {
+export interface MasterRegistry {
   agents: Record<string, RegisteredAgent>
   /**
    * The frameworks that have registered. `removed`: the framework was told to stop. `stopped`: it has confirmed that it
@@ -314,7 +314,7 @@ export interface Registry {
   /** The weights that the operator has set, by role. */
   weights: Record<string, number>
   /** The quotas, by top-level role. */
-  quotas: Record<string, Quota>
+  quotas: Record<string, RoleQuota>
 }
 
 export interface RegisteredAgent {
@@ -325,7 +325,7 @@ export interface RegisteredAgent {
   readonly operation: OperationId
 }
 
-export interface MasterState {
+export interface MesosMasterState {
   role: 'master'
   /** All masters, in the order in which they take over. */
   masters: readonly string[]
@@ -337,7 +337,7 @@ export interface MasterState {
   calls: number
   /** Standby only: number of consecutive missed heartbeats from the leader. */
   missed: number
-  registry: Registry
+  registry: MasterRegistry
   /** The nodes that watch ZooKeeper for leader changes: all agents and frameworks that the scenario starts with. */
   watchers: readonly string[]
   allocator: AllocatorName
@@ -360,7 +360,7 @@ export interface MasterState {
    */
   fruitless: number
   /** The most recent allocation decisions, newest last. */
-  ledger: Decision[]
+  ledger: AllocationDecision[]
   /**
    * The state of an alternative scheduler architecture. Undefined means Mesos, which offers each resource to one
    * framework at a time.
@@ -368,25 +368,25 @@ export interface MasterState {
   scheduler: SchedulerState | undefined
 }
 
-export type MesosState = MasterState | AgentState | FrameworkState
+export type MesosState = MesosMasterState | AgentState | FrameworkState
 
 /** Maximum number of allocation decisions that the master keeps in `ledger`. */
-export const LEDGER_LENGTH = 12
+export const MAX_LEDGER_LENGTH = 12
 /** Maximum number of offer IDs that a node remembers in order to detect duplicates. */
-export const MEMORY = 50
+export const MAX_REMEMBERED_OFFERS = 50
 /** Maximum number of attempts per task. (Hadoop abandons a map task after four failures.) */
-export const MAX_ATTEMPTS = 8
+export const MAX_LAUNCH_ATTEMPTS = 8
 /** Number of times a node sends an unanswered message before the run stops waiting for the answer. */
-export const MAX_TRIES = 10
+export const MAX_MESOS_SEND_ATTEMPTS = 10
 /**
  * Limits the number of leader changes. A network that keeps losing heartbeats would otherwise cause elections forever.
  */
-export const MAX_LEADERS = 20
+export const MAX_MASTER_EPOCH = 20
 /** Maximum number of times an agent joins the cluster. An agent that is marked dead this often shuts down. */
-export const MAX_SESSIONS = 10
+export const MAX_AGENT_SESSIONS = 10
 
 /** Appends an item, then trims the list to its last `length` items. */
-export function remember<T>(list: T[], item: T, length: number): void {
+export function pushBounded<T>(list: T[], item: T, length: number): void {
   list.push(item)
   if (list.length > length) list.splice(0, list.length - length)
 }

@@ -1,12 +1,14 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
-import { type Answer, hopsTo } from '../dht/answers.ts'
-import { milestones } from './milestones.ts'
-import type { Errand } from './peer.ts'
+import { countLookupHops, type DhtLookupResult } from '../dht/answers.ts'
+import { overlayMilestones } from './milestones.ts'
+import type { OverlayTask } from './peer.ts'
 
 /** Returns the milestone for the step at which a user receives the answer to a request. */
-export function answerMilestone({ do: verb, key }: Errand, answer: Answer): Milestone {
+export function getOverlayAnswerMilestone({ do: verb, key }: OverlayTask, answer: DhtLookupResult): Milestone {
   const { owner, value } = answer
-  if (owner === null) return milestones.lookupFailed(key)
-  if (verb === 'get') return value === null ? milestones.readMissing(key) : milestones.read(owner, key)
-  return verb === 'put' ? milestones.store(key) : milestones.findOwner(owner, hopsTo(owner, answer))
+  if (owner === null) return overlayMilestones.lookupFailed(key)
+  if (verb === 'get') return value === null ? overlayMilestones.readMissing(key) : overlayMilestones.read(owner, key)
+  return verb === 'put'
+    ? overlayMilestones.store(key)
+    : overlayMilestones.findOwner(owner, countLookupHops(owner, answer))
 }

@@ -1,10 +1,15 @@
-import { can } from './can/can.ts'
+import { canOverlay } from './can/can.ts'
 import type { OverlayName } from './config.ts'
-import { kademlia } from './kademlia/kademlia.ts'
-import type { Overlay } from './overlay.ts'
-import { pastry } from './pastry/pastry.ts'
-import type { Peer } from './peer.ts'
-import { tapestry } from './tapestry/tapestry.ts'
+import { kademliaOverlay } from './kademlia/kademlia.ts'
+import type { OverlayAlgorithm } from './overlay.ts'
+import { pastryOverlay } from './pastry/pastry.ts'
+import type { OverlayPeer } from './peer.ts'
+import { tapestryOverlay } from './tapestry/tapestry.ts'
 
 /** The four DHT protocols, keyed by the value of `config.overlay`. */
-export const OVERLAYS: Readonly<Record<OverlayName, Overlay<Peer>>> = { can, pastry, tapestry, kademlia }
+export const OVERLAYS_BY_NAME: Readonly<Record<OverlayName, OverlayAlgorithm<OverlayPeer>>> = {
+  can: canOverlay,
+  pastry: pastryOverlay,
+  tapestry: tapestryOverlay,
+  kademlia: kademliaOverlay,
+}

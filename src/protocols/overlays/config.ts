@@ -2,19 +2,19 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
 import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 import {
-  failPart,
-  from,
-  get,
-  id,
-  join,
-  key,
-  keys,
-  names,
-  nodeOrAll,
-  nodes,
-  put,
-  type ToAll,
-  withNames,
+  type AllNodesFaultAction,
+  addNamesToActionSchemas,
+  dhtGetActionSchema,
+  dhtIdSchema,
+  dhtJoinActionSchema,
+  dhtKeySchema,
+  dhtKeysSchema,
+  dhtNodesSchema,
+  dhtPutActionSchema,
+  failPartActionSchema,
+  hashedNamesSchema,
+  nodeOrAllSchema,
+  startNodeSchema,
 } from '../dht/schema.ts'
 
 export const OVERLAY_NAMES = ['can', 'pastry', 'tapestry', 'kademlia'] as const
@@ -23,23 +23,26 @@ export type OverlayName = (typeof OVERLAY_NAMES)[number]
 /**
  * The maximum number of initial nodes whose joins are simulated before a run. More would block the page for too long.
  */
-export const MOST_JOINED = 64
+export const MAX_SIMULATED_JOINS = 64
 
 export const overlayConfigSchema = strictObjectSchema({
   overlay: withDescription('The DHT protocol that the nodes run.', v.picklist(OVERLAY_NAMES)),
   bits: withDescription('The number of bits in an ID. IDs range from 0 to 2^bits - 1.', integerSchema(3, 32)),
   nodes: withDescription(
     'The initial nodes, in the order in which they joined. There can be at most 4,096 nodes.',
-    nodes,
+    dhtNodesSchema,
   ),
   keys: v.optional(
-    withDescription('The keys and values that are stored at the start. There can be at most 1,000 keys.', keys),
+    withDescription(
+      'The keys and values that are stored at the start. There can be at most 1,000 keys.',
+      dhtKeysSchema,
+    ),
     {},
   ),
-  names,
+  names: hashedNamesSchema,
   tables: v.optional(
     withDescription(
-      `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MOST_JOINED} nodes.`,
+      `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MAX_SIMULATED_JOINS} nodes.`,
       v.picklist(['joined', 'computed']),
     ),
   ),
@@ -82,16 +85,16 @@ export const overlayConfigSchema = strictObjectSchema({
 })
 
 const ownActions = [
-  join,
+  dhtJoinActionSchema,
   defineActionSchema(
     'repair',
     'The node detects crashed nodes, repairs its routing table and sends keys to the nodes responsible for them.',
     {
-      node: nodeOrAll,
+      node: nodeOrAllSchema,
       via: v.optional(
         withDescription(
           'An extra node to contact. Use it to reconnect groups of nodes that no longer know each other.',
-          id,
+          dhtIdSchema,
         ),
       ),
     },
@@ -99,13 +102,19 @@ const ownActions = [
   defineActionSchema('maintain', 'Every live node runs repair, in order of ID.', {
     rounds: withDescription('The number of repair rounds.', integerSchema(1, 20)),
   }),
-  failPart,
-  defineActionSchema('lookup', 'Finds the node that is responsible for a key.', { from, key }),
-  get,
-  put,
+  failPartActionSchema,
+  defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
+    from: startNodeSchema,
+    key: dhtKeySchema,
+  }),
+  dhtGetActionSchema,
+  dhtPutActionSchema,
 ] as const
 
-export const overlayActionSchema = v.variant('do', withNames([...ownActions, ...commonActionSchemas(id, nodeOrAll)]))
+export const overlayActionSchema = v.variant(
+  'do',
+  addNamesToActionSchemas([...ownActions, ...commonActionSchemas(dhtIdSchema, nodeOrAllSchema)]),
+)
 
 export type OverlayConfig = v.InferOutput<typeof overlayConfigSchema>
-export type OverlayAction = v.InferOutput<(typeof ownActions)[number]> | ToAll
+export type OverlayAction = v.InferOutput<(typeof ownActions)[number]> | AllNodesFaultAction

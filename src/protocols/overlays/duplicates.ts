@@ -2,14 +2,14 @@ import type { Behavior } from '../../engine/kernel/role.ts'
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import type { Timeout } from '../dht/requests.ts'
-import { procedure } from '../listing.ts'
+import type { DhtRequestTimeout } from '../dht/requests.ts'
+import { defineProcedure } from '../listing.ts'
 import type { OverlayCommand, OverlayMessage } from './messages.ts'
-import type { Peer } from './peer.ts'
+import type { OverlayPeer } from './peer.ts'
 
-type OverlayBehaviour = Behavior<Peer, OverlayMessage, Timeout, OverlayCommand>
+type OverlayBehavior = Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
-export const RECEIVE: ListingProcedure = procedure('receive', 'n.receive(msg)', {
+export const OVERLAY_RECEIVE_PROCEDURE: ListingProcedure = defineProcedure('receive', 'n.receive(msg)', {
   duplicate: 'discard msg if it is a duplicate',
 })
 
@@ -17,17 +17,17 @@ export const RECEIVE: ListingProcedure = procedure('receive', 'n.receive(msg)', 
  * Only runs with random duplication need sequence numbers. A message that the user duplicates is copied once, not again
  * at every hop.
  */
-export const duplicatesMessages = ({ network }: Scenario): boolean => network.duplication > 0
+export const hasNetworkDuplication = ({ network }: Scenario): boolean => network.duplication > 0
 
 /**
  * Adds sequence numbers to every kind of message, because updates, announcements and multicasts trigger further
  * messages, just as queries do.
  */
-export function suppressingDuplicates(behaviour: OverlayBehaviour): OverlayBehaviour {
+export function addOverlayDuplicateSuppression(behavior: OverlayBehavior): OverlayBehavior {
   return {
-    ...behaviour,
+    ...behavior,
     role: (address) =>
-      withDuplicateSuppression(behaviour.role(address), () => true, {
+      withDuplicateSuppression(behavior.role(address), () => true, {
         line: 'receive.duplicate',
         routine: true,
       }),

@@ -1,5 +1,5 @@
 /** Display names of the state fields of CAN, Pastry, Tapestry and Kademlia nodes. */
-export const FIELD_LABELS: Readonly<Record<string, string>> = {
+export const OVERLAY_FIELD_LABELS: Readonly<Record<string, string>> = {
   isMember: 'has joined',
   keys: 'stored keys',
   id: 'ID',

@@ -3,40 +3,42 @@ import { type ValidationError, validationError } from '../../engine/scenario/fau
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
-import { keyFaults, nodeFaults, scriptFaults } from '../dht/faults.ts'
-import { nameWarnings } from '../dht/nameWarnings.ts'
+import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/faults.ts'
+import { identifierNameWarnings } from '../dht/nameWarnings.ts'
 import { resolveIdentifiers } from '../dht/resolveIdentifiers.ts'
-import { MOST_JOINED, type OverlayConfig, overlayActionSchema, overlayConfigSchema } from './config.ts'
-import { joinOrder } from './population.ts'
+import { MAX_SIMULATED_JOINS, type OverlayConfig, overlayActionSchema, overlayConfigSchema } from './config.ts'
+import { getOverlayJoinOrder } from './population.ts'
 import { overlayProperties } from './properties.ts'
-import { OPTIONAL_LINES } from './rules.ts'
+import { OVERLAY_OPTIONAL_LINES } from './rules.ts'
 
-export const MOST_NODES = 4096
+export const MAX_OVERLAY_NODES = 4096
 /** Limited because Tapestry publishes each initial key with simulated messages before the run starts. */
-const MOST_KEYS = 1000
+const MAX_KEYS = 1000
 
 /** The scenario format of the overlays lab: the schema and the checks that involve several fields. */
 export const overlayFormat: ScenarioFormat = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
   resolve: resolveIdentifiers,
-  warnings: nameWarnings,
-  mutations: OPTIONAL_LINES.map((line) => ({ line, canDisable: true })),
+  warnings: identifierNameWarnings,
+  mutations: OVERLAY_OPTIONAL_LINES.map((line) => ({ line, canDisable: true })),
   properties: overlayProperties.properties.map(({ name }) => name),
-  check(document, sound) {
-    if (!isObject(document.config) || !sound(['config', 'bits'])) return []
+  check(document, isValidAt) {
+    if (!isObject(document.config) || !isValidAt(['config', 'bits'])) return []
     const config = document.config as OverlayConfig
-    const hasNodes = sound(['config', 'nodes'])
-    const ofNodes = hasNodes ? populationFaults(config) : []
+    const hasNodes = isValidAt(['config', 'nodes'])
+    const nodeErrors = hasNodes ? validateNodes(config) : []
     const actions = Array.isArray(document.actions) ? (document.actions as Record<string, unknown>[]) : []
-    const isClear = hasNodes && ofNodes.length === 0 && sound(['seed'])
-    const first = isClear ? joinOrder(config, new RandomStream(Number(document.seed ?? 1), 'workload')) : undefined
+    const canComputeNodes = hasNodes && nodeErrors.length === 0 && isValidAt(['seed'])
+    const first = canComputeNodes
+      ? getOverlayJoinOrder(config, new RandomStream(Number(document.seed ?? 1), 'workload'))
+      : undefined
     return [
-      ...ofNodes,
-      ...(sound(['config', 'keys']) ? storeFaults(config) : []),
-      ...(sound(['config', 'digitBits']) ? digitFaults(config) : []),
-      ...scriptFaults(actions, { size: 2 ** config.bits, first, whole: 'overlay' }, sound),
+      ...nodeErrors,
+      ...(isValidAt(['config', 'keys']) ? validateKeys(config) : []),
+      ...(isValidAt(['config', 'digitBits']) ? validateDigitBits(config) : []),
+      ...validateDhtActions(actions, { size: 2 ** config.bits, first, whole: 'overlay' }, isValidAt),
       ...actions.flatMap((one, i) =>
-        sound(['actions', i]) && one.do === 'join' && one.via === one.node
+        isValidAt(['actions', i]) && one.do === 'join' && one.via === one.node
           ? [validationError(`actions[${i}].via`, 'a node other than the joining node', one.via)]
           : [],
       ),
@@ -44,24 +46,24 @@ export const overlayFormat: ScenarioFormat = {
   },
 }
 
-function populationFaults({ nodes, bits, tables }: OverlayConfig): ValidationError[] {
+function validateNodes({ nodes, bits, tables }: OverlayConfig): ValidationError[] {
   const count = Array.isArray(nodes) ? nodes.length : nodes.count
-  const most = Math.min(MOST_NODES, 2 ** bits)
-  if (count < 1 || count > most) return [validationError('config.nodes', `1 to ${most} nodes`, count)]
-  if (tables === 'joined' && count > MOST_JOINED)
-    return [validationError('config.tables', `"computed" for more than ${MOST_JOINED} nodes`, tables)]
-  return Array.isArray(nodes) ? nodeFaults(nodes, 2 ** bits) : []
+  const maxNodes = Math.min(MAX_OVERLAY_NODES, 2 ** bits)
+  if (count < 1 || count > maxNodes) return [validationError('config.nodes', `1 to ${maxNodes} nodes`, count)]
+  if (tables === 'joined' && count > MAX_SIMULATED_JOINS)
+    return [validationError('config.tables', `"computed" for more than ${MAX_SIMULATED_JOINS} nodes`, tables)]
+  return Array.isArray(nodes) ? validateDhtNodes(nodes, 2 ** bits) : []
 }
 
-function storeFaults(config: OverlayConfig): ValidationError[] {
+function validateKeys(config: OverlayConfig): ValidationError[] {
   const stored: Record<string, unknown> = config.keys ?? {}
   const count = typeof stored.count === 'number' ? stored.count : Object.keys(stored).length
-  return count > MOST_KEYS
-    ? [validationError('config.keys', `at most ${MOST_KEYS} keys`, count)]
-    : keyFaults(stored, 2 ** config.bits, 'space')
+  return count > MAX_KEYS
+    ? [validationError('config.keys', `at most ${MAX_KEYS} keys`, count)]
+    : validateDhtKeys(stored, 2 ** config.bits, 'space')
 }
 
-function digitFaults({ overlay, bits, digitBits }: OverlayConfig): ValidationError[] {
+function validateDigitBits({ overlay, bits, digitBits }: OverlayConfig): ValidationError[] {
   const hasDigits = overlay === 'pastry' || overlay === 'tapestry'
   return hasDigits && bits % digitBits > 0
     ? [validationError('config.bits', `a multiple of digitBits (${digitBits})`, bits)]

@@ -1,21 +1,24 @@
 import { errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { LiveWorld, UserOperation } from '../../engine/kernel/world.ts'
-import type { Answer, Judgement, Question } from '../dht/answers.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { censusOf } from './census.ts'
-import type { Peer } from './peer.ts'
+import type { DhtLookupResult, DhtLookupVerdict, DhtOperation } from '../dht/answers.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { getOverlayGlobalView } from './census.ts'
+import type { OverlayPeer } from './peer.ts'
 
-export interface OverlayJudgement extends Judgement {
+export interface OverlayAnswerVerdict extends DhtLookupVerdict {
   /**
    * The node that is really responsible for the key, computed from all live members. Null if no node is responsible.
    */
-  readonly responsible: Id | null
+  readonly responsible: DhtId | null
 }
 
-export function judge({ description, result }: UserOperation, world: LiveWorld<Peer>): OverlayJudgement {
-  const { owner, value } = result as Answer
-  const { groundTruth, overlay } = censusOf(world)
-  const responsible = groundTruth.ownerOf((description as Question).key) ?? null
+export function checkOverlayAnswer(
+  { description, result }: UserOperation,
+  world: LiveWorld<OverlayPeer>,
+): OverlayAnswerVerdict {
+  const { owner, value } = result as DhtLookupResult
+  const { groundTruth, overlay } = getOverlayGlobalView(world)
+  const responsible = groundTruth.ownerOf((description as DhtOperation).key) ?? null
   return {
     ok: owner !== null && (owner === responsible || (value !== null && overlay.readsAnyReplica)),
     responsible,
@@ -23,11 +26,11 @@ export function judge({ description, result }: UserOperation, world: LiveWorld<P
 }
 
 /** Whether an answer names the wrong node. A failed lookup names no node, so it does not count as wrong. */
-export const isWrong = ({ result, judgement }: UserOperation): boolean =>
-  (judgement as Judgement | undefined)?.ok === false && (result as Answer).owner !== null
+export const isWrongOverlayAnswer = ({ result, judgement }: UserOperation): boolean =>
+  (judgement as DhtLookupVerdict | undefined)?.ok === false && (result as DhtLookupResult).owner !== null
 
-export function remark(operation: UserOperation): Sentence | undefined {
-  if (!isWrong(operation)) return undefined
-  const { responsible } = operation.judgement as OverlayJudgement
+export function explainWrongOverlayAnswer(operation: UserOperation): Sentence | undefined {
+  if (!isWrongOverlayAnswer(operation)) return undefined
+  const { responsible } = operation.judgement as OverlayAnswerVerdict
   return say`, which is ${errorSegment('wrong')}: ${responsible === null ? 'no live node' : say`node ${nodeSegment(responsible)}`} is responsible`
 }

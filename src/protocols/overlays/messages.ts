@@ -1,79 +1,79 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
-import type { Answer } from '../dht/answers.ts'
-import type { Sequenced } from '../dht/duplicateSuppression.ts'
-import type { Id } from '../dht/identifiers.ts'
-import type { Timeout } from '../dht/requests.ts'
-import type { Neighbour, Vacancy, View } from './can/state.ts'
-import type { Zone } from './can/zones.ts'
-import type { Errand, Item, Query } from './peer.ts'
+import type { DhtLookupResult } from '../dht/answers.ts'
+import type { SequencedMessage } from '../dht/duplicateSuppression.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import type { DhtRequestTimeout } from '../dht/requests.ts'
+import type { CanNeighbor, CanNodeView, CanVacantZone } from './can/state.ts'
+import type { CanZone } from './can/zones.ts'
+import type { OverlayQuery, OverlayStoredValue, OverlayTask } from './peer.ts'
 
-export type OverlayMessage = MessageBody & Sequenced
+export type OverlayMessage = MessageBody & SequencedMessage
 
 /** A `request` number means that the sender waits for a reply, which carries the same number. */
 type MessageBody =
   // CAN, Pastry and Tapestry
-  | { readonly kind: 'route'; readonly query: Query; readonly request: number }
+  | { readonly kind: 'route'; readonly query: OverlayQuery; readonly request: number }
   | { readonly kind: 'ack'; readonly request: number }
-  | { readonly kind: 'answer'; readonly answer: Answer; readonly request: number }
+  | { readonly kind: 'answer'; readonly answer: DhtLookupResult; readonly request: number }
   // CAN
   | {
       readonly kind: 'zone'
-      readonly zone: Zone
-      readonly neighbours: readonly Neighbour[]
+      readonly zone: CanZone
+      readonly neighbours: readonly CanNeighbor[]
       readonly request: number
     }
   /**
    * `dead` lists the nodes whose zones the sender has taken over. `corrects` means that the receiver had outdated
    * information about the sender.
    */
-  | { readonly kind: 'update'; readonly view: View; readonly dead?: readonly Id[]; readonly corrects?: true }
-  | { readonly kind: 'survey'; readonly view: View; readonly request: number }
-  | { readonly kind: 'view'; readonly view: View; readonly isRepairing: boolean; readonly request: number }
-  | { readonly kind: 'takeover'; readonly vacancy: Vacancy; readonly request: number }
+  | { readonly kind: 'update'; readonly view: CanNodeView; readonly dead?: readonly DhtId[]; readonly corrects?: true }
+  | { readonly kind: 'survey'; readonly view: CanNodeView; readonly request: number }
+  | { readonly kind: 'view'; readonly view: CanNodeView; readonly isRepairing: boolean; readonly request: number }
+  | { readonly kind: 'takeover'; readonly vacancy: CanVacantZone; readonly request: number }
   // Pastry and Tapestry
-  | { readonly kind: 'state'; readonly nodes: readonly Id[] }
-  | { readonly kind: 'welcome'; readonly nodes: readonly Id[]; readonly request: number }
+  | { readonly kind: 'state'; readonly nodes: readonly DhtId[] }
+  | { readonly kind: 'welcome'; readonly nodes: readonly DhtId[]; readonly request: number }
   | { readonly kind: 'arrived' }
   | { readonly kind: 'probe'; readonly request: number }
-  | { readonly kind: 'alive'; readonly nodes: readonly Id[]; readonly request: number }
+  | { readonly kind: 'alive'; readonly nodes: readonly DhtId[]; readonly request: number }
   // Tapestry. The multicast is for all nodes that share `level` leading digits with the receiver.
-  | { readonly kind: 'multicast'; readonly newcomer: Id; readonly level: number; readonly request: number }
-  | { readonly kind: 'reached'; readonly nodes: readonly Id[]; readonly request: number }
-  | { readonly kind: 'pointers'; readonly pointers: Readonly<Record<Id, readonly Id[]>> }
+  | { readonly kind: 'multicast'; readonly newcomer: DhtId; readonly level: number; readonly request: number }
+  | { readonly kind: 'reached'; readonly nodes: readonly DhtId[]; readonly request: number }
+  | { readonly kind: 'pointers'; readonly pointers: Readonly<Record<DhtId, readonly DhtId[]>> }
   // Kademlia
   | { readonly kind: 'ping' | 'pong'; readonly request: number }
   | { readonly kind: 'stored'; readonly request: number }
   | {
       readonly kind: 'find_node' | 'find_value'
-      readonly key: Id
+      readonly key: DhtId
       readonly isUpkeep: boolean
       readonly request: number
     }
-  | { readonly kind: 'nodes'; readonly nodes: readonly Id[]; readonly request: number }
+  | { readonly kind: 'nodes'; readonly nodes: readonly DhtId[]; readonly request: number }
   | { readonly kind: 'value'; readonly value: string; readonly request: number }
-  | { readonly kind: 'store'; readonly key: Id; readonly item: Item; readonly request?: number }
+  | { readonly kind: 'store'; readonly key: DhtId; readonly item: OverlayStoredValue; readonly request?: number }
 
-export type Message<K extends OverlayMessage['kind']> = OverlayMessage & { readonly kind: K }
+export type OverlayMessageOf<K extends OverlayMessage['kind']> = OverlayMessage & { readonly kind: K }
 
 export type OverlayCommand =
-  | { readonly do: 'join'; readonly via: Id }
-  | { readonly do: 'repair'; readonly via?: Id }
-  | { readonly do: 'lookup' | 'get'; readonly key: Id }
+  | { readonly do: 'join'; readonly via: DhtId }
+  | { readonly do: 'repair'; readonly via?: DhtId }
+  | { readonly do: 'lookup' | 'get'; readonly key: DhtId }
   /** `version` is set only for the keys that are stored before the run starts. */
-  | { readonly do: 'put'; readonly key: Id; readonly value: string; readonly version?: number }
+  | { readonly do: 'put'; readonly key: DhtId; readonly value: string; readonly version?: number }
 
-export type PeerContext = HandlerContext<OverlayMessage, Timeout>
+export type OverlayContext = HandlerContext<OverlayMessage, DhtRequestTimeout>
 
-export const errandLabel = (errand: Errand): string => `${errand.do}(${errand.key})`
+export const formatOverlayTask = (task: OverlayTask): string => `${task.do}(${task.key})`
 
 /** A label counts the nodes of a longer list instead of naming them. */
 const MAX_LISTED_NODES = 3
 
 /** Returns the label of a message's capsule. */
-export function label(message: OverlayMessage): string {
+export function formatOverlayMessage(message: OverlayMessage): string {
   switch (message.kind) {
     case 'route':
-      return errandLabel(message.query.errand)
+      return formatOverlayTask(message.query.errand)
     case 'answer': {
       const { owner, value } = message.answer
       return owner === null ? 'no route' : value === null ? `owner = ${owner}` : `value = ${value}`
@@ -103,12 +103,12 @@ export function label(message: OverlayMessage): string {
 }
 
 /** The label of a message without its arguments or value, for a capsule with little space. */
-export function shortLabel(message: OverlayMessage): string {
+export function formatShortOverlayMessage(message: OverlayMessage): string {
   switch (message.kind) {
     case 'route':
       return message.query.errand.do
     case 'answer':
-      if (message.answer.owner === null) return label(message)
+      if (message.answer.owner === null) return formatOverlayMessage(message)
       return message.answer.value === null ? 'owner' : 'value'
     case 'find_node':
     case 'find_value':
@@ -118,8 +118,8 @@ export function shortLabel(message: OverlayMessage): string {
     case 'value':
       return message.kind
     case 'nodes':
-      return message.nodes.length > MAX_LISTED_NODES ? label(message) : message.kind
+      return message.nodes.length > MAX_LISTED_NODES ? formatOverlayMessage(message) : message.kind
     default:
-      return label(message)
+      return formatOverlayMessage(message)
   }
 }

@@ -1,13 +1,13 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
-import { hopsText } from '../dht/answers.ts'
-import { RELEASED_LABELS } from './releasedLabels.ts'
+import { formatHopCount } from '../dht/answers.ts'
+import { RELEASED_OVERLAY_LABELS } from './releasedLabels.ts'
 
 /** The milestones of CAN, Pastry, Tapestry and Kademlia. */
-export const milestones = defineMilestones(
+export const overlayMilestones = defineMilestones(
   {
     sendJoin: (node: number, via: number) => `Node ${node} joins via node ${via}`,
     hopTimeout: (node: number) => `Node ${node} times out`,
-    findOwner: (owner: number, hops: number) => `Owner is node ${owner} (${hopsText(hops)})`,
+    findOwner: (owner: number, hops: number) => `Owner is node ${owner} (${formatHopCount(hops)})`,
     store: (key: number) => `Key ${key} stored`,
     read: (node: number, key: number) => `Key ${key} read from node ${node}`,
     readMissing: (key: number) => `Key ${key} not found`,
@@ -25,5 +25,5 @@ export const milestones = defineMilestones(
     tablesRepaired: () => 'Routing tables updated',
     bucketsRepaired: () => 'Buckets filled',
   },
-  RELEASED_LABELS,
+  RELEASED_OVERLAY_LABELS,
 )

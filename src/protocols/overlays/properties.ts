@@ -7,17 +7,17 @@ import {
   VERDICT_NOT_APPLICABLE,
   vacuousVerdict,
 } from '../../engine/explore/property.ts'
-import type { Answer } from '../dht/answers.ts'
-import { ascending, type Id } from '../dht/identifiers.ts'
-import { OVERLAYS } from './byName.ts'
-import { Census, censusOf } from './census.ts'
+import type { DhtLookupResult } from '../dht/answers.ts'
+import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
+import { OVERLAYS_BY_NAME } from './byName.ts'
+import { getOverlayGlobalView, OverlayGlobalView } from './census.ts'
 import type { OverlayName } from './config.ts'
-import { isWrong } from './judge.ts'
-import { milestones } from './milestones.ts'
-import type { TableProperty } from './overlay.ts'
-import type { Peer } from './peer.ts'
+import { isWrongOverlayAnswer } from './judge.ts'
+import { overlayMilestones } from './milestones.ts'
+import type { RoutingTableProperty } from './overlay.ts'
+import type { OverlayPeer } from './peer.ts'
 
-const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
+const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableProperty })[] = [
   {
     name: 'ZonesTile',
     label: 'Each point has one owner',
@@ -30,7 +30,7 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
     meaning:
       'The neighbor list of every node contains exactly the live nodes whose zones touch its own zone, with up-to-date zone borders.',
     kind: 'eventually',
-    restored: milestones.neighborsRepaired(),
+    restored: overlayMilestones.neighborsRepaired(),
   },
   {
     name: 'LeafSetsRight',
@@ -38,7 +38,7 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
     meaning:
       'Every leaf set contains the numerically closest live nodes on both sides (Rowstron and Druschel 2001, section 2.1).',
     kind: 'eventually',
-    restored: milestones.leafSetsRepaired(),
+    restored: overlayMilestones.leafSetsRepaired(),
   },
   {
     name: 'NoFalseHoles',
@@ -46,7 +46,7 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
     meaning:
       'If any live node has the prefix of a routing table entry, that entry contains a live node (Zhao et al. 2004, section III).',
     kind: 'eventually',
-    restored: milestones.tablesRepaired(),
+    restored: overlayMilestones.tablesRepaired(),
   },
   {
     name: 'OneRoot',
@@ -67,7 +67,7 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
     meaning:
       'If the ID range of a bucket contains a live node, the bucket has a live contact. A lookup can then always get one bit closer to the key.',
     kind: 'eventually',
-    restored: milestones.bucketsRepaired(),
+    restored: overlayMilestones.bucketsRepaired(),
   },
   {
     name: 'NearestSubtreeKnown',
@@ -82,18 +82,20 @@ const OF_TABLES: readonly (Property & { readonly name: TableProperty })[] = [
  * A property with a check, `against`, that returns the violating nodes or a verdict that says why the property does not
  * apply.
  */
-type Judged = Property & { readonly against: (census: Census) => ReadonlySet<Id> | PropertyVerdict }
+type CheckedProperty = Property & {
+  readonly against: (view: OverlayGlobalView) => ReadonlySet<DhtId> | PropertyVerdict
+}
 
-const NOBODY = vacuousVerdict('no live nodes')
+const NO_LIVE_NODES = vacuousVerdict('no live nodes')
 
-const PROPERTIES: readonly Judged[] = [
-  ...OF_TABLES.map(
-    (property): Judged => ({
+const PROPERTIES: readonly CheckedProperty[] = [
+  ...TABLE_PROPERTIES.map(
+    (property): CheckedProperty => ({
       ...property,
-      against(census) {
-        if (!census.overlay.properties.includes(property.name)) return VERDICT_NOT_APPLICABLE
-        if (property.name === 'OneRoot' && !census.keyStatus.hasKeys) return vacuousVerdict('no objects')
-        return census.members.size === 0 ? NOBODY : census.violatorsOf(property.name)
+      against(view) {
+        if (!view.overlay.properties.includes(property.name)) return VERDICT_NOT_APPLICABLE
+        if (property.name === 'OneRoot' && !view.keyStatus.hasKeys) return vacuousVerdict('no objects')
+        return view.members.size === 0 ? NO_LIVE_NODES : view.violatorsOf(property.name)
       },
     }),
   ),
@@ -102,7 +104,7 @@ const PROPERTIES: readonly Judged[] = [
     label: 'Tables list only live nodes',
     meaning: 'No routing table contains a node that has crashed or is not a member.',
     kind: 'eventually',
-    against: (census) => (census.members.size === 0 ? NOBODY : census.violatorsOf('NoDeadEntries')),
+    against: (view) => (view.members.size === 0 ? NO_LIVE_NODES : view.violatorsOf('NoDeadEntries')),
   },
   {
     name: 'KeysAtOwners',
@@ -110,8 +112,8 @@ const PROPERTIES: readonly Judged[] = [
     label: 'Keys are on the responsible nodes',
     meaning: 'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
-    against: (census) =>
-      census.keyStatus.hasKeys ? new Set(census.keyStatus.misplacedKeyHolders) : vacuousVerdict('no keys'),
+    against: (view) =>
+      view.keyStatus.hasKeys ? new Set(view.keyStatus.misplacedKeyHolders) : vacuousVerdict('no keys'),
   },
   {
     name: 'KeysReplicated',
@@ -143,29 +145,31 @@ const PROPERTIES: readonly Judged[] = [
     kind: 'always',
     isViolationPermanent: true,
     against({ world: { operations } }) {
-      const hasAnswers = operations.some(({ result }) => result !== undefined && (result as Answer).owner !== null)
+      const hasAnswers = operations.some(
+        ({ result }) => result !== undefined && (result as DhtLookupResult).owner !== null,
+      )
       return hasAnswers
-        ? new Set(operations.filter(isWrong).map((one) => one.node as Id))
+        ? new Set(operations.filter(isWrongOverlayAnswer).map((one) => one.node as DhtId))
         : vacuousVerdict('no lookups yet')
     },
   },
 ]
 
-export const overlayProperties: PropertySuite<Peer> = createPropertySuite(
-  (world) => new Census(world),
+export const overlayProperties: PropertySuite<OverlayPeer> = createPropertySuite(
+  (world) => new OverlayGlobalView(world),
   PROPERTIES.map(({ against, ...property }) => ({
     ...property,
-    check(census: Census) {
-      const found = against(census)
-      return 'holds' in found ? found : holdsUnless(ascending(found))
+    check(view: OverlayGlobalView) {
+      const found = against(view)
+      return 'holds' in found ? found : holdsUnless(sortIdsAscending(found))
     },
   })),
   (world) => ({
     sent() {},
     ended() {},
     verdicts() {
-      const census = censusOf(world)
-      return PROPERTIES.map(({ against }) => against(census)).map((found) =>
+      const view = getOverlayGlobalView(world)
+      return PROPERTIES.map(({ against }) => against(view)).map((found) =>
         'holds' in found ? found : { holds: found.size === 0 },
       )
     },
@@ -173,7 +177,7 @@ export const overlayProperties: PropertySuite<Peer> = createPropertySuite(
 )
 
 /** Returns the names of the properties that apply only to other overlays. */
-export const foreignProperties = (overlay: OverlayName): string[] => [
-  ...OF_TABLES.map(({ name }) => name).filter((name) => !OVERLAYS[overlay].properties.includes(name)),
+export const getOtherOverlayProperties = (overlay: OverlayName): string[] => [
+  ...TABLE_PROPERTIES.map(({ name }) => name).filter((name) => !OVERLAYS_BY_NAME[overlay].properties.includes(name)),
   ...(overlay === 'kademlia' ? [] : ['KeysReplicated']),
 ]

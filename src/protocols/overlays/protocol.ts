@@ -1,47 +1,47 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import { judgedLookup } from '../dht/answers.ts'
+import { toCheckedDhtLookup } from '../dht/answers.ts'
 import { SEQUENCE_FIELDS } from '../dht/duplicateSuppression.ts'
-import { ascending, type Id } from '../dht/identifiers.ts'
-import { targets, toMany } from '../dht/liveNodes.ts'
-import { legend } from '../dht/names.ts'
-import { objections } from '../dht/objections.ts'
-import type { Timeout } from '../dht/requests.ts'
+import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
+import { actionTargetNodes, bulkFaultInstructions } from '../dht/liveNodes.ts'
+import { namedIdentifiersLegend } from '../dht/names.ts'
+import { dhtPreconditionErrors } from '../dht/objections.ts'
+import type { DhtRequestTimeout } from '../dht/requests.ts'
 import { skipsMaintenance } from '../dht/skipsMaintenance.ts'
-import { trialOf } from '../dht/trial.ts'
-import { OVERLAYS } from './byName.ts'
+import { createDhtTrialRun } from '../dht/trial.ts'
+import { OVERLAYS_BY_NAME } from './byName.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
-import { duplicatesMessages, RECEIVE, suppressingDuplicates } from './duplicates.ts'
-import { FIELD_LABELS } from './fieldLabels.ts'
+import { addOverlayDuplicateSuppression, hasNetworkDuplication, OVERLAY_RECEIVE_PROCEDURE } from './duplicates.ts'
+import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
 import { overlayFormat } from './format.ts'
-import { judge, remark } from './judge.ts'
-import { label, type OverlayCommand, type OverlayMessage } from './messages.ts'
-import { monitors } from './monitors.ts'
-import { forgetWork, type Peer } from './peer.ts'
-import { population } from './population.ts'
+import { checkOverlayAnswer, explainWrongOverlayAnswer } from './judge.ts'
+import { formatOverlayMessage, type OverlayCommand, type OverlayMessage } from './messages.ts'
+import { createOverlayMonitors } from './monitors.ts'
+import { clearPendingOverlayWork, type OverlayPeer } from './peer.ts'
+import { createInitialOverlayNodes } from './population.ts'
 import { overlayProperties } from './properties.ts'
-import { behaviourOf } from './role.ts'
-import { rulesOf } from './rules.ts'
-import { stuck } from './stuck.ts'
+import { createOverlayBehavior } from './role.ts'
+import { getOverlaySettings } from './rules.ts'
+import { findOverlayStuckWork } from './stuck.ts'
 
-export type OverlayProtocol = LabProtocol<Peer, OverlayMessage, Timeout, OverlayCommand>
+export type OverlayProtocol = LabProtocol<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
 /** The protocol definition for CAN, Pastry, Tapestry and Kademlia. `config.overlay` selects which one runs. */
-export const overlays: OverlayProtocol = {
+export const overlayProtocol: OverlayProtocol = {
   lab: 'overlays',
   format: overlayFormat,
   suite: overlayProperties,
-  monitors,
-  fieldLabels: FIELD_LABELS,
+  monitors: createOverlayMonitors,
+  fieldLabels: OVERLAY_FIELD_LABELS,
   bookkeeping: ['rules', 'requests', 'waiting', 'upkeep', 'underWay', 'version', 'spares', ...SEQUENCE_FIELDS],
   listing(scenario) {
-    const { listing } = OVERLAYS[rulesOf(scenario).overlay]
-    return duplicatesMessages(scenario) ? [...listing, RECEIVE] : listing
+    const { listing } = OVERLAYS_BY_NAME[getOverlaySettings(scenario).overlay]
+    return hasNetworkDuplication(scenario) ? [...listing, OVERLAY_RECEIVE_PROCEDURE] : listing
   },
   parameters(scenario) {
-    const rules = rulesOf(scenario)
-    const overlay = OVERLAYS[rules.overlay]
+    const rules = getOverlaySettings(scenario)
+    const overlay = OVERLAYS_BY_NAME[rules.overlay]
     const { nodes } = scenario.config as OverlayConfig
     const count = Array.isArray(nodes) ? nodes.length : nodes.count
     return {
@@ -52,27 +52,28 @@ export const overlays: OverlayProtocol = {
     }
   },
   behavior(scenario) {
-    const behaviour = behaviourOf(rulesOf(scenario))
-    return duplicatesMessages(scenario) ? suppressingDuplicates(behaviour) : behaviour
+    const behavior = createOverlayBehavior(getOverlaySettings(scenario))
+    return hasNetworkDuplication(scenario) ? addOverlayDuplicateSuppression(behavior) : behavior
   },
-  initialNodes: population,
+  initialNodes: createInitialOverlayNodes,
   instructions: (action, world) => instructions(action as unknown as OverlayAction, world),
-  checkPreconditions: (action, world) => objections(action, world, (n) => n.isMember, 'overlay'),
+  checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.isMember, 'overlay'),
   skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.isMember),
-  evaluateResult: judge,
-  remark,
-  label,
+  evaluateResult: checkOverlayAnswer,
+  remark: explainWrongOverlayAnswer,
+  label: formatOverlayMessage,
   // The loss of a maintenance message is routine, because the timeout that follows is narrated.
   isLossRoutine: (message) =>
     message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
   modelCheckSpec: () => ({ arrivesImmediately: ({ kind }) => kind === 'ack' }),
-  stuck: (world, scenario) => stuck(world, trialOf(overlays, world, scenario, forgetWork)),
-  legend,
+  stuck: (world, scenario) =>
+    findOverlayStuckWork(world, createDhtTrialRun(overlayProtocol, world, scenario, clearPendingOverlayWork)),
+  legend: namedIdentifiersLegend,
   result,
 }
 
-function* instructions(action: OverlayAction, world: World<Peer>): Generator<KernelInstruction<OverlayCommand>> {
-  const to = (node: Id, command: OverlayCommand): KernelInstruction<OverlayCommand> => ({
+function* instructions(action: OverlayAction, world: World<OverlayPeer>): Generator<KernelInstruction<OverlayCommand>> {
+  const to = (node: DhtId, command: OverlayCommand): KernelInstruction<OverlayCommand> => ({
     do: 'command',
     node,
     command,
@@ -84,7 +85,7 @@ function* instructions(action: OverlayAction, world: World<Peer>): Generator<Ker
       else if (world.state(action.node)?.isMember) return
       return yield to(action.node, { do: 'join', via: action.via })
     case 'repair':
-      for (const node of targets(action.node, world)) yield to(node, { do: 'repair', via: action.via })
+      for (const node of actionTargetNodes(action.node, world)) yield to(node, { do: 'repair', via: action.via })
       return
     case 'maintain':
       for (let i = 0; i < action.rounds; i++) yield* instructions({ do: 'repair', node: 'all' }, world)
@@ -95,15 +96,15 @@ function* instructions(action: OverlayAction, world: World<Peer>): Generator<Ker
     case 'put':
       return yield to(action.from, { do: 'put', key: action.key, value: action.value })
     default:
-      yield* toMany(action, world)
+      yield* bulkFaultInstructions(action, world)
   }
 }
 
-function result(world: World<Peer>): Record<string, unknown> {
+function result(world: World<OverlayPeer>): Record<string, unknown> {
   return {
-    nodes: ascending(world.addresses as readonly Id[]).map((id) => {
-      const n = world.state(id) as Peer
-      const overlay = OVERLAYS[n.rules.overlay]
+    nodes: sortIdsAscending(world.addresses as readonly DhtId[]).map((id) => {
+      const n = world.state(id) as OverlayPeer
+      const overlay = OVERLAYS_BY_NAME[n.rules.overlay]
       const keys = Object.fromEntries(Object.entries(n.keys).map(([key, { value }]) => [key, value]))
       return {
         id,
@@ -114,6 +115,6 @@ function result(world: World<Peer>): Record<string, unknown> {
         keys,
       }
     }),
-    operations: world.operations.map(judgedLookup),
+    operations: world.operations.map(toCheckedDhtLookup),
   }
 }

@@ -1,5 +1,5 @@
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
-export const RELEASED_LABELS = {
+export const RELEASED_OVERLAY_LABELS = {
   sendJoin: (node: number, via: number) => `${node} asks ${via}`,
   hopTimeout: (node: number) => `${node} is silent`,
   findOwner: (owner: number, hops: number) => `${owner} found, ${hops} ${hops === 1 ? 'hop' : 'hops'}`,

@@ -1,16 +1,22 @@
 import { type Behavior, callSegment, type Role, say } from '../../engine/kernel/role.ts'
-import { NO_ANSWER, type Question } from '../dht/answers.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { endWait, idOf, type Timeout } from '../dht/requests.ts'
-import { OVERLAYS } from './byName.ts'
-import { errandLabel, label, type OverlayCommand, type OverlayMessage, type PeerContext } from './messages.ts'
-import type { Overlay } from './overlay.ts'
-import { type Errand, forgetWork, NONE, type Peer } from './peer.ts'
-import type { Rules } from './rules.ts'
-import { me } from './words.ts'
+import { type DhtOperation, FAILED_DHT_LOOKUP } from '../dht/answers.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { type DhtRequestTimeout, endDhtRequest, ownDhtId } from '../dht/requests.ts'
+import { OVERLAYS_BY_NAME } from './byName.ts'
+import {
+  formatOverlayMessage,
+  formatOverlayTask,
+  type OverlayCommand,
+  type OverlayContext,
+  type OverlayMessage,
+} from './messages.ts'
+import type { OverlayAlgorithm } from './overlay.ts'
+import { clearPendingOverlayWork, EMPTY_LIST, type OverlayPeer, type OverlayTask } from './peer.ts'
+import type { OverlaySettings } from './rules.ts'
+import { mentionSelf } from './words.ts'
 
 /** A node that has not joined ignores these messages, so their sender times out. */
-const FOR_MEMBERS: ReadonlySet<OverlayMessage['kind']> = new Set([
+const MEMBER_ONLY_MESSAGES: ReadonlySet<OverlayMessage['kind']> = new Set([
   'route',
   'update',
   'survey',
@@ -20,23 +26,25 @@ const FOR_MEMBERS: ReadonlySet<OverlayMessage['kind']> = new Set([
 ])
 
 /** Returns the event handlers that the kernel runs for the nodes of an overlay. */
-export function behaviourOf(rules: Rules): Behavior<Peer, OverlayMessage, Timeout, OverlayCommand> {
-  const overlay = OVERLAYS[rules.overlay]
-  const role: Role<Peer, OverlayMessage, Timeout, OverlayCommand> = {
+export function createOverlayBehavior(
+  rules: OverlaySettings,
+): Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand> {
+  const overlay = OVERLAYS_BY_NAME[rules.overlay]
+  const role: Role<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand> = {
     onCommand(n, command, ctx) {
       if (command.do === 'join') join(overlay, n, command.via, ctx)
       else if (command.do === 'repair') repair(overlay, n, command.via, ctx)
-      else ask(overlay, n, command, ctx)
+      else startUserOperation(overlay, n, command, ctx)
     },
     onMessage(n, message, from, ctx) {
-      if (n.isMember || !FOR_MEMBERS.has(message.kind)) overlay.receive(n, message, from as Id, ctx)
-      else tellOutside(label(message), ctx)
+      if (n.isMember || !MEMBER_ONLY_MESSAGES.has(message.kind)) overlay.receive(n, message, from as DhtId, ctx)
+      else explainNotJoined(formatOverlayMessage(message), ctx)
     },
     onTimer(n, { request }, ctx) {
-      const waiting = endWait(n, request, ctx)
+      const waiting = endDhtRequest(n, request, ctx)
       if (waiting !== undefined) overlay.onTimeout(n, waiting, ctx)
     },
-    onRecover: forgetWork,
+    onRecover: clearPendingOverlayWork,
   }
   return {
     role: () => role,
@@ -45,37 +53,47 @@ export function behaviourOf(rules: Rules): Behavior<Peer, OverlayMessage, Timeou
 }
 
 /** A node that rejoins discards its routing tables but keeps its keys. */
-function join(overlay: Overlay<Peer>, n: Peer, via: Id, ctx: PeerContext): void {
-  for (const { timer } of n.waiting ?? NONE) ctx.cancelTimer(timer)
-  forgetWork(n)
+function join(overlay: OverlayAlgorithm<OverlayPeer>, n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
+  for (const { timer } of n.waiting ?? EMPTY_LIST) ctx.cancelTimer(timer)
+  clearPendingOverlayWork(n)
   Object.assign(n, overlay.initialState(n.rules), { keys: n.keys })
   overlay.join(n, via, ctx)
 }
 
-function repair(overlay: Overlay<Peer>, n: Peer, via: Id | undefined, ctx: PeerContext): void {
-  if (!n.isMember) tellOutside('repair', ctx)
-  else if (n.upkeep === undefined) overlay.repair(n, via === undefined || via === ctx.self ? NONE : [via], ctx)
+function repair(
+  overlay: OverlayAlgorithm<OverlayPeer>,
+  n: OverlayPeer,
+  via: DhtId | undefined,
+  ctx: OverlayContext,
+): void {
+  if (!n.isMember) explainNotJoined('repair', ctx)
+  else if (n.upkeep === undefined) overlay.repair(n, via === undefined || via === ctx.self ? EMPTY_LIST : [via], ctx)
   else
     ctx.announce?.({
       line: 'repair.probe',
-      says: say`${me(ctx)} is already running repair()`,
+      says: say`${mentionSelf(ctx)} is already running repair()`,
       routine: true,
     })
 }
 
-function ask(overlay: Overlay<Peer>, n: Peer, command: Extract<OverlayCommand, { key: Id }>, ctx: PeerContext): void {
-  const question: Question = { do: command.do, key: command.key, from: idOf(ctx) }
+function startUserOperation(
+  overlay: OverlayAlgorithm<OverlayPeer>,
+  n: OverlayPeer,
+  command: Extract<OverlayCommand, { key: DhtId }>,
+  ctx: OverlayContext,
+): void {
+  const question: DhtOperation = { do: command.do, key: command.key, from: ownDhtId(ctx) }
   const operation = ctx.begin(question)
   const item = command.do === 'put' ? { value: command.value, version: command.version ?? operation } : undefined
-  const errand: Errand = { do: command.do, key: command.key, item, operation }
-  if (n.isMember) return overlay.startTask(n, errand, ctx)
-  ctx.reply(operation, NO_ANSWER)
-  tellOutside(errandLabel(errand), ctx)
+  const task: OverlayTask = { do: command.do, key: command.key, item, operation }
+  if (n.isMember) return overlay.startTask(n, task, ctx)
+  ctx.reply(operation, FAILED_DHT_LOOKUP)
+  explainNotJoined(formatOverlayTask(task), ctx)
 }
 
-function tellOutside(what: string, ctx: PeerContext): void {
+function explainNotJoined(operationName: string, ctx: OverlayContext): void {
   ctx.explain?.({
     line: 'join.ask',
-    says: say`${me(ctx)} cannot run ${callSegment(what)}, because it has not joined yet`,
+    says: say`${mentionSelf(ctx)} cannot run ${callSegment(operationName)}, because it has not joined yet`,
   })
 }

@@ -1,19 +1,23 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { timeoutOf } from '../dht/requests.ts'
+import { dhtRequestTimeoutFor } from '../dht/requests.ts'
 import type { OverlayConfig } from './config.ts'
 
 /** The settings that all nodes of an overlay share. */
-export interface Rules
+export interface OverlaySettings
   extends Pick<OverlayConfig, 'overlay' | 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly timeout_us: Microseconds
   /** The lines of the listing that the user has disabled. */
   readonly without: readonly string[]
 }
 
-export function rulesOf({ config, network, without = [] }: Pick<Scenario, 'config' | 'network' | 'without'>): Rules {
+export function getOverlaySettings({
+  config,
+  network,
+  without = [],
+}: Pick<Scenario, 'config' | 'network' | 'without'>): OverlaySettings {
   const { overlay, bits, dimensions, digitBits, leaves, backups, k, alpha } = config as OverlayConfig
-  const timeout_us = timeoutOf(network.latency_ms)
+  const timeout_us = dhtRequestTimeoutFor(network.latency_ms)
   return Object.freeze({
     overlay,
     bits,
@@ -29,7 +33,7 @@ export function rulesOf({ config, network, without = [] }: Pick<Scenario, 'confi
 }
 
 /** The lines of the listing that the user can disable. */
-export const OPTIONAL_LINES = [
+export const OVERLAY_OPTIONAL_LINES = [
   'route.retry',
   'repair.forget',
   'split.update',
@@ -41,4 +45,7 @@ export const OPTIONAL_LINES = [
   'seen.relax',
 ] as const
 
-export const runs = ({ without }: Rules, line: (typeof OPTIONAL_LINES)[number]): boolean => !without.includes(line)
+export const isOverlayLineEnabled = (
+  { without }: OverlaySettings,
+  line: (typeof OVERLAY_OPTIONAL_LINES)[number],
+): boolean => !without.includes(line)

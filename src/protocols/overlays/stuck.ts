@@ -2,25 +2,25 @@ import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { judgedLookup } from '../dht/answers.ts'
-import { ascending, type Id } from '../dht/identifiers.ts'
-import { liveNodes } from '../dht/liveNodes.ts'
-import { Census } from './census.ts'
-import type { Peer } from './peer.ts'
-import { nodesInWords } from './words.ts'
+import { toCheckedDhtLookup } from '../dht/answers.ts'
+import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
+import { liveDhtNodes } from '../dht/liveNodes.ts'
+import { OverlayGlobalView } from './census.ts'
+import type { OverlayPeer } from './peer.ts'
+import { mentionOverlayNodes } from './words.ts'
 
-type Trial = (actions: readonly ScenarioAction[]) => World<Peer> | undefined
+type TrialRun = (actions: readonly ScenarioAction[]) => World<OverlayPeer> | undefined
 
 /**
  * In a larger overlay, repair is suggested without simulating it first, because that would block the page for too long.
  */
-const MOST_TRIED = 32
-const MOST_ROUNDS = 4
+const MAX_TRIAL_NODES = 32
+const MAX_REPAIR_ROUNDS = 4
 
 /** Returns the work that is unfinished at the end of a run, with suggested remedies. */
-export function stuck(world: World<Peer>, trial: Trial): StuckWork[] {
-  const census = new Census(world)
-  const [member] = ascending(census.members.keys())
+export function findOverlayStuckWork(world: World<OverlayPeer>, trial: TrialRun): StuckWork[] {
+  const view = new OverlayGlobalView(world)
+  const [member] = sortIdsAscending(view.members.keys())
   if (member === undefined)
     return [
       {
@@ -28,15 +28,15 @@ export function stuck(world: World<Peer>, trial: Trial): StuckWork[] {
         remedy: { label: 'Recover all', actions: [{ do: 'recover', node: 'all' }] },
       },
     ]
-  const outside = liveNodes(world).filter((id) => !census.members.has(id))
-  const behind = outOfDate(census)
+  const nonMembers = liveDhtNodes(world).filter((id) => !view.members.has(id))
+  const outdated = findOutdatedNodes(view)
   const found: StuckWork[] = [
-    ...(behind.length === 0 ? [] : [unrepaired(census, behind, member, trial)]),
-    ...outside.map((id) => ({
+    ...(outdated.length === 0 ? [] : [suggestRepair(view, outdated, member, trial)]),
+    ...nonMembers.map((id) => ({
       says: say`Node ${nodeSegment(id)} has not joined`,
       remedy: { label: `Retry the join of node ${id}`, actions: [{ do: 'join', node: id, via: member }] },
     })),
-    ...unanswered(census, member),
+    ...findUnansweredRequests(view, member),
   ]
   if (found.length === 0 || world.networkPartition === undefined) return found
   return [
@@ -47,39 +47,44 @@ export function stuck(world: World<Peer>, trial: Trial): StuckWork[] {
   ]
 }
 
-function outOfDate(census: Census): Id[] {
-  const properties = [...census.overlay.properties, 'NoDeadEntries' as const]
-  return ascending(
+function findOutdatedNodes(view: OverlayGlobalView): DhtId[] {
+  const properties = [...view.overlay.properties, 'NoDeadEntries' as const]
+  return sortIdsAscending(
     new Set([
-      ...properties.flatMap((name) => [...census.violatorsOf(name)]),
-      ...census.keyStatus.misplacedKeyHolders,
-      ...census.keyStatus.missingReplicas,
+      ...properties.flatMap((name) => [...view.violatorsOf(name)]),
+      ...view.keyStatus.misplacedKeyHolders,
+      ...view.keyStatus.missingReplicas,
     ]),
   )
 }
 
-function unrepaired(census: Census, behind: readonly Id[], via: Id, trial: Trial): StuckWork {
-  const says = say`Routing tables or keys are out of date at ${nodesInWords(behind)}`
+function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via: DhtId, trial: TrialRun): StuckWork {
+  const says = say`Routing tables or keys are out of date at ${mentionOverlayNodes(outdated)}`
   const repair: ScenarioAction = { do: 'repair', node: 'all' }
-  if (census.members.size > MOST_TRIED) return { says, remedy: { label: 'Repair all', actions: [repair] } }
+  if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
   for (const [label, action] of [
     ['Repair all', repair],
     [`Repair all via node ${via}`, { ...repair, via }],
   ] as const) {
-    for (let actions: ScenarioAction[] = [action]; actions.length <= MOST_ROUNDS; actions = [...actions, action]) {
+    for (
+      let actions: ScenarioAction[] = [action];
+      actions.length <= MAX_REPAIR_ROUNDS;
+      actions = [...actions, action]
+    ) {
       const after = trial(actions)
-      if (after !== undefined && outOfDate(new Census(after)).length === 0) return { says, remedy: { label, actions } }
+      if (after !== undefined && findOutdatedNodes(new OverlayGlobalView(after)).length === 0)
+        return { says, remedy: { label, actions } }
     }
   }
   return { says }
 }
 
 /** Returns the requests that got no answer, except those that were repeated later. */
-function unanswered({ world, members }: Census, member: Id): StuckWork[] {
-  const latest = new Map(world.operations.map(judgedLookup).map((one) => [`${one.do}(${one.key})`, one]))
-  return [...latest].flatMap(([words, { do: verb, key: asked, from, owner }]) => {
+function findUnansweredRequests({ world, members }: OverlayGlobalView, member: DhtId): StuckWork[] {
+  const latest = new Map(world.operations.map(toCheckedDhtLookup).map((one) => [`${one.do}(${one.key})`, one]))
+  return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
-    const says = say`${callSegment(words)} from node ${nodeSegment(from)} got no reply`
+    const says = say`${callSegment(requestText)} from node ${nodeSegment(from)} got no reply`
     // Offer no retry for a put, because the user must enter the value again.
     return verb === 'put'
       ? { says }

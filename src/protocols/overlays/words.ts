@@ -1,13 +1,13 @@
 import { keySegment, nodeSegment, type Sentence, type SentenceSegment, say } from '../../engine/kernel/role.ts'
-import type { Id } from '../dht/identifiers.ts'
-import type { PeerContext } from './messages.ts'
-import type { Errand } from './peer.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import type { OverlayContext } from './messages.ts'
+import type { OverlayTask } from './peer.ts'
 
 /** Returns "Node 4" for the node that runs the handler, as the subject of a sentence. */
-export const me = (ctx: PeerContext): Sentence => say`Node ${nodeSegment(ctx.self)}`
+export const mentionSelf = (ctx: OverlayContext): Sentence => say`Node ${nodeSegment(ctx.self)}`
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
-export function nodesInWords(ids: readonly Id[]): Sentence {
+export function mentionOverlayNodes(ids: readonly DhtId[]): Sentence {
   if (ids.length === 0) return ['no nodes']
   if (ids.length > 3) return [`${ids.length} nodes`]
   const list = ids.flatMap((id, i) =>
@@ -17,29 +17,29 @@ export function nodesInWords(ids: readonly Id[]): Sentence {
 }
 
 /** Formats a list of nodes as plain text, for the value next to a line of the listing. */
-export const nodesInShort = (ids: readonly Id[]): string =>
+export const formatShortNodeList = (ids: readonly DhtId[]): string =>
   ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 
 /** Returns the target of a task for a sentence: a key, or an ID for a join or a refresh. */
-export const sought = (errand: Errand): SentenceSegment =>
-  errand.do === 'join' || errand.do === 'refresh' ? `ID ${errand.key}` : keySegment(errand.key)
+export const mentionTaskTarget = (task: OverlayTask): SentenceSegment =>
+  task.do === 'join' || task.do === 'refresh' ? `ID ${task.key}` : keySegment(task.key)
 
-export const silence = (of: Id, ctx: PeerContext): Sentence =>
-  say`${me(ctx)} gets no reply from node ${nodeSegment(of)}`
+export const describeNoReply = (of: DhtId, ctx: OverlayContext): Sentence =>
+  say`${mentionSelf(ctx)} gets no reply from node ${nodeSegment(of)}`
 
-export function tellLate(from: Id, line: string, ctx: PeerContext): void {
+export function explainLateReply(from: DhtId, line: string, ctx: OverlayContext): void {
   ctx.announce?.({
     line,
-    says: say`${me(ctx)} ignores the reply from node ${nodeSegment(from)}, because the reply is no longer needed`,
+    says: say`${mentionSelf(ctx)} ignores the reply from node ${nodeSegment(from)}, because the reply is no longer needed`,
     routine: true,
   })
 }
 
-export const keysInWords = (ids: readonly Id[]): SentenceSegment =>
-  ids.length === 1 ? keySegment(ids[0] as Id) : `${ids.length} keys`
+export const mentionOverlayKeys = (ids: readonly DhtId[]): SentenceSegment =>
+  ids.length === 1 ? keySegment(ids[0] as DhtId) : `${ids.length} keys`
 
 /** Returns a context without `explain` and `announce`, for a part of a step that the caller summarizes itself. */
-export function inSilence(ctx: PeerContext): PeerContext {
+export function withoutNarration(ctx: OverlayContext): OverlayContext {
   return {
     self: ctx.self,
     send: (to, message) => ctx.send(to, message),

@@ -1,57 +1,59 @@
 import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { DownNodes } from '../downNodes.ts'
-import { groupFaults } from '../groupFaults.ts'
+import { DownNodeTracker } from '../downNodes.ts'
+import { validatePartitionGroups } from '../groupFaults.ts'
 import { QUORUM_LIMITS, type QuorumConfig } from './config.ts'
-import type { Name } from './messages.ts'
-import { placementOf } from './placement.ts'
-import { clientOfAction } from './population.ts'
+import type { QuorumNodeName } from './messages.ts'
+import { createReplicaPlacement } from './placement.ts'
+import { getClientOfAction } from './population.ts'
 
-type Sound = (path: readonly (string | number)[]) => boolean
+type IsValidAt = (path: readonly (string | number)[]) => boolean
 
 /** Returns an error for each action that names an unknown node or a node that is down at that point. */
-export function actionFaults(
+export function validateQuorumActions(
   actions: readonly ScenarioAction[],
   config: QuorumConfig,
-  isConfigRight: boolean,
-  sound: Sound,
+  isConfigValid: boolean,
+  isValidAt: IsValidAt,
 ): ValidationError[] {
-  const read = actions.map((action, i) => (sound(['actions', i]) ? action : undefined))
-  const whole = read.filter((action) => action !== undefined)
+  const parsed = actions.map((action, i) => (isValidAt(['actions', i]) ? action : undefined))
+  const validActions = parsed.filter((action) => action !== undefined)
   // Include the clients of manual actions, because a later partition may name them.
-  const clients = new Set(whole.flatMap(clientOfAction))
+  const clients = new Set(validActions.flatMap(getClientOfAction))
   const replicas = new Set<unknown>(config.nodes)
-  const replicasOf = isConfigRight ? placementOf(config) : undefined
-  const down = new DownNodes(whole.filter((action) => action.at_step !== undefined).map(({ node }) => node))
-  const faults = tooManyClients(whole)
-  read.forEach((action, i) => {
+  const replicasOf = isConfigValid ? createReplicaPlacement(config) : undefined
+  const down = new DownNodeTracker(
+    validActions.filter((action) => action.at_step !== undefined).map(({ node }) => node),
+  )
+  const errors = validateClientCount(validActions)
+  parsed.forEach((action, i) => {
     if (action === undefined) return
     const found = [
-      ...nameFaults(action, i, replicas, clients),
-      ...(replicasOf === undefined ? [] : fromFaults(action, i, replicasOf)),
-      ...(isConfigRight ? schemeFaults(action, i, config) : []),
+      ...validateNames(action, i, replicas, clients),
+      ...(replicasOf === undefined ? [] : validateReadTargets(action, i, replicasOf)),
+      ...(isConfigValid ? validateScheme(action, i, config) : []),
     ]
     const isPlanned = action.at_step === undefined && found.length === 0
-    faults.push(...found, ...(isPlanned ? powerFaults(action, i, down) : []))
+    errors.push(...found, ...(isPlanned ? validateCrashOrder(action, i, down) : []))
   })
-  return faults
+  return errors
 }
 
-function tooManyClients(actions: readonly ScenarioAction[]): ValidationError[] {
-  const count = new Set(actions.flatMap(clientOfAction)).size
+function validateClientCount(actions: readonly ScenarioAction[]): ValidationError[] {
+  const count = new Set(actions.flatMap(getClientOfAction)).size
   if (count <= QUORUM_LIMITS.clients) return []
   return [validationError('actions', `at most ${QUORUM_LIMITS.clients} clients`, count)]
 }
 
-function nameFaults(
+function validateNames(
   action: ScenarioAction,
   index: number,
   replicas: ReadonlySet<unknown>,
-  clients: ReadonlySet<Name>,
+  clients: ReadonlySet<QuorumNodeName>,
 ): ValidationError[] {
   const at = (...path: (string | number)[]) => formatDocumentPath(['actions', index, ...path])
-  const isKnown = (name: unknown) => replicas.has(name) || clients.has(name as Name)
-  const client = clientOfAction(action)[0]
+  const isKnown = (name: unknown) => replicas.has(name) || clients.has(name as QuorumNodeName)
+  const client = getClientOfAction(action)[0]
   if (client !== undefined) {
     const field = action.do === 'clockSkew' ? 'node' : 'client'
     const { beside } = action
@@ -65,16 +67,16 @@ function nameFaults(
     ]
   }
   if (action.do === 'refuse' || action.do === 'wipe' || action.do === 'antiEntropy') {
-    const strangers = action.do === 'antiEntropy' ? (['node', 'with'] as const) : (['node'] as const)
-    const faults = strangers.flatMap((field) =>
+    const replicaFields = action.do === 'antiEntropy' ? (['node', 'with'] as const) : (['node'] as const)
+    const errors = replicaFields.flatMap((field) =>
       replicas.has(action[field]) ? [] : [validationError(at(field), 'the name of a replica', action[field], replicas)],
     )
-    if (faults.length > 0 || action.with !== action.node) return faults
+    if (errors.length > 0 || action.with !== action.node) return errors
     return [validationError(at('with'), 'a different replica from the one in the field "node"', action.with)]
   }
   if (action.do === 'partition') {
-    return groupFaults(
-      action.groups as readonly (readonly Name[])[],
+    return validatePartitionGroups(
+      action.groups as readonly (readonly QuorumNodeName[])[],
       ['actions', index, 'groups'],
       (name) => (isKnown(name) ? undefined : 'the name of a replica, or of a client that appears in another action'),
       [...replicas, ...clients],
@@ -90,13 +92,13 @@ function nameFaults(
   ]
 }
 
-function fromFaults(
+function validateReadTargets(
   action: ScenarioAction,
   index: number,
-  replicasOf: (key: string) => readonly Name[],
+  replicasOf: (key: string) => readonly QuorumNodeName[],
 ): ValidationError[] {
   if (action.do !== 'get' || action.from === undefined) return []
-  const from = action.from as readonly Name[]
+  const from = action.from as readonly QuorumNodeName[]
   const replicas = replicasOf(action.key as string)
   return from.flatMap((name, i) => {
     const path = formatDocumentPath(['actions', index, 'from', i])
@@ -114,10 +116,10 @@ function fromFaults(
 }
 
 /** Rejects actions that the configured scheme does not support. */
-function schemeFaults(action: ScenarioAction, index: number, { scheme }: QuorumConfig): ValidationError[] {
-  const words = `only with the scheme "quorum", not with "${scheme}"`
+function validateScheme(action: ScenarioAction, index: number, { scheme }: QuorumConfig): ValidationError[] {
+  const restriction = `only with the scheme "quorum", not with "${scheme}"`
   if (scheme !== 'quorum' && action.do === 'antiEntropy')
-    return [{ path: formatDocumentPath(['actions', index, 'do']), text: `antiEntropy is allowed ${words}` }]
+    return [{ path: formatDocumentPath(['actions', index, 'do']), text: `antiEntropy is allowed ${restriction}` }]
   if (scheme === 'leader' && action.do === 'get' && action.from !== undefined)
     return [
       {
@@ -129,7 +131,7 @@ function schemeFaults(action: ScenarioAction, index: number, { scheme }: QuorumC
 }
 
 /** Tracks which nodes are down from action to action, and rejects an action on a crashed node. */
-function powerFaults(action: ScenarioAction, index: number, down: DownNodes): ValidationError[] {
+function validateCrashOrder(action: ScenarioAction, index: number, down: DownNodeTracker): ValidationError[] {
   const field = action.do === 'put' || action.do === 'get' ? 'client' : 'node'
   const name = action[field]
   if (name === undefined) return []

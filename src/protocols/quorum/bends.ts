@@ -4,7 +4,7 @@ import type { CodeMutation } from '../../engine/scenario/bends.ts'
  * The lines of quorum consensus that the user can disable or replace. The model checker can then find the resulting
  * violations.
  */
-export const bends: readonly CodeMutation[] = [
+export const quorumMutations: readonly CodeMutation[] = [
   { line: 'put.wait', instead: { oneLess: 'wait for W − 1 acks' } },
   { line: 'get.wait', instead: { oneLess: 'wait for R − 1 responses' } },
   { line: 'get.return', instead: { first: 'return the first response' } },

@@ -6,22 +6,35 @@ import {
   type Role,
   say,
 } from '../../engine/kernel/role.ts'
-import { answered, get, getAcked, getNeedsStandIns, getRefused, getTimedOut } from './getCoordinator.ts'
-import { hintKept, leaveHints } from './leftHints.ts'
 import {
-  type ClientState,
-  label,
-  type Name,
+  handleGetAck,
+  handleGetRefusal,
+  handleGetTimeout,
+  handleReadResponse,
+  sendGetToFallbacks,
+  startQuorumGet,
+} from './getCoordinator.ts'
+import { explainHintStored, sendStrictQuorumHints } from './leftHints.ts'
+import {
+  formatQuorumMessage,
+  type QuorumClientState,
   type QuorumCommand,
   type QuorumMessage,
+  type QuorumNodeName,
   type QuorumTimer,
 } from './messages.ts'
-import { milestones } from './milestones.ts'
-import { findOperation } from './operations.ts'
-import { acked, put, putNeedsStandIns, putTimedOut, refused } from './putCoordinator.ts'
-import type { Quorum } from './quorum.ts'
-import { invoke, leaderClientOf } from './scheme/leaderClient.ts'
-import { clientName, counted, theClient } from './words.ts'
+import { quorumMilestones } from './milestones.ts'
+import { findClientOperation } from './operations.ts'
+import {
+  handlePutAck,
+  handlePutRefusal,
+  handlePutTimeout,
+  sendPutToFallbacks,
+  startQuorumPut,
+} from './putCoordinator.ts'
+import type { QuorumSettings } from './quorum.ts'
+import { createLeaderClientHandlers, startLeaderOperation } from './scheme/leaderClient.ts'
+import { formatQuorumCount, mentionClient, mentionClientAtStart } from './words.ts'
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
@@ -29,47 +42,52 @@ type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
  * Returns the client role. The client library coordinates its own operations (Dynamo 2007, section 6.4), so it talks to
  * the replicas directly, as in CS162 slides 4 and 5.
  */
-export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, QuorumTimer, QuorumCommand> {
-  const withLeader = quorum.scheme === 'leader' ? leaderClientOf(quorum) : undefined
+export function createQuorumClientRole(
+  quorum: QuorumSettings,
+): Role<QuorumClientState, QuorumMessage, QuorumTimer, QuorumCommand> {
+  const leaderHandlers = quorum.scheme === 'leader' ? createLeaderClientHandlers(quorum) : undefined
   return {
     onCommand(client, command, ctx) {
-      const asks = command.do === 'put' || command.do === 'get'
-      if (withLeader !== undefined && asks) invoke(client, command, quorum, ctx)
-      else if (command.do === 'put') put(client, command, quorum, ctx)
-      else if (command.do === 'get') get(client, command, quorum, ctx)
+      const isRequest = command.do === 'put' || command.do === 'get'
+      if (leaderHandlers !== undefined && isRequest) startLeaderOperation(client, command, quorum, ctx)
+      else if (command.do === 'put') startQuorumPut(client, command, quorum, ctx)
+      else if (command.do === 'get') startQuorumGet(client, command, quorum, ctx)
       else if (command.do === 'skew') setClock(client, command.skew_us, ctx)
     },
 
     onMessage(client, message, from, ctx) {
-      if (withLeader !== undefined) return withLeader.onMessage(client, message, from, ctx)
+      if (leaderHandlers !== undefined) return leaderHandlers.onMessage(client, message, from, ctx)
       if (message.kind !== 'ack' && message.kind !== 'refused' && message.kind !== 'answer') return
-      const op = findOperation(client, message.operation)
+      const op = findClientOperation(client, message.operation)
       if (op === undefined) {
         ctx.explain?.({
-          says: say`${theClient(ctx.self)} ignores the message ${callSegment(label(message))} from ${nodeSegment(from)}, because it no longer tracks that operation`,
+          says: say`${mentionClientAtStart(ctx.self)} ignores the message ${callSegment(formatQuorumMessage(message))} from ${nodeSegment(from)}, because it no longer tracks that operation`,
         })
       } else if (op.do === 'put') {
-        if (message.kind === 'ack' && message.hintFor !== undefined) hintKept(op, from as Name, message.hintFor, ctx)
-        else if (message.kind === 'ack') acked(client, op, from as Name, message.hasNewer === true, ctx)
-        else if (message.kind === 'refused') refused(client, op, from as Name, quorum, ctx)
-      } else if (message.kind === 'answer') answered(client, op, from as Name, message.copy, quorum, ctx)
-      else if (message.kind === 'ack') getAcked(client, op, from as Name, message.hasNewer === true, ctx)
-      else getRefused(client, op, from as Name, ctx)
+        if (message.kind === 'ack' && message.hintFor !== undefined)
+          explainHintStored(op, from as QuorumNodeName, message.hintFor, ctx)
+        else if (message.kind === 'ack')
+          handlePutAck(client, op, from as QuorumNodeName, message.hasNewer === true, ctx)
+        else if (message.kind === 'refused') handlePutRefusal(client, op, from as QuorumNodeName, quorum, ctx)
+      } else if (message.kind === 'answer')
+        handleReadResponse(client, op, from as QuorumNodeName, message.copy, quorum, ctx)
+      else if (message.kind === 'ack') handleGetAck(client, op, from as QuorumNodeName, message.hasNewer === true, ctx)
+      else handleGetRefusal(client, op, from as QuorumNodeName, ctx)
     },
 
     onTimer(client, timer, ctx) {
-      if (withLeader !== undefined) return withLeader.onTimer(client, timer, ctx)
-      const op = timer.operation === undefined ? undefined : findOperation(client, timer.operation)
+      if (leaderHandlers !== undefined) return leaderHandlers.onTimer(client, timer, ctx)
+      const op = timer.operation === undefined ? undefined : findClientOperation(client, timer.operation)
       if (timer.do === 'hint') {
-        if (op?.do === 'put') leaveHints(op, ctx)
+        if (op?.do === 'put') sendStrictQuorumHints(op, ctx)
         return
       }
       if (op?.status !== 'pending') return
       if (timer.do === 'standIn') {
-        if (op.do === 'put') putNeedsStandIns(op, quorum, ctx)
-        else getNeedsStandIns(op, quorum, ctx)
-      } else if (op.do === 'put') putTimedOut(client, op, quorum, ctx)
-      else getTimedOut(client, op, quorum, ctx)
+        if (op.do === 'put') sendPutToFallbacks(op, quorum, ctx)
+        else sendGetToFallbacks(op, quorum, ctx)
+      } else if (op.do === 'put') handlePutTimeout(client, op, quorum, ctx)
+      else handleGetTimeout(client, op, quorum, ctx)
     },
 
     onRecover(client, ctx) {
@@ -78,18 +96,18 @@ export function clientOf(quorum: Quorum): Role<ClientState, QuorumMessage, Quoru
       client.returned = []
       if (pending === 0) return
       ctx.explain?.({
-        says: say`${theClient(ctx.self)} recovers, but it ${changeSegment(`has lost track of ${counted(pending, 'pending operation')}`)}`,
+        says: say`${mentionClientAtStart(ctx.self)} recovers, but it ${changeSegment(`has lost track of ${formatQuorumCount(pending, 'pending operation')}`)}`,
       })
     },
   }
 }
 
-function setClock(client: ClientState, skew_us: number, ctx: ClientContext): void {
+function setClock(client: QuorumClientState, skew_us: number, ctx: ClientContext): void {
   client.skew_us = skew_us
   const skew_ms = Math.abs(skew_us) / 1000
-  const wrong = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
+  const skewText = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
   ctx.announce?.({
-    says: say`The clock of ${clientName(ctx.self)} is now ${changeSegment(wrong)}. The timestamps of its writes come from this clock`,
-    milestone: milestones.clockSkew(ctx.self, skew_us === 0 ? 'none' : skew_us > 0 ? 'ahead' : 'behind'),
+    says: say`The clock of ${mentionClient(ctx.self)} is now ${changeSegment(skewText)}. The timestamps of its writes come from this clock`,
+    milestone: quorumMilestones.clockSkew(ctx.self, skew_us === 0 ? 'none' : skew_us > 0 ? 'ahead' : 'behind'),
   })
 }

@@ -33,26 +33,26 @@ export const QUORUM_LIMITS = {
 } as const
 
 /** Names are used as object keys in results, so the names of built-in object properties are not allowed. */
-const name = (what: string) =>
+const nameSchema = (noun: string) =>
   v.pipe(
-    v.string(what),
+    v.string(noun),
     v.regex(
       /^[^\s"'(),:;[\]{}]{1,24}$/,
-      `${what} of 1 to 24 characters, without spaces, quotes, brackets, commas, colons or semicolons`,
+      `${noun} of 1 to 24 characters, without spaces, quotes, brackets, commas, colons or semicolons`,
     ),
     v.check(
       (text) => !(text in Object.prototype) && text !== 'prototype',
-      `${what} that is not reserved in JavaScript`,
+      `${noun} that is not reserved in JavaScript`,
     ),
   )
 
-const replica = name('a name')
-const address = name('a name')
-const key = name('a key')
+const replica = nameSchema('a name')
+const address = nameSchema('a name')
+const key = nameSchema('a key')
 const value = v.pipe(v.string(), v.minLength(1, 'at least 1 character'), v.maxLength(60, 'at most 60 characters'))
 
 const count = integerSchema(1, QUORUM_LIMITS.replicas)
-const leg = (meaning: string) => v.optional(withDescription(meaning, latencySchema))
+const legLatency = (meaning: string) => v.optional(withDescription(meaning, latencySchema))
 
 export const quorumConfigSchema = strictObjectSchema({
   nodes: withDescription(
@@ -157,10 +157,10 @@ export const quorumConfigSchema = strictObjectSchema({
     withDescription(
       'The one-way delay of each kind of message, in milliseconds or as a distribution. The default is the latency of the network.',
       strictObjectSchema({
-        W: leg('The delay of a write request, from client to replica.'),
-        A: leg('The delay of an acknowledgment, from replica to client.'),
-        R: leg('The delay of a read request, from client to replica.'),
-        S: leg('The delay of a read response, from replica to client.'),
+        W: legLatency('The delay of a write request, from client to replica.'),
+        A: legLatency('The delay of an acknowledgment, from replica to client.'),
+        R: legLatency('The delay of a read request, from client to replica.'),
+        S: legLatency('The delay of a read response, from replica to client.'),
       }),
     ),
     {},
@@ -177,7 +177,10 @@ const beside = v.optional(
     replica,
   ),
 )
-const client = withDescription('The name of the client. It must differ from the names of the replicas.', name('a name'))
+const client = withDescription(
+  'The name of the client. It must differ from the names of the replicas.',
+  nameSchema('a name'),
+)
 const keyField = withDescription('The key.', key)
 
 const ownActions = [

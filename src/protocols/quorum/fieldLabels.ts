@@ -1,5 +1,5 @@
 /** Display names of the fields in the states of replicas and clients. */
-export const fieldLabels: Readonly<Record<string, string>> = {
+export const quorumFieldLabels: Readonly<Record<string, string>> = {
   copies: 'stored values',
   copy: 'stored value',
   refusing: 'number of upcoming writes that will fail',

@@ -1,21 +1,21 @@
 import { checkLinearizability, type HistoryEntry } from '../../engine/check/linearizability.ts'
 import { linearizationPoints } from '../../engine/check/linearizationPoints.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { type Judgement, registerValue, returnedOk } from './judgement.ts'
-import type { Asked, GetResult } from './messages.ts'
+import { getRegisterValue, hasReturnedOk, type QuorumOperationVerdict } from './judgement.ts'
+import type { QuorumGetResult, QuorumRequest } from './messages.ts'
 
 /** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
-export interface HistoryVerdict {
+export interface QuorumHistoryVerdict {
   /** Null if the search reached its bound without a decision. */
   readonly verdict: boolean | null
   /**
    * For a linearizable history, a valid order of the operations for each key. Otherwise, the smallest set of operations
    * that has no valid order.
    */
-  readonly witness: readonly Witness[]
+  readonly witness: readonly WitnessOperation[]
 }
 
-export interface Witness {
+export interface WitnessOperation {
   readonly operation: UserOperation
   /** The operation's linearization point, in microseconds. Absent if the history is not linearizable. */
   readonly at_us?: number
@@ -26,35 +26,35 @@ export interface Witness {
  * a get without a result is omitted. Times are positions in the order of all invocations, so that equal timestamps do
  * not hide which event came first.
  */
-function historyEntry(operation: UserOperation, operations: readonly UserOperation[]): HistoryEntry | undefined {
+function toHistoryEntry(operation: UserOperation, operations: readonly UserOperation[]): HistoryEntry | undefined {
   const { id, description, result, judgement } = operation
-  const asked = description as Asked
-  const isOk = returnedOk(operation)
-  const end = isOk ? (judgement as Judgement).invoked + 0.5 : null
-  if (asked.do === 'put') return { do: 'put', key: asked.key, value: asked.value, call: id, return: end }
+  const request = description as QuorumRequest
+  const isOk = hasReturnedOk(operation)
+  const end = isOk ? (judgement as QuorumOperationVerdict).invoked + 0.5 : null
+  if (request.do === 'put') return { do: 'put', key: request.key, value: request.value, call: id, return: end }
   if (end === null) return undefined
-  const value = registerValue((result as GetResult).copy, operations)
-  return { do: 'get', key: asked.key, value, call: id, return: end }
+  const value = getRegisterValue((result as QuorumGetResult).copy, operations)
+  return { do: 'get', key: request.key, value, call: id, return: end }
 }
 
 /** Checks whether the operations are linearizable, treating each key as a register. */
-export function historyOf(operations: readonly UserOperation[], bound?: number): HistoryVerdict {
-  const judged = operations.flatMap((operation) => {
-    const entry = historyEntry(operation, operations)
+export function checkQuorumHistory(operations: readonly UserOperation[], bound?: number): QuorumHistoryVerdict {
+  const checked = operations.flatMap((operation) => {
+    const entry = toHistoryEntry(operation, operations)
     return entry === undefined ? [] : [{ operation, entry }]
   })
   const { verdict, witness } = checkLinearizability(
-    judged.map(({ entry }) => entry),
+    checked.map(({ entry }) => entry),
     bound,
   )
-  const found = witness.map((index) => (judged[index] as (typeof judged)[number]).operation)
+  const found = witness.map((index) => (checked[index] as (typeof checked)[number]).operation)
   if (verdict !== true) return { verdict, witness: found.map((operation) => ({ operation })) }
   const points = new Map<number, number>()
-  for (const ofKey of byKey(found).values()) {
+  for (const ofKey of groupByKey(found).values()) {
     const at = linearizationPoints(
       ofKey.map((one) => ({
         call: one.invoked_us,
-        return: returnedOk(one) ? (one.returned_us as number) : null,
+        return: hasReturnedOk(one) ? (one.returned_us as number) : null,
       })),
     )
     ofKey.forEach(({ id }, i) => {
@@ -65,10 +65,10 @@ export function historyOf(operations: readonly UserOperation[], bound?: number):
   return { verdict, witness: found.map((operation) => ({ operation, at_us: points.get(operation.id) })) }
 }
 
-function byKey(operations: readonly UserOperation[]): Map<string, UserOperation[]> {
+function groupByKey(operations: readonly UserOperation[]): Map<string, UserOperation[]> {
   const groups = new Map<string, UserOperation[]>()
   for (const operation of operations) {
-    const { key } = operation.description as Asked
+    const { key } = operation.description as QuorumRequest
     const group = groups.get(key)
     if (group === undefined) groups.set(key, [operation])
     else group.push(operation)
@@ -77,7 +77,7 @@ function byKey(operations: readonly UserOperation[]): Map<string, UserOperation[
 }
 
 /** The cached result of the check for one key, with the clients whose operations cannot be linearized. */
-interface Judged {
+interface KeyVerdict {
   /** The number of operations that had returned at the time of the check. */
   readonly returned: number
   readonly violators: readonly string[]
@@ -86,7 +86,7 @@ interface Judged {
 }
 
 /** The combined result of the linearizability check for all keys. */
-export interface Violators {
+export interface LinearizabilityViolators {
   /** The clients involved in the smallest violation of each key. */
   readonly clients: readonly string[]
   /** Whether there may be more violations, because the search reached its bound for some key. */
@@ -97,31 +97,31 @@ export interface Violators {
  * The maximum number of search states per key for the check after each return. The check for the final result uses a
  * higher bound.
  */
-export const LIVE_BOUND = 2_000
+export const MAX_LIVE_SEARCH_STATES = 2_000
 
-const verdicts = new WeakMap<World<unknown>, Map<string, Judged>>()
+const verdicts = new WeakMap<World<unknown>, Map<string, KeyVerdict>>()
 
 /**
  * Returns the clients involved in a linearizability violation at this point of a run. The verdict for a key is cached
  * until another operation on that key returns. A violation is cached permanently, because later operations cannot undo
  * it.
  */
-export function violatorsOf(world: World<unknown>): Violators {
+export function findLinearizabilityViolators(world: World<unknown>): LinearizabilityViolators {
   // A run at full speed is checked only once, at its end, so the first check uses the same bound as the final result.
-  const bound = verdicts.has(world) ? LIVE_BOUND : undefined
-  const known = verdicts.get(world) ?? new Map<string, Judged>()
+  const bound = verdicts.has(world) ? MAX_LIVE_SEARCH_STATES : undefined
+  const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
   verdicts.set(world, known)
   const clients = new Set<string>()
   let isUndecided = false
-  for (const [key, operations] of byKey(world.operations)) {
+  for (const [key, operations] of groupByKey(world.operations)) {
     const returned = operations.filter((one) => one.returned_us !== undefined).length
     const before = known.get(key)
     // A put that has just started cannot explain an earlier read, so only a return can change the verdict.
-    const isNews = before === undefined || (before.violators.length === 0 && before.returned !== returned)
-    const judged = isNews ? judge(operations, returned, bound) : before
-    if (isNews) known.set(key, judged)
-    for (const client of judged.violators) clients.add(client)
-    isUndecided ||= judged.isUndecided
+    const needsCheck = before === undefined || (before.violators.length === 0 && before.returned !== returned)
+    const checked = needsCheck ? checkKey(operations, returned, bound) : before
+    if (needsCheck) known.set(key, checked)
+    for (const client of checked.violators) clients.add(client)
+    isUndecided ||= checked.isUndecided
   }
   return { clients: [...clients], isUndecided }
 }
@@ -130,17 +130,17 @@ export function violatorsOf(world: World<unknown>): Violators {
  * Whether the most recent return on a key made its history non-linearizable. Valid only in a run that is checked at
  * every step, after `findLinearizabilityViolators`.
  */
-export function breaksOrder(world: World<unknown>, key: string): boolean {
-  const judged = verdicts.get(world)?.get(key)
-  if (judged === undefined || judged.violators.length === 0) return false
-  const returned = byKey(world.operations)
+export function lastReturnBrokeLinearizability(world: World<unknown>, key: string): boolean {
+  const checked = verdicts.get(world)?.get(key)
+  if (checked === undefined || checked.violators.length === 0) return false
+  const returned = groupByKey(world.operations)
     .get(key)
     ?.filter((one) => one.returned_us !== undefined)
-  return returned?.length === judged.returned
+  return returned?.length === checked.returned
 }
 
-function judge(operations: readonly UserOperation[], returned: number, bound: number | undefined): Judged {
-  const { verdict, witness } = historyOf(operations, bound)
+function checkKey(operations: readonly UserOperation[], returned: number, bound: number | undefined): KeyVerdict {
+  const { verdict, witness } = checkQuorumHistory(operations, bound)
   const clients = verdict === false ? witness.map(({ operation }) => String(operation.node)) : []
   return { returned, violators: [...new Set(clients)], isUndecided: verdict === null }
 }

@@ -1,25 +1,33 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import type { Asked, GetResult, PutResult } from './messages.ts'
-import { type Copy, compareVersions, covers, isSamePut, supersedes, type Version, versionsIn } from './versions.ts'
+import type { QuorumGetResult, QuorumPutResult, QuorumRequest } from './messages.ts'
+import {
+  compareVersions,
+  coversVersion,
+  isSamePut,
+  listVersions,
+  type ReplicaValue,
+  versionSupersedes,
+  type WriteVersion,
+} from './versions.ts'
 
 /** The facts that are recorded when an operation returns. */
-export interface Judgement {
+export interface QuorumOperationVerdict {
   /**
    * The number of operations that had been invoked at the return. Operations with a higher id started later, even if
    * the timestamps are equal.
    */
   readonly invoked: number
   /** Present only for a get that returned ok. */
-  readonly get?: GetJudgement
+  readonly get?: QuorumReadVerdict
 }
 
 /** The checks on a get's result, evaluated when it returns. */
-export interface GetJudgement {
+export interface QuorumReadVerdict {
   /**
    * The newest version among the puts that the get missed. If it missed none, the newest version among the puts that
    * returned ok before the get started. Null if there is no such put.
    */
-  readonly newest: Version | null
+  readonly newest: WriteVersion | null
   /** Whether the result is up to date: no later put returned ok before the get started. */
   readonly fresh: boolean
   /** Whether one of the responding replicas had acknowledged the put of `newest`. True if there is no such put. */
@@ -28,32 +36,34 @@ export interface GetJudgement {
   readonly known: boolean
 }
 
-export function judge(operation: UserOperation, world: World<unknown>): Judgement {
-  const { do: verb } = operation.description as Asked
-  const isGet = verb === 'get' && returnedOk(operation)
+export function checkQuorumOperation(operation: UserOperation, world: World<unknown>): QuorumOperationVerdict {
+  const { do: verb } = operation.description as QuorumRequest
+  const isGet = verb === 'get' && hasReturnedOk(operation)
   const invoked = world.operations.length
-  return isGet ? { invoked, get: judgeGet(operation, world.operations) } : { invoked }
+  return isGet ? { invoked, get: checkGet(operation, world.operations) } : { invoked }
 }
 
 /** Checks the result of a get against the puts to its key. */
-function judgeGet(operation: UserOperation, operations: readonly UserOperation[]): GetJudgement {
-  const { key } = operation.description as Asked
-  const { answers, copy } = operation.result as GetResult
+function checkGet(operation: UserOperation, operations: readonly UserOperation[]): QuorumReadVerdict {
+  const { key } = operation.description as QuorumRequest
+  const { answers, copy } = operation.result as QuorumGetResult
   const puts = operations.filter(({ description }) => {
-    const asked = description as Asked
-    return asked.do === 'put' && asked.key === key
+    const request = description as QuorumRequest
+    return request.do === 'put' && request.key === key
   })
-  const done = puts.filter((put) => returnedOk(put) && isBefore(put, operation))
-  const before = latestPuts(done)
-  const byClock = done.some((put) => versionOf(put).clock !== undefined)
-  const missed = byClock ? before.filter((put) => !covers(copy, versionOf(put))) : overtaken(done, puts, copy)
-  const last = newestPut(missed) ?? newestPut(before)
-  const acks = (last?.result as PutResult | undefined)?.acks
+  const completed = puts.filter((put) => hasReturnedOk(put) && isBefore(put, operation))
+  const before = findLatestPuts(completed)
+  const byClock = completed.some((put) => getPutVersion(put).clock !== undefined)
+  const missed = byClock
+    ? before.filter((put) => !coversVersion(copy, getPutVersion(put)))
+    : findMissedPuts(completed, puts, copy)
+  const last = findNewestPut(missed) ?? findNewestPut(before)
+  const acks = (last?.result as QuorumPutResult | undefined)?.acks
   return {
-    newest: last === undefined ? null : versionOf(last),
+    newest: last === undefined ? null : getPutVersion(last),
     fresh: missed.length === 0,
     overlaps: acks === undefined || answers.some(({ from }) => acks.includes(from)),
-    known: versionsIn(copy).every(({ version }) => puts.some((put) => isSamePut(versionOf(put), version))),
+    known: listVersions(copy).every(({ version }) => puts.some((put) => isSamePut(getPutVersion(put), version))),
   }
 }
 
@@ -62,71 +72,77 @@ function judgeGet(operation: UserOperation, operations: readonly UserOperation[]
  * clock skew can make versions wrong. Of two concurrent puts, either may count as the last (regular register, Lamport
  * 1986).
  */
-function overtaken(done: readonly UserOperation[], puts: readonly UserOperation[], copy: Copy | null): UserOperation[] {
-  if (copy === null) return [...done]
-  const source = puts.find((put) => isSamePut(versionOf(put), copy.version))
-  if (source === undefined) return [...done]
+function findMissedPuts(
+  completed: readonly UserOperation[],
+  puts: readonly UserOperation[],
+  copy: ReplicaValue | null,
+): UserOperation[] {
+  if (copy === null) return [...completed]
+  const source = puts.find((put) => isSamePut(getPutVersion(put), copy.version))
+  if (source === undefined) return [...completed]
   // A put that did not return ok may take effect at any later time.
-  return returnedOk(source) ? done.filter((put) => isBefore(source, put)) : []
+  return hasReturnedOk(source) ? completed.filter((put) => isBefore(source, put)) : []
 }
 
 /**
  * Returns a get's result as the single value of a register. Of several siblings, returns the one that was put last in
  * real time. Null means NIL.
  */
-export function registerValue(copy: Copy | null, operations: readonly UserOperation[]): string | null {
-  const versions = versionsIn(copy)
+export function getRegisterValue(copy: ReplicaValue | null, operations: readonly UserOperation[]): string | null {
+  const versions = listVersions(copy)
   if (versions.length <= 1) return copy?.value ?? null
   const last = operations.findLast(
     (one) =>
-      (one.description as Asked).do === 'put' && versions.some(({ version }) => isSamePut(version, versionOf(one))),
+      (one.description as QuorumRequest).do === 'put' &&
+      versions.some(({ version }) => isSamePut(version, getPutVersion(one))),
   )
-  return (last?.description as Extract<Asked, { do: 'put' }> | undefined)?.value ?? null
+  return (last?.description as Extract<QuorumRequest, { do: 'put' }> | undefined)?.value ?? null
 }
 
 /**
  * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.
  */
-export function latestPuts(puts: readonly UserOperation[]): UserOperation[] {
+export function findLatestPuts(puts: readonly UserOperation[]): UserOperation[] {
   const latest: UserOperation[] = []
   for (const put of puts) {
-    const version = versionOf(put)
-    if (latest.some((other) => supersedes(versionOf(other), version))) continue
-    const left = latest.filter((other) => !supersedes(version, versionOf(other)))
+    const version = getPutVersion(put)
+    if (latest.some((other) => versionSupersedes(getPutVersion(other), version))) continue
+    const left = latest.filter((other) => !versionSupersedes(version, getPutVersion(other)))
     latest.splice(0, latest.length, ...left, put)
   }
   return latest
 }
 
-export function returnedOk({ result }: Pick<UserOperation, 'result'>): boolean {
-  return (result as PutResult | GetResult | undefined)?.status === 'ok'
+export function hasReturnedOk({ result }: Pick<UserOperation, 'result'>): boolean {
+  return (result as QuorumPutResult | QuorumGetResult | undefined)?.status === 'ok'
 }
 
 /** Whether `a` had returned when `b` was invoked. */
 function isBefore(a: UserOperation, b: UserOperation): boolean {
-  const judgement = a.judgement as Judgement | undefined
+  const judgement = a.judgement as QuorumOperationVerdict | undefined
   return judgement !== undefined && judgement.invoked < b.id
 }
 
 /** Returns the version that the leader assigned to a put, or else the version that its client assigned. */
-export const versionOf = (put: UserOperation): Version =>
-  (put.result as PutResult | undefined)?.version ?? (put.description as Asked & { do: 'put' }).version
+export const getPutVersion = (put: UserOperation): WriteVersion =>
+  (put.result as QuorumPutResult | undefined)?.version ?? (put.description as QuorumRequest & { do: 'put' }).version
 
 /** Returns the request of the put that created a version. */
-export function putOf(
-  version: Version | null,
+export function findPutByVersion(
+  version: WriteVersion | null,
   operations: readonly UserOperation[],
-): (Asked & { do: 'put' }) | undefined {
+): (QuorumRequest & { do: 'put' }) | undefined {
   const put = operations.find(
-    (one) => version !== null && (one.description as Asked).do === 'put' && isSamePut(versionOf(one), version),
+    (one) =>
+      version !== null && (one.description as QuorumRequest).do === 'put' && isSamePut(getPutVersion(one), version),
   )
-  return put?.description as (Asked & { do: 'put' }) | undefined
+  return put?.description as (QuorumRequest & { do: 'put' }) | undefined
 }
 
 /** Returns the put with the newest version. */
-export function newestPut(puts: readonly UserOperation[]): UserOperation | undefined {
+export function findNewestPut(puts: readonly UserOperation[]): UserOperation | undefined {
   return puts.reduce<UserOperation | undefined>(
-    (best, put) => (best === undefined || compareVersions(versionOf(put), versionOf(best)) > 0 ? put : best),
+    (best, put) => (best === undefined || compareVersions(getPutVersion(put), getPutVersion(best)) > 0 ? put : best),
     undefined,
   )
 }

@@ -1,10 +1,10 @@
 import { callSegment, type HandlerContext, nodeSegment, say } from '../../engine/kernel/role.ts'
-import type { Name, PutState, QuorumMessage, QuorumTimer } from './messages.ts'
-import { milestones } from './milestones.ts'
-import type { Quorum } from './quorum.ts'
-import { silenceText } from './standIns.ts'
-import { duplicate } from './versions.ts'
-import { progress, theClient } from './words.ts'
+import type { QuorumMessage, QuorumNodeName, QuorumPutState, QuorumTimer } from './messages.ts'
+import { quorumMilestones } from './milestones.ts'
+import type { QuorumSettings } from './quorum.ts'
+import { describeMissingReplies } from './standIns.ts'
+import { cloneReplicaValue } from './versions.ts'
+import { formatReplyProgress, mentionClientAtStart } from './words.ts'
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
@@ -13,46 +13,51 @@ type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
  * stores a hint for each replica that has not. A hint does not count as an ack, and may be stored after the put has
  * returned.
  */
-export function waitToLeaveHints(op: PutState, { sloppy, standIn_us }: Quorum, ctx: ClientContext): void {
+export function startHintTimer(op: QuorumPutState, { sloppy, standIn_us }: QuorumSettings, ctx: ClientContext): void {
   if (sloppy || standIn_us === undefined) return
   op.hintTimer = ctx.setTimer({ operation: op.id, do: 'hint' }, standIn_us, 'foreground')
 }
 
-const silentIn = ({ replicas, acks }: PutState) => replicas.filter((name) => !acks.includes(name))
+const getUnresponsiveReplicas = ({ replicas, acks }: QuorumPutState) => replicas.filter((name) => !acks.includes(name))
 
-export function needsNoHint(op: PutState, ctx: ClientContext): void {
-  if (op.hintTimer === undefined || silentIn(op).length > 0) return
+export function cancelHintTimerIfAllAcked(op: QuorumPutState, ctx: ClientContext): void {
+  if (op.hintTimer === undefined || getUnresponsiveReplicas(op).length > 0) return
   ctx.cancelTimer(op.hintTimer)
   delete op.hintTimer
 }
 
-export function leaveHints(op: PutState, ctx: ClientContext): void {
+export function sendStrictQuorumHints(op: QuorumPutState, ctx: ClientContext): void {
   delete op.hintTimer
-  const silent = silentIn(op)
-  const [keeper] = op.acks
-  if (keeper === undefined) {
+  const unresponsive = getUnresponsiveReplicas(op)
+  const [hintHolder] = op.acks
+  if (hintHolder === undefined) {
     ctx.explain?.({
       line: 'put.hint',
-      says: say`${silenceText(ctx.self as Name, silent)}, so no replica can store a hint`,
+      says: say`${describeMissingReplies(ctx.self as QuorumNodeName, unresponsive)}, so no replica can store a hint`,
     })
     return
   }
   const { id: operation, key, value, version } = op
-  for (const home of silent)
-    ctx.send(keeper, { kind: 'write', operation, key, copy: duplicate({ value, version }), home })
+  for (const home of unresponsive)
+    ctx.send(hintHolder, { kind: 'write', operation, key, copy: cloneReplicaValue({ value, version }), home })
   ctx.announce?.({
     line: 'put.hint',
-    value: `${keeper} for ${silent.join(', ')}`,
-    says: silenceText(ctx.self as Name, silent),
-    sends: say`asks replica ${nodeSegment(keeper)} to store the value ${callSegment(value)} as a hint`,
-    milestone: milestones.putHint(),
+    value: `${hintHolder} for ${unresponsive.join(', ')}`,
+    says: describeMissingReplies(ctx.self as QuorumNodeName, unresponsive),
+    sends: say`asks replica ${nodeSegment(hintHolder)} to store the value ${callSegment(value)} as a hint`,
+    milestone: quorumMilestones.putHint(),
   })
 }
 
-export function hintKept(op: PutState, from: Name, home: Name, ctx: ClientContext): void {
+export function explainHintStored(
+  op: QuorumPutState,
+  from: QuorumNodeName,
+  home: QuorumNodeName,
+  ctx: ClientContext,
+): void {
   ctx.explain?.({
     line: 'put.hint',
-    value: progress(op.acks.length, op.need, 'ack'),
-    says: say`${theClient(ctx.self)} learns that replica ${nodeSegment(from)} stores a hint for ${nodeSegment(home)}. The quorum is not sloppy, so a hint does not count toward W`,
+    value: formatReplyProgress(op.acks.length, op.need, 'ack'),
+    says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} stores a hint for ${nodeSegment(home)}. The quorum is not sloppy, so a hint does not count toward W`,
   })
 }

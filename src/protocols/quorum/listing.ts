@@ -1,7 +1,7 @@
 import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
 import type { QuorumConfig } from './config.ts'
-import { EVERYONE_LISTING } from './scheme/everyone.ts'
-import { leaderListing } from './scheme/leaderListing.ts'
+import { UNORDERED_SCHEME_LISTING } from './scheme/everyone.ts'
+import { createLeaderSchemeListing } from './scheme/leaderListing.ts'
 
 type Options = Pick<
   QuorumConfig,
@@ -12,14 +12,17 @@ type Options = Pick<
  * Returns the pseudocode of quorum consensus as in CS162 slide 3, with the coordinator in the client library (Dynamo
  * 2007, section 6.4). `verbs` holds the `do` values of the scenario's actions.
  */
-export function listing(options: Options, verbs: ReadonlySet<string> = new Set()): readonly ListingProcedure[] {
+export function createQuorumListing(
+  options: Options,
+  verbs: ReadonlySet<string> = new Set(),
+): readonly ListingProcedure[] {
   const { scheme, ackAfter, hintedHandoff, antiEntropy_s } = options
-  if (scheme === 'leader') return leaderListing(ackAfter)
-  if (scheme === 'everyone') return EVERYONE_LISTING
+  if (scheme === 'leader') return createLeaderSchemeListing(ackAfter)
+  if (scheme === 'everyone') return UNORDERED_SCHEME_LISTING
   return [
-    put(options),
-    write(options),
-    get(options),
+    putProcedure(options),
+    writeProcedure(options),
+    getProcedure(options),
     READ,
     ...(hintedHandoff ? [HANDOFF] : []),
     ...(antiEntropy_s !== undefined || verbs.has('antiEntropy') ? SYNC : []),
@@ -28,7 +31,7 @@ export function listing(options: Options, verbs: ReadonlySet<string> = new Set()
 
 const line = (id: string, text: string, indent = 1): ListingLine => ({ id, indent, text })
 
-function put({ versions, sloppy, hintedHandoff, unreachable }: Options): ListingProcedure {
+function putProcedure({ versions, sloppy, hintedHandoff, unreachable }: Options): ListingProcedure {
   const version = versions === 'timestamp' ? 'now' : 'context + 1'
   return {
     name: 'put',
@@ -46,7 +49,7 @@ function put({ versions, sloppy, hintedHandoff, unreachable }: Options): Listing
   }
 }
 
-function write({ versions, sloppy, hintedHandoff }: Options): ListingProcedure {
+function writeProcedure({ versions, sloppy, hintedHandoff }: Options): ListingProcedure {
   const isByClock = versions === 'vectorClock'
   return {
     name: 'write',
@@ -61,7 +64,7 @@ function write({ versions, sloppy, hintedHandoff }: Options): ListingProcedure {
   }
 }
 
-function get({ read, versions, sloppy, unreachable }: Options): ListingProcedure {
+function getProcedure({ read, versions, sloppy, unreachable }: Options): ListingProcedure {
   const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
   return {
     name: 'get',

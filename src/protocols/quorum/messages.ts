@@ -1,23 +1,23 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { KeyOrder, LeaderMessage } from './scheme/messages.ts'
-import type { Comparison, SyncCommand, SyncMessage } from './sync/messages.ts'
-import { type Copy, type Version, versionsIn } from './versions.ts'
-import { brief } from './words.ts'
+import type { KeyLeaderState, LeaderSchemeMessage } from './scheme/messages.ts'
+import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './sync/messages.ts'
+import { listVersions, type ReplicaValue, type WriteVersion } from './versions.ts'
+import { truncateQuorumLabel } from './words.ts'
 
 /** The name of a replica or a client in a scenario. */
-export type Name = string
+export type QuorumNodeName = string
 
 /**
  * The status of an operation: `failed` if too many replicas refused a write, and `unavailable` after a timeout. An
  * operation stays `pending` if its client crashes.
  */
-export type Status = 'pending' | 'ok' | 'failed' | 'unavailable'
+export type QuorumOperationStatus = 'pending' | 'ok' | 'failed' | 'unavailable'
 
 /** A write that a node holds for the replica `home`, which did not respond (Dynamo 2007, section 4.6). */
-export interface Hint {
-  readonly home: Name
+export interface HandoffHint {
+  readonly home: QuorumNodeName
   readonly key: string
-  copy: Copy
+  copy: ReplicaValue
   /** The number of delivery attempts so far. */
   tries: number
 }
@@ -26,50 +26,50 @@ export interface Hint {
  * A replica's state. `copies` holds the values on its disk, and `refusing` is the number of upcoming writes that will
  * fail.
  */
-export interface ReplicaState {
+export interface QuorumReplicaState {
   readonly role: 'replica'
-  copies: Record<string, Copy>
+  copies: Record<string, ReplicaValue>
   refusing: number
   /** The writes that this node holds for other replicas. */
-  hints: Hint[]
+  hints: HandoffHint[]
   /** Fires at the next handoff attempt. Null if there is no hint to deliver. */
   handoffTimer: TimerId | null
   /**
    * The replica's Merkle tree comparisons, oldest first: the most recent comparison and any earlier ones that are
    * unfinished.
    */
-  comparisons: Comparison[]
+  comparisons: MerkleComparison[]
   /** The number of anti-entropy rounds that this replica has started or skipped. */
   rounds: number
   /** The leader-based replication state of each key. Empty in the other schemes. */
-  orders: Record<string, KeyOrder>
+  orders: Record<string, KeyLeaderState>
 }
 
 /** A fallback `node` that replaces the unresponsive replica `home` in a sloppy quorum. */
-export interface StandIn {
-  readonly home: Name
-  readonly node: Name
+export interface FallbackAssignment {
+  readonly home: QuorumNodeName
+  readonly node: QuorumNodeName
 }
 
 /** A put that the client coordinates. It is kept for a while after it returns, to handle late acks. */
-export interface PutState {
+export interface QuorumPutState {
   readonly do: 'put'
   readonly id: OperationId
   readonly key: string
   readonly value: string
-  readonly version: Version
+  readonly version: WriteVersion
   /** The key's N replicas, also called its home replicas. */
-  readonly replicas: readonly Name[]
+  readonly replicas: readonly QuorumNodeName[]
   /** The number of acks that the put waits for (W). */
   readonly need: number
-  status: Status
+  status: QuorumOperationStatus
   /** The nodes that acked, in arrival order. Includes late acks and fallback nodes. */
-  acks: Name[]
+  acks: QuorumNodeName[]
   /** The nodes in `acks` that stored nothing because they have a newer version. Absent if there are none. */
-  newerAt?: Name[]
-  refused: Name[]
+  newerAt?: QuorumNodeName[]
+  refused: QuorumNodeName[]
   /** The fallback nodes that were asked in place of unresponsive replicas, in the order of the requests. */
-  standIns: StandIn[]
+  standIns: FallbackAssignment[]
   timer: TimerId
   /** Fires when it is time to replace unresponsive replicas with fallback nodes. Null in a strict quorum. */
   standInTimer: TimerId | null
@@ -80,25 +80,25 @@ export interface PutState {
 }
 
 /** One replica's response to a get. */
-export interface Reply {
-  readonly from: Name
+export interface QuorumReadResponse {
+  readonly from: QuorumNodeName
   /** Null means that the replica has no value (NIL in the slides). */
-  readonly copy: Copy | null
+  readonly copy: ReplicaValue | null
 }
 
 /** The write that a get sends to replicas that lack the newest value. */
-export interface Repair {
-  readonly copy: Copy
+export interface ReadRepairState {
+  readonly copy: ReplicaValue
   /** The replicas that the repair is sent to. */
-  readonly to: Name[]
+  readonly to: QuorumNodeName[]
   /**
    * The replicas that are known to have this value or a newer one, because they acked it or, in a blocking read repair,
    * responded with it.
    */
-  acks: Name[]
+  acks: QuorumNodeName[]
   /** Set if one of those replicas has a newer version. */
   isSuperseded?: true
-  refused: Name[]
+  refused: QuorumNodeName[]
   /** The number of replicas that must have the value before the get returns. 0 if the get has already returned. */
   readonly need: number
   /** Set if this repair replaces an earlier one, because a late response had a newer version. */
@@ -106,23 +106,23 @@ export interface Repair {
 }
 
 /** A get that the client coordinates. It is kept for a while after it returns, to handle late responses. */
-export interface GetState {
+export interface QuorumGetState {
   readonly do: 'get'
   readonly id: OperationId
   readonly key: string
   /** The key's N replicas, also called its home replicas. */
-  readonly replicas: readonly Name[]
+  readonly replicas: readonly QuorumNodeName[]
   /** The number of responses that the get waits for (R). */
   readonly need: number
-  status: Status
+  status: QuorumOperationStatus
   /** The nodes that have been sent a request. A leader appears once per request. */
-  asked: Name[]
+  asked: QuorumNodeName[]
   /** The responses in arrival order, including late ones. */
-  answers: Reply[]
+  answers: QuorumReadResponse[]
   /** Set once the get has R responses and starts a read repair or a write-back. */
-  repair: Repair | null
+  repair: ReadRepairState | null
   /** The fallback nodes that were asked in place of unresponsive replicas, in the order of the requests. */
-  standIns: StandIn[]
+  standIns: FallbackAssignment[]
   timer: TimerId
   standInTimer: TimerId | null
   /** The term of the leader that was asked last. Only in the leader scheme. */
@@ -130,7 +130,7 @@ export interface GetState {
 }
 
 /** A client's state: its clock and the operations that it coordinates. */
-export interface ClientState {
+export interface QuorumClientState {
   readonly role: 'client'
   /** The clock skew in microseconds: positive if the clock is ahead, negative if it is behind. */
   skew_us: number
@@ -147,12 +147,12 @@ export interface ClientState {
    */
   terms: Record<string, number>
   /** Sorted by id. */
-  operations: (PutState | GetState)[]
+  operations: (QuorumPutState | QuorumGetState)[]
   /** The operations that have returned, in the order in which they returned. */
   returned: OperationId[]
 }
 
-export type QuorumState = ClientState | ReplicaState
+export type QuorumState = QuorumClientState | QuorumReplicaState
 
 /**
  * The messages of puts and gets. They form the four legs of the WARS model: W and A for a put, R and S for a get
@@ -163,9 +163,9 @@ type OperationMessage =
       readonly kind: 'write'
       readonly operation: OperationId
       readonly key: string
-      readonly copy: Copy
+      readonly copy: ReplicaValue
       /** Set if the receiver should store the write as a hint for this replica. */
-      readonly home?: Name
+      readonly home?: QuorumNodeName
     }
   | {
       readonly kind: 'ack'
@@ -173,13 +173,13 @@ type OperationMessage =
       /** Set if the replica stored nothing because it has a newer version. */
       readonly hasNewer?: true
       /** Set if the sender stored a hint for this replica. In a strict quorum, such an ack does not count toward W. */
-      readonly hintFor?: Name
+      readonly hintFor?: QuorumNodeName
     }
   | { readonly kind: 'refused'; readonly operation: OperationId }
   | { readonly kind: 'read'; readonly operation: OperationId; readonly key: string }
-  | { readonly kind: 'answer'; readonly operation: OperationId; readonly copy: Copy | null }
+  | { readonly kind: 'answer'; readonly operation: OperationId; readonly copy: ReplicaValue | null }
   /** A get's read repair or write-back. It is delivered and acknowledged like a put's write. */
-  | { readonly kind: 'repair'; readonly operation: OperationId; readonly key: string; readonly copy: Copy }
+  | { readonly kind: 'repair'; readonly operation: OperationId; readonly key: string; readonly copy: ReplicaValue }
 
 /**
  * `handoff` delivers a hint to its intended replica, and `handedOff` acknowledges it. Neither belongs to an operation.
@@ -189,16 +189,16 @@ type HandoffMessage =
       readonly kind: 'handoff'
       readonly operation?: undefined
       readonly key: string
-      readonly copy: Copy
+      readonly copy: ReplicaValue
     }
   | {
       readonly kind: 'handedOff'
       readonly operation?: undefined
       readonly key: string
-      readonly copy: Copy
+      readonly copy: ReplicaValue
     }
 
-export type QuorumMessage = OperationMessage | HandoffMessage | SyncMessage | LeaderMessage
+export type QuorumMessage = OperationMessage | HandoffMessage | AntiEntropyMessage | LeaderSchemeMessage
 
 export type QuorumTimer =
   /** The operation times out. */
@@ -222,59 +222,59 @@ export type QuorumCommand =
       /** The real time of the command. The client adds its clock skew to get the timestamp. */
       readonly now_us: number
     }
-  | { readonly do: 'get'; readonly key: string; readonly from: readonly Name[] }
+  | { readonly do: 'get'; readonly key: string; readonly from: readonly QuorumNodeName[] }
   | { readonly do: 'refuse'; readonly count: number }
   | { readonly do: 'skew'; readonly skew_us: number }
   | { readonly do: 'wipe' }
-  | SyncCommand
+  | AntiEntropyCommand
 
 /** The put or get that a client was asked to perform. Stored as the operation's `description`. */
-export type Asked = {
+export type QuorumRequest = {
   readonly key: string
-  readonly replicas: readonly Name[]
+  readonly replicas: readonly QuorumNodeName[]
   readonly need: number
-} & ({ readonly do: 'put'; readonly value: string; readonly version: Version } | { readonly do: 'get' })
+} & ({ readonly do: 'put'; readonly value: string; readonly version: WriteVersion } | { readonly do: 'get' })
 
 /** The result of a put. `acks` is a snapshot from the moment of the return. */
-export interface PutResult {
-  readonly status: Exclude<Status, 'pending'>
-  readonly acks: readonly Name[]
+export interface QuorumPutResult {
+  readonly status: Exclude<QuorumOperationStatus, 'pending'>
+  readonly acks: readonly QuorumNodeName[]
   /** The version that the leader assigned. Absent in schemes where the client assigns versions. */
-  readonly version?: Version
+  readonly version?: WriteVersion
 }
 
 /** The result of a get. `answers` is a snapshot from the moment of the return. */
-export interface GetResult {
-  readonly status: Exclude<Status, 'pending'>
-  readonly answers: readonly Reply[]
+export interface QuorumGetResult {
+  readonly status: Exclude<QuorumOperationStatus, 'pending'>
+  readonly answers: readonly QuorumReadResponse[]
   /** The newest value among the responses, with its siblings. Null for NIL or if the get has no result. */
-  readonly copy: Copy | null
+  readonly copy: ReplicaValue | null
 }
 
 /** Formats a stored value as in the slides: NIL if there is none, and siblings separated by " | ". */
-export const valueText = (copy: Copy | null | undefined): string =>
+export const formatReplicaValue = (copy: ReplicaValue | null | undefined): string =>
   copy === null || copy === undefined
     ? 'NIL'
-    : versionsIn(copy)
+    : listVersions(copy)
         .map(({ value }) => value)
         .join(' | ')
 
 /** Returns the label of a message's capsule. A message that carries a value is labeled with that value. */
-export function label(message: QuorumMessage): string {
+export function formatQuorumMessage(message: QuorumMessage): string {
   switch (message.kind) {
     case 'write':
     case 'answer':
     case 'repair':
     case 'handoff':
-      return brief(valueText(message.copy))
+      return truncateQuorumLabel(formatReplicaValue(message.copy))
     case 'forward':
-      return brief(valueText(message.copy))
+      return truncateQuorumLabel(formatReplicaValue(message.copy))
     case 'request':
-      return message.put === undefined ? 'get' : brief(message.put.value)
+      return message.put === undefined ? 'get' : truncateQuorumLabel(message.put.value)
     case 'reply':
-      return message.acks.length > 0 ? 'ok' : brief(valueText(message.copy))
+      return message.acks.length > 0 ? 'ok' : truncateQuorumLabel(formatReplicaValue(message.copy))
     case 'collected':
-      return brief(valueText(message.copy))
+      return truncateQuorumLabel(formatReplicaValue(message.copy))
     case 'deposed':
       return `term ${message.term}`
     case 'handedOff':

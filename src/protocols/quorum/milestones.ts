@@ -1,27 +1,28 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { RELEASED_LABELS, RELEASED_LEADER_LABELS } from './releasedLabels.ts'
-import { brief, counted, progress } from './words.ts'
+import { RELEASED_LEADER_LABELS, RELEASED_QUORUM_LABELS } from './releasedLabels.ts'
+import { formatQuorumCount, formatReplyProgress, truncateQuorumLabel } from './words.ts'
 
 /** A get returns no value (NIL), one value, or several siblings. */
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))
 
-export const milestones = defineMilestones(
+export const quorumMilestones = defineMilestones(
   {
-    putSent: (value: string) => `put(${brief(value)}) sent`,
-    putOk: (value: string, acks: number) => `put(${brief(value)}) ok, ${counted(acks, 'ack')}`,
+    putSent: (value: string) => `put(${truncateQuorumLabel(value)}) sent`,
+    putOk: (value: string, acks: number) => `put(${truncateQuorumLabel(value)}) ok, ${formatQuorumCount(acks, 'ack')}`,
     putOkBelowQuorum: (value: string, acks: number, needed: number) =>
-      `put(${brief(value)}) ok, ${progress(acks, needed, 'ack')}`,
-    putOkViaLeader: (value: string, replicas: number) => `put(${brief(value)}) ok, ${counted(replicas, 'ack')}`,
-    putFailed: (value: string) => `put(${brief(value)}) fails`,
-    putUnavailable: (value: string) => `put(${brief(value)}) unavailable`,
+      `put(${truncateQuorumLabel(value)}) ok, ${formatReplyProgress(acks, needed, 'ack')}`,
+    putOkViaLeader: (value: string, replicas: number) =>
+      `put(${truncateQuorumLabel(value)}) ok, ${formatQuorumCount(replicas, 'ack')}`,
+    putFailed: (value: string) => `put(${truncateQuorumLabel(value)}) fails`,
+    putUnavailable: (value: string) => `put(${truncateQuorumLabel(value)}) unavailable`,
     putSloppy: () => 'Write uses a fallback node',
     putHint: () => 'Write is stored as a hint',
-    getSent: (client: Address) => `Read by ${brief(String(client))}`,
-    getSentTo: (...replicas: string[]) => `Read from ${brief(replicas.join(', '))}`,
-    getOk: (...values: string[]) => `Read returns ${brief(formatValues(values))}`,
-    getFailed: (key: string) => `get(${brief(key)}) fails`,
-    getUnavailable: (key: string) => `get(${brief(key)}) unavailable`,
+    getSent: (client: Address) => `Read by ${truncateQuorumLabel(String(client))}`,
+    getSentTo: (...replicas: string[]) => `Read from ${truncateQuorumLabel(replicas.join(', '))}`,
+    getOk: (...values: string[]) => `Read returns ${truncateQuorumLabel(formatValues(values))}`,
+    getFailed: (key: string) => `get(${truncateQuorumLabel(key)}) fails`,
+    getUnavailable: (key: string) => `get(${truncateQuorumLabel(key)}) unavailable`,
     getSloppy: () => 'Read uses a fallback node',
     getRetry: () => 'Read retries',
     acceptWrites: (node: Address) => `${node} accepts writes`,
@@ -33,7 +34,7 @@ export const milestones = defineMilestones(
     standIn: (node: Address, home: Address) => `${node} stores a hint for ${home}`,
     storeHint: (node: Address) => `${node} stores a hint`,
     startHandoff: (node: Address) => `${node} starts the handoff`,
-    abandonHints: (node: Address, count: number) => `${node} stops retrying ${counted(count, 'hint')}`,
+    abandonHints: (node: Address, count: number) => `${node} stops retrying ${formatQuorumCount(count, 'hint')}`,
     handoffDone: (home: Address) => `Handoff to ${home} done`,
     startSync: (node: Address, other: Address) => `${node} compares with ${other}`,
     inSync: (node: Address, other: Address) => `${node} is in sync with ${other}`,
@@ -44,13 +45,13 @@ export const milestones = defineMilestones(
     stepDown: (node: Address) => `${node} steps down`,
     ackPut: (leader: Address) => `${leader} acknowledges the write`,
   },
-  RELEASED_LABELS,
+  RELEASED_QUORUM_LABELS,
 )
 
 /** A get through a leader has the same id as any other get, but its released label truncates long values earlier. */
-export const leaderMilestones = defineMilestones(
+export const quorumLeaderMilestones = defineMilestones(
   {
-    getOk: (...values: string[]) => `Read returns ${brief(formatValues(values))}`,
+    getOk: (...values: string[]) => `Read returns ${truncateQuorumLabel(formatValues(values))}`,
   },
   RELEASED_LEADER_LABELS,
 )

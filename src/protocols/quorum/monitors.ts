@@ -1,16 +1,16 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
-import { latestPuts, returnedOk } from './judgement.ts'
-import type { Asked, QuorumState } from './messages.ts'
+import { findLatestPuts, hasReturnedOk } from './judgement.ts'
+import type { QuorumRequest, QuorumState } from './messages.ts'
 import { isOnWReplicas } from './properties.ts'
 
-export function monitors(world: World<QuorumState>): InvariantMonitors {
+export function createQuorumMonitors(world: World<QuorumState>): InvariantMonitors {
   /** For each key, the acknowledged puts that no other put supersedes. */
   const latestByKey = new Map<string, UserOperation[]>()
 
   function lacksReplicas(key: string): boolean {
     const latest = latestByKey.get(key) ?? []
-    const replicas = (latest[0]?.description as Asked | undefined)?.replicas ?? []
+    const replicas = (latest[0]?.description as QuorumRequest | undefined)?.replicas ?? []
     const copies = replicas.map((name) => {
       const state = world.state(name)
       return {
@@ -25,10 +25,10 @@ export function monitors(world: World<QuorumState>): InvariantMonitors {
   return {
     EveryPutOnWReplicas: {
       afterReturn(operation) {
-        const { do: verb, key } = operation.description as Asked
-        if (verb !== 'put' || !returnedOk(operation)) return false
+        const { do: verb, key } = operation.description as QuorumRequest
+        if (verb !== 'put' || !hasReturnedOk(operation)) return false
         const puts = [...(latestByKey.get(key) ?? []), operation].sort((a, b) => a.id - b.id)
-        latestByKey.set(key, latestPuts(puts))
+        latestByKey.set(key, findLatestPuts(puts))
         return lacksReplicas(key)
       },
       afterStep(node, input) {

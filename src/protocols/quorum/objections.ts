@@ -2,20 +2,20 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/fault.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumState } from './messages.ts'
-import { clientOfAction } from './population.ts'
+import { getClientOfAction } from './population.ts'
 
 /** Returns the reasons why a manual action cannot be performed in the current state. */
-export function objections(action: ScenarioAction, world: World<QuorumState>): ValidationError[] {
-  const [client] = clientOfAction(action)
+export function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumState>): ValidationError[] {
+  const [client] = getClientOfAction(action)
   const name = client ?? action.node
   if (name === undefined) return []
   const status = world.status(name)
-  const because = (text: string): ValidationError[] => [{ path: '', text }]
+  const errorWith = (text: string): ValidationError[] => [{ path: '', text }]
   // A client with a new name is created by its first action.
-  if (status === undefined) return client === undefined ? because(`There is no node ${name} at this step.`) : []
+  if (status === undefined) return client === undefined ? errorWith(`There is no node ${name} at this step.`) : []
   if (action.do === 'antiEntropy' && world.state(action.with as string)?.role !== 'replica')
-    return because(`${action.with as string} is not a replica.`)
+    return errorWith(`${action.with as string} is not a replica.`)
   if (action.do === 'recover')
-    return status === 'crashed' ? [] : because(`Node ${name} cannot recover, because it has not crashed.`)
-  return status === 'up' ? [] : because(`Node ${name} is down at this step.`)
+    return status === 'crashed' ? [] : errorWith(`Node ${name} cannot recover, because it has not crashed.`)
+  return status === 'up' ? [] : errorWith(`Node ${name} is down at this step.`)
 }

@@ -21,7 +21,7 @@ const UNREACHABLE = {
 /**
  * Returns the display text of each parameter of a quorum scenario. Omits the parameters that the scheme does not use.
  */
-export function parameters({ config }: Scenario): Record<string, string> {
+export function describeQuorumParameters({ config }: Scenario): Record<string, string> {
   const { n, w, r, scheme, ackAfter, read, versions, sloppy, hintedHandoff, unreachable, legs } = config as QuorumConfig
   const W = legs.W
   return {
@@ -32,7 +32,7 @@ export function parameters({ config }: Scenario): Record<string, string> {
       ? {
           versions: VERSIONS[versions],
           read: READS[read],
-          silent: silentText(sloppy, hintedHandoff),
+          silent: describeFailureHandling(sloppy, hintedHandoff),
           unreachable: UNREACHABLE[unreachable],
         }
       : {}),
@@ -44,7 +44,7 @@ export function parameters({ config }: Scenario): Record<string, string> {
   }
 }
 
-function silentText(sloppy: boolean, hintedHandoff: boolean): string {
+function describeFailureHandling(sloppy: boolean, hintedHandoff: boolean): string {
   if (!sloppy) return hintedHandoff ? 'hinted handoff' : 'strict quorums'
   return hintedHandoff ? 'sloppy quorums and hinted handoff' : 'sloppy quorums'
 }

@@ -1,21 +1,21 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { QuorumConfig } from './config.ts'
-import type { Name } from './messages.ts'
+import type { QuorumNodeName } from './messages.ts'
 
 /**
  * Returns a function that gives a key's N replicas: those listed in the scenario, or else those chosen by consistent
  * hashing.
  */
-export function placementOf({
+export function createReplicaPlacement({
   nodes,
   n,
   placement,
-}: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>): (key: string) => readonly Name[] {
-  const circle = nodes.map((name) => ({ name, at: position(name) })).sort((a, b) => (a.at < b.at ? -1 : 1))
+}: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>): (key: string) => readonly QuorumNodeName[] {
+  const ring = nodes.map((name) => ({ name, at: hashToRing(name) })).sort((a, b) => (a.at < b.at ? -1 : 1))
   const known = new Map(Object.entries(placement))
   return (key) => {
-    const replicas = known.get(key) ?? successors(circle, position(key), n)
+    const replicas = known.get(key) ?? successors(ring, hashToRing(key), n)
     known.set(key, replicas)
     return replicas
   }
@@ -25,31 +25,33 @@ export function placementOf({
  * Returns a function that gives a key's fallback nodes in order of preference (Dynamo 2007, section 4.6). They follow
  * the replicas on the ring. If the scenario lists the key's replicas, they follow the order of `nodes` instead.
  */
-export function standInsOf(config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>): (key: string) => readonly Name[] {
+export function createFallbackPlacement(
+  config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>,
+): (key: string) => readonly QuorumNodeName[] {
   const { nodes, placement } = config
-  const homesOf = placementOf(config)
-  const roundOf = placementOf({ nodes, n: nodes.length, placement: {} })
+  const homesOf = createReplicaPlacement(config)
+  const preferenceListOf = createReplicaPlacement({ nodes, n: nodes.length, placement: {} })
   return (key) => {
     const homes = homesOf(key)
-    return (placement[key] === undefined ? roundOf(key) : nodes).filter((name) => !homes.includes(name))
+    return (placement[key] === undefined ? preferenceListOf(key) : nodes).filter((name) => !homes.includes(name))
   }
 }
 
-interface Point {
-  readonly name: Name
+interface RingPosition {
+  readonly name: QuorumNodeName
   /** The SHA-1 of the name in hexadecimal, so that string order is the order on the ring. */
   readonly at: string
 }
 
-const position = (name: string): string => bytesToHex(sha1(utf8ToBytes(name)))
+const hashToRing = (name: string): string => bytesToHex(sha1(utf8ToBytes(name)))
 
 /**
  * Returns the first `count` nodes at or after a position on the ring (the preference list, Dynamo 2007, section 4.3).
  */
-function successors(circle: readonly Point[], from: string, count: number): Name[] {
+function successors(ring: readonly RingPosition[], from: string, count: number): QuorumNodeName[] {
   const first = Math.max(
-    circle.findIndex(({ at }) => at >= from),
+    ring.findIndex(({ at }) => at >= from),
     0,
   )
-  return Array.from({ length: count }, (_, i) => (circle[(first + i) % circle.length] as Point).name)
+  return Array.from({ length: count }, (_, i) => (ring[(first + i) % ring.length] as RingPosition).name)
 }

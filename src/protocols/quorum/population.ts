@@ -1,25 +1,28 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
-import type { ClientState, Name, QuorumState, ReplicaState } from './messages.ts'
+import type { QuorumClientState, QuorumNodeName, QuorumReplicaState, QuorumState } from './messages.ts'
 
 /**
  * Returns the initial nodes: first the clients that put, then the replicas, then the other clients. Clients are ordered
  * by their first action. A client that appears only in a manual action is created when that action runs.
  */
-export function population(config: QuorumConfig, actions: readonly ScenarioAction[]): [Name, QuorumState][] {
-  const { writers, others } = clientsOf(actions)
+export function createInitialQuorumNodes(
+  config: QuorumConfig,
+  actions: readonly ScenarioAction[],
+): [QuorumNodeName, QuorumState][] {
+  const { writers, others } = getPlannedQuorumClients(actions)
   return [
-    ...writers.map((name): [Name, QuorumState] => [name, newClient()]),
-    ...config.nodes.map((name): [Name, QuorumState] => [name, newReplica()]),
-    ...others.map((name): [Name, QuorumState] => [name, newClient()]),
+    ...writers.map((name): [QuorumNodeName, QuorumState] => [name, createQuorumClientState()]),
+    ...config.nodes.map((name): [QuorumNodeName, QuorumState] => [name, newReplica()]),
+    ...others.map((name): [QuorumNodeName, QuorumState] => [name, createQuorumClientState()]),
   ]
 }
 
-export function newClient(): ClientState {
+export function createQuorumClientState(): QuorumClientState {
   return { role: 'client', skew_us: 0, puts: 0, contexts: {}, terms: {}, operations: [], returned: [] }
 }
 
-function newReplica(): ReplicaState {
+function newReplica(): QuorumReplicaState {
   return {
     role: 'replica',
     copies: {},
@@ -33,10 +36,13 @@ function newReplica(): ReplicaState {
 }
 
 /** Returns the clients that appear in planned (not manual) actions. */
-export function clientsOf(actions: readonly ScenarioAction[]): { writers: Name[]; others: Name[] } {
+export function getPlannedQuorumClients(actions: readonly ScenarioAction[]): {
+  writers: QuorumNodeName[]
+  others: QuorumNodeName[]
+} {
   const planned = actions.filter((action) => action.at_step === undefined)
-  const named = new Set(planned.flatMap(clientOfAction))
-  const putting = new Set(planned.flatMap((action) => (action.do === 'put' ? clientOfAction(action) : [])))
+  const named = new Set(planned.flatMap(getClientOfAction))
+  const putting = new Set(planned.flatMap((action) => (action.do === 'put' ? getClientOfAction(action) : [])))
   return {
     writers: [...named].filter((name) => putting.has(name)),
     others: [...named].filter((name) => !putting.has(name)),
@@ -47,7 +53,7 @@ export function clientsOf(actions: readonly ScenarioAction[]): { writers: Name[]
  * Returns the client that an action names, as a list of zero or one names. The action creates that client if it does
  * not exist yet.
  */
-export function clientOfAction(action: ScenarioAction): Name[] {
-  if (action.do === 'put' || action.do === 'get') return [action.client as Name]
-  return action.do === 'clockSkew' ? [action.node as Name] : []
+export function getClientOfAction(action: ScenarioAction): QuorumNodeName[] {
+  if (action.do === 'put' || action.do === 'get') return [action.client as QuorumNodeName]
+  return action.do === 'clockSkew' ? [action.node as QuorumNodeName] : []
 }

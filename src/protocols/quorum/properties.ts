@@ -9,81 +9,96 @@ import {
 } from '../../engine/explore/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
-import { type Violators, violatorsOf } from './history.ts'
-import { type GetJudgement, type Judgement, latestPuts, returnedOk, versionOf } from './judgement.ts'
-import type { Asked, Name, QuorumState } from './messages.ts'
-import { type Copy, covers, isSameCopy, newest } from './versions.ts'
+import { findLinearizabilityViolators, type LinearizabilityViolators } from './history.ts'
+import {
+  findLatestPuts,
+  getPutVersion,
+  hasReturnedOk,
+  type QuorumOperationVerdict,
+  type QuorumReadVerdict,
+} from './judgement.ts'
+import type { QuorumNodeName, QuorumRequest, QuorumState } from './messages.ts'
+import { coversVersion, haveSameVersions, mergeNewestVersions, type ReplicaValue } from './versions.ts'
 
 /** The current state of one key: its latest successful puts and the value on each of its replicas. */
 interface KeyState {
   readonly key: string
   /** The puts that returned ok and that no other put supersedes. */
   readonly latest: readonly UserOperation[]
-  readonly copies: readonly { readonly name: Name; readonly up: boolean; readonly copy: Copy | undefined }[]
+  readonly copies: readonly {
+    readonly name: QuorumNodeName
+    readonly up: boolean
+    readonly copy: ReplicaValue | undefined
+  }[]
 }
 
 /** The data that the invariants are checked against. */
-interface Survey {
+interface InvariantInput {
   readonly keys: readonly KeyState[]
-  readonly gets: readonly { readonly client: Address; readonly judgement: GetJudgement }[]
+  readonly gets: readonly { readonly client: Address; readonly judgement: QuorumReadVerdict }[]
   /** Whether any operation has returned ok. Until then, linearizability holds trivially. */
   readonly isAnswered: boolean
-  readonly violators: Violators
+  readonly violators: LinearizabilityViolators
 }
 
 /** The part of the input that depends only on the operations and not on the replicas' states. */
-interface Heard extends Pick<Survey, 'gets' | 'isAnswered' | 'violators'> {
-  readonly keys: readonly (Pick<KeyState, 'key' | 'latest'> & { readonly replicas: readonly Name[] })[]
+interface OperationSummary extends Pick<InvariantInput, 'gets' | 'isAnswered' | 'violators'> {
+  readonly keys: readonly (Pick<KeyState, 'key' | 'latest'> & { readonly replicas: readonly QuorumNodeName[] })[]
 }
 
-const survey = (world: World<QuorumState>): Survey => surveyWith(hear(world), world)
+const collectInput = (world: World<QuorumState>): InvariantInput => withReplicaStates(summarizeOperations(world), world)
 
-function hear(world: World<QuorumState>): Heard {
-  const gets: { client: Address; judgement: GetJudgement }[] = []
+function summarizeOperations(world: World<QuorumState>): OperationSummary {
+  const gets: { client: Address; judgement: QuorumReadVerdict }[] = []
   const puts = new Map<string, UserOperation[]>()
-  const placed = new Map<string, readonly Name[]>()
+  const placed = new Map<string, readonly QuorumNodeName[]>()
   for (const operation of world.operations) {
-    const asked = operation.description as Asked
-    placed.set(asked.key, asked.replicas)
-    if (asked.do === 'get') {
-      const judgement = (operation.judgement as Judgement | undefined)?.get
+    const request = operation.description as QuorumRequest
+    placed.set(request.key, request.replicas)
+    if (request.do === 'get') {
+      const judgement = (operation.judgement as QuorumOperationVerdict | undefined)?.get
       if (judgement !== undefined) gets.push({ client: operation.node, judgement })
-    } else if (returnedOk(operation)) {
-      const known = puts.get(asked.key)
-      if (known === undefined) puts.set(asked.key, [operation])
+    } else if (hasReturnedOk(operation)) {
+      const known = puts.get(request.key)
+      if (known === undefined) puts.set(request.key, [operation])
       else known.push(operation)
     }
   }
   const keys = [...placed].map(([key, replicas]) => ({
     key,
     replicas,
-    latest: latestPuts(puts.get(key) ?? []),
+    latest: findLatestPuts(puts.get(key) ?? []),
   }))
-  return { keys, gets, isAnswered: world.operations.some(returnedOk), violators: violatorsOf(world) }
+  return {
+    keys,
+    gets,
+    isAnswered: world.operations.some(hasReturnedOk),
+    violators: findLinearizabilityViolators(world),
+  }
 }
 
 /** Adds the replicas' values, which are read lazily on the first access to `keys`. */
-function surveyWith({ keys, ...heard }: Heard, world: World<QuorumState>): Survey {
+function withReplicaStates({ keys, ...heard }: OperationSummary, world: World<QuorumState>): InvariantInput {
   let stored: readonly KeyState[] | undefined
   return {
     ...heard,
     get keys() {
-      stored ??= copiesOf(keys, world)
+      stored ??= readReplicas(keys, world)
       return stored
     },
   }
 }
 
-function copiesOf(keys: Heard['keys'], world: World<QuorumState>): KeyState[] {
+function readReplicas(keys: OperationSummary['keys'], world: World<QuorumState>): KeyState[] {
   // Each replica is looked up once, not once for every key.
-  const looked = new Map<Name, { up: boolean; copies: Record<string, Copy> | undefined }>()
-  const replicaOf = (name: Name) => {
-    let replica = looked.get(name)
+  const replicaCache = new Map<QuorumNodeName, { up: boolean; copies: Record<string, ReplicaValue> | undefined }>()
+  const replicaOf = (name: QuorumNodeName) => {
+    let replica = replicaCache.get(name)
     if (replica === undefined) {
       const state = world.state(name)
       const copies = state?.role === 'replica' ? state.copies : undefined
       replica = { up: world.status(name) === 'up', copies }
-      looked.set(name, replica)
+      replicaCache.set(name, replica)
     }
     return replica
   }
@@ -101,20 +116,20 @@ function copiesOf(keys: Heard['keys'], world: World<QuorumState>): KeyState[] {
  * Returns a function that recomputes the summary only after an operation has started or returned. Most steps do
  * neither.
  */
-function listening(world: World<QuorumState>): () => Heard {
-  let heard = hear(world)
+function createSummaryCache(world: World<QuorumState>): () => OperationSummary {
+  let summary = summarizeOperations(world)
   let known = 0
   let pending: UserOperation[] = []
   return () => {
     const { operations } = world
-    const isNews = known < operations.length || pending.some((one) => findOperationById(operations, one.id) !== one)
-    if (!isNews) return heard
+    const hasChanged = known < operations.length || pending.some((one) => findOperationById(operations, one.id) !== one)
+    if (!hasChanged) return summary
     pending = [...pending, ...operations.slice(known)]
       .map(({ id }) => findOperationById(operations, id) as UserOperation)
       .filter(({ returned_us }) => returned_us === undefined)
     known = operations.length
-    heard = hear(world)
-    return heard
+    summary = summarizeOperations(world)
+    return summary
   }
 }
 
@@ -124,40 +139,40 @@ function listening(world: World<QuorumState>): () => Heard {
  */
 export function isOnWReplicas({ latest, copies }: Omit<KeyState, 'key'>): boolean {
   return latest.every((put) => {
-    const { need } = put.description as Asked
-    const version = versionOf(put)
-    return copies.filter(({ copy }) => covers(copy, version)).length >= need
+    const { need } = put.description as QuorumRequest
+    const version = getPutVersion(put)
+    return copies.filter(({ copy }) => coversVersion(copy, version)).length >= need
   })
 }
 
 /** Returns the live replicas that lack the newest value among the live replicas. */
-function disagreeing({ copies }: KeyState): Name[] {
+function findOutdatedReplicas({ copies }: KeyState): QuorumNodeName[] {
   const live = copies.filter(({ up }) => up)
-  const best = newest(live.map(({ copy }) => copy))
-  return live.filter(({ copy }) => !isSameCopy(copy, best)).map(({ name }) => name)
+  const best = mergeNewestVersions(live.map(({ copy }) => copy))
+  return live.filter(({ copy }) => !haveSameVersions(copy, best)).map(({ name }) => name)
 }
 
 /** Checks a condition on every completed get. The verdict is vacuous if there are no gets yet. */
-function ofGets({ gets }: Survey, isRight: (judgement: GetJudgement) => boolean): PropertyVerdict {
+function checkAllGets({ gets }: InvariantInput, isCorrect: (judgement: QuorumReadVerdict) => boolean): PropertyVerdict {
   if (gets.length === 0) return vacuousVerdict('no reads yet')
-  return holdsUnless([...new Set(gets.filter(({ judgement }) => !isRight(judgement)).map(({ client }) => client))])
+  return holdsUnless([...new Set(gets.filter(({ judgement }) => !isCorrect(judgement)).map(({ client }) => client))])
 }
 
-function putsAreStored({ keys }: Survey): PropertyVerdict {
+function putsAreStored({ keys }: InvariantInput): PropertyVerdict {
   const put = keys.filter(({ latest }) => latest.length > 0)
   if (put.length === 0) return vacuousVerdict('no completed writes yet')
   return holdsUnless(put.filter((one) => !isOnWReplicas(one)).map(({ key }) => key))
 }
 
-function replicasAgree({ keys }: Survey): PropertyVerdict {
+function replicasAgree({ keys }: InvariantInput): PropertyVerdict {
   const stored = keys.filter(({ copies }) => copies.some(({ copy }) => copy !== undefined))
   if (stored.length === 0) return vacuousVerdict('no data yet')
   if (!stored.some(({ copies }) => copies.some(({ up }) => up))) return vacuousVerdict('all replicas are down')
-  return holdsUnless([...new Set(stored.flatMap(disagreeing))])
+  return holdsUnless([...new Set(stored.flatMap(findOutdatedReplicas))])
 }
 
 /** The invariants of the quorum lab. Some of them hold only in certain configurations. */
-const properties: readonly (Property & { readonly check: (survey: Survey) => PropertyVerdict })[] = [
+const properties: readonly (Property & { readonly check: (input: InvariantInput) => PropertyVerdict })[] = [
   {
     name: 'EveryPutOnWReplicas',
     label: 'Writes are kept on W replicas',
@@ -172,7 +187,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Pro
       'Every read quorum includes a replica that acknowledged the latest completed write. W + R > N guarantees this overlap (CS162 slide 3).',
     kind: 'always',
     isViolationPermanent: true,
-    check: (survey) => ofGets(survey, ({ overlaps }) => overlaps),
+    check: (input) => checkAllGets(input, ({ overlaps }) => overlaps),
   },
   {
     name: 'FreshReads',
@@ -181,7 +196,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Pro
       'No read returns a value older than the last write that completed before the read began. A read may also return a write that is still in progress (regular register, Lamport 1986).',
     kind: 'always',
     isViolationPermanent: true,
-    check: (survey) => ofGets(survey, ({ fresh }) => fresh),
+    check: (input) => checkAllGets(input, ({ fresh }) => fresh),
   },
   {
     name: 'Linearizable',
@@ -201,7 +216,7 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Pro
     meaning: 'Every value that a read returns was written by some client.',
     kind: 'always',
     isViolationPermanent: true,
-    check: (survey) => ofGets(survey, ({ known }) => known),
+    check: (input) => checkAllGets(input, ({ known }) => known),
   },
   {
     name: 'ReplicasAgree',
@@ -213,16 +228,16 @@ const properties: readonly (Property & { readonly check: (survey: Survey) => Pro
   },
 ]
 
-export const quorumProperties: PropertySuite<QuorumState> = createPropertySuite<QuorumState, Survey>(
-  survey,
+export const quorumProperties: PropertySuite<QuorumState> = createPropertySuite<QuorumState, InvariantInput>(
+  collectInput,
   properties,
   (world) => {
-    const heard = listening(world)
+    const summary = createSummaryCache(world)
     return {
       sent: () => {},
       ended: () => {},
       verdicts() {
-        const view = surveyWith(heard(), world)
+        const view = withReplicaStates(summary(), world)
         return properties.map(({ check }) => check(view))
       },
     }

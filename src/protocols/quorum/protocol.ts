@@ -6,64 +6,71 @@ import { latencySampler } from '../../engine/network/latency.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { clientOf } from './client.ts'
+import { createQuorumClientRole } from './client.ts'
 import type { QuorumAction, QuorumConfig } from './config.ts'
-import { exploring } from './exploring.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { createQuorumModelCheckSpec } from './exploring.ts'
+import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumFormat } from './format.ts'
 import { hasHintToDeliver } from './hints.ts'
-import { judge } from './judgement.ts'
-import { listing } from './listing.ts'
-import { label, type QuorumCommand, type QuorumMessage, type QuorumState, type QuorumTimer } from './messages.ts'
-import { monitors } from './monitors.ts'
-import { objections } from './objections.ts'
-import { parameters } from './parameters.ts'
-import { newClient, population } from './population.ts'
+import { checkQuorumOperation } from './judgement.ts'
+import { createQuorumListing } from './listing.ts'
+import {
+  formatQuorumMessage,
+  type QuorumCommand,
+  type QuorumMessage,
+  type QuorumState,
+  type QuorumTimer,
+} from './messages.ts'
+import { createQuorumMonitors } from './monitors.ts'
+import { checkQuorumPreconditions } from './objections.ts'
+import { describeQuorumParameters } from './parameters.ts'
+import { createInitialQuorumNodes, createQuorumClientState } from './population.ts'
 import { quorumProperties } from './properties.ts'
-import { quorumOf } from './quorum.ts'
-import { remark } from './remark.ts'
-import { replicaOf } from './replica.ts'
-import { result } from './result.ts'
-import { leaderReplicaOf } from './scheme/leader.ts'
-import { stuck } from './stuck.ts'
+import { createQuorumSettings } from './quorum.ts'
+import { explainWrongQuorumRead } from './remark.ts'
+import { createQuorumReplicaRole } from './replica.ts'
+import { buildQuorumResult } from './result.ts'
+import { createLeaderReplicaRole } from './scheme/leader.ts'
+import { findQuorumStuckWork } from './stuck.ts'
 
 export type QuorumProtocol = LabProtocol<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
 
 /** The protocol definition of the quorum lab. */
-export const quorum: QuorumProtocol = {
+export const quorumProtocol: QuorumProtocol = {
   lab: 'quorum',
   format: quorumFormat,
   suite: quorumProperties,
-  monitors,
-  fieldLabels,
-  listing: ({ config, actions }) => listing(config as QuorumConfig, new Set(actions.map((one) => one.do))),
-  parameters,
-  behavior: behaviour,
-  initialNodes: (scenario) => population(scenario.config as QuorumConfig, scenario.actions),
+  monitors: createQuorumMonitors,
+  fieldLabels: quorumFieldLabels,
+  listing: ({ config, actions }) => createQuorumListing(config as QuorumConfig, new Set(actions.map((one) => one.do))),
+  parameters: describeQuorumParameters,
+  behavior: createBehavior,
+  initialNodes: (scenario) => createInitialQuorumNodes(scenario.config as QuorumConfig, scenario.actions),
   startupInstructions: opening,
   instructions: (action, world) => instructions(action as unknown as QuorumAction, world),
-  checkPreconditions: objections,
-  modelCheckSpec: exploring,
+  checkPreconditions: checkQuorumPreconditions,
+  modelCheckSpec: createQuorumModelCheckSpec,
   hasUnfinishedWork: hasHintToDeliver,
-  stuck,
-  evaluateResult: judge,
-  remark,
-  label,
-  result,
+  stuck: findQuorumStuckWork,
+  evaluateResult: checkQuorumOperation,
+  remark: explainWrongQuorumRead,
+  label: formatQuorumMessage,
+  result: buildQuorumResult,
 }
 
-type Code = Behavior<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
+type QuorumBehavior = Behavior<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
 
-function behaviour(scenario: Scenario): Code {
+function createBehavior(scenario: Scenario): QuorumBehavior {
   const config = scenario.config as QuorumConfig
   const replicas = new Set<unknown>(config.nodes)
-  const quorum = quorumOf(config, codeVariantOf(scenario))
-  const client = clientOf(quorum)
-  const replica = quorum.scheme === 'leader' ? leaderReplicaOf(quorum) : replicaOf(quorum)
+  const quorum = createQuorumSettings(config, codeVariantOf(scenario))
+  const client = createQuorumClientRole(quorum)
+  const replica = quorum.scheme === 'leader' ? createLeaderReplicaRole(quorum) : createQuorumReplicaRole(quorum)
   return {
-    role: (address) => (replicas.has(address) ? replica : client) as ReturnType<Code['role']>,
-    spawn: (_, { do: verb }) => (verb === 'put' || verb === 'get' || verb === 'skew' ? newClient() : undefined),
-    transit: transitOf(config),
+    role: (address) => (replicas.has(address) ? replica : client) as ReturnType<QuorumBehavior['role']>,
+    spawn: (_, { do: verb }) =>
+      verb === 'put' || verb === 'get' || verb === 'skew' ? createQuorumClientState() : undefined,
+    transit: createMessageDelay(config),
     isBackground,
   }
 }
@@ -100,7 +107,7 @@ const LEGS: Readonly<Partial<Record<QuorumMessage['kind'], keyof QuorumConfig['l
 }
 
 /** Each leg uses its own delay distribution if the scenario defines one, and otherwise the network's latency. */
-function transitOf({ legs }: QuorumConfig): NonNullable<Code['transit']> {
+function createMessageDelay({ legs }: QuorumConfig): NonNullable<QuorumBehavior['transit']> {
   const samplers = new Map(
     Object.entries(legs).flatMap(([leg, latency]) =>
       latency === undefined ? [] : [[leg, latencySampler(latency)] as const],

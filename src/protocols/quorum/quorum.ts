@@ -1,12 +1,12 @@
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { CodeVariant } from '../../engine/scenario/bends.ts'
 import type { QuorumConfig } from './config.ts'
-import type { Name } from './messages.ts'
-import { placementOf, standInsOf } from './placement.ts'
+import type { QuorumNodeName } from './messages.ts'
+import { createFallbackPlacement, createReplicaPlacement } from './placement.ts'
 
 /** The settings that all nodes share: the quorum sizes, the placement of keys and the policies. */
-export interface Quorum {
-  readonly nodes: readonly Name[]
+export interface QuorumSettings {
+  readonly nodes: readonly QuorumNodeName[]
   readonly n: number
   readonly w: number
   readonly r: number
@@ -44,12 +44,12 @@ export interface Quorum {
   /** The number of levels of a Merkle tree below its root. */
   readonly merkleDepth: number
   /** Returns a key's N replicas in order of preference. */
-  replicasOf(key: string): readonly Name[]
+  replicasOf(key: string): readonly QuorumNodeName[]
   /** Returns the remaining nodes, in the order in which they are used as fallbacks. */
-  fallbacksOf(key: string): readonly Name[]
+  fallbacksOf(key: string): readonly QuorumNodeName[]
 }
 
-export function quorumOf(config: QuorumConfig, code: CodeVariant): Quorum {
+export function createQuorumSettings(config: QuorumConfig, code: CodeVariant): QuorumSettings {
   const { nodes, n, w, r, timeout_ms, read, versions, unreachable, sloppy, hintedHandoff } = config
   const { scheme, ackAfter, forward_ms, standIn_ms, handoff_ms, antiEntropy_s, merkleDepth } = config
   const oneLess = (line: string, count: number) => (code.formOf(line) === 'oneLess' ? Math.max(1, count - 1) : count)
@@ -73,7 +73,7 @@ export function quorumOf(config: QuorumConfig, code: CodeVariant): Quorum {
     handoff_us: hintedHandoff ? fromMilliseconds(handoff_ms) : undefined,
     antiEntropy_us: antiEntropy_s === undefined ? undefined : fromSeconds(antiEntropy_s),
     merkleDepth,
-    replicasOf: placementOf(config),
-    fallbacksOf: standInsOf(config),
+    replicasOf: createReplicaPlacement(config),
+    fallbacksOf: createFallbackPlacement(config),
   }
 }

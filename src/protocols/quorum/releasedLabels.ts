@@ -5,7 +5,7 @@ const brief = (text: string) => (text.length <= 24 ? text : `${text.slice(0, 23)
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))
 
-export const RELEASED_LABELS = {
+export const RELEASED_QUORUM_LABELS = {
   putSent: (value: string) => `put(${brief(value)}) sent`,
   putOk: (value: string, acks: number) => `${brief(value)} put, ${counted(acks, 'ack')}`,
   putOkBelowQuorum: (value: string, acks: number, needed: number) =>

@@ -7,77 +7,85 @@ import {
   type Role,
   say,
 } from '../../engine/kernel/role.ts'
-import { dropHint, keepHint, offerAgain, offerHints } from './hints.ts'
+import { attemptHintedHandoff, deleteDeliveredHint, restartHintedHandoff, storeHint } from './hints.ts'
 import {
-  type Name,
+  formatReplicaValue,
   type QuorumCommand,
   type QuorumMessage,
+  type QuorumNodeName,
+  type QuorumReplicaState,
   type QuorumTimer,
-  type ReplicaState,
-  valueText,
 } from './messages.ts'
-import { milestones } from './milestones.ts'
-import type { Quorum } from './quorum.ts'
-import { applyUpdate } from './scheme/everyone.ts'
-import { compare, copiesArrive, hashesArrive, inSync } from './sync/antiEntropy.ts'
-import { schedule, scheduled } from './sync/schedule.ts'
-import { type Copy, duplicate, includes, isNewer, isSameCopy, newest, versionsIn } from './versions.ts'
-import { clientName, counted } from './words.ts'
+import { quorumMilestones } from './milestones.ts'
+import type { QuorumSettings } from './quorum.ts'
+import { applyUnorderedUpdate } from './scheme/everyone.ts'
+import { handleAntiEntropyValues, handleInSyncReply, handleMerkleHashes, startAntiEntropy } from './sync/antiEntropy.ts'
+import { runAntiEntropyRound, scheduleAntiEntropy } from './sync/schedule.ts'
+import {
+  cloneReplicaValue,
+  hasNewerVersion,
+  haveSameVersions,
+  includesAllVersions,
+  listVersions,
+  mergeNewestVersions,
+  type ReplicaValue,
+} from './versions.ts'
+import { formatQuorumCount, mentionClient } from './words.ts'
 
 type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
-type ReplicaRole = Role<ReplicaState, QuorumMessage, QuorumTimer, QuorumCommand>
+type ReplicaRole = Role<QuorumReplicaState, QuorumMessage, QuorumTimer, QuorumCommand>
 
 /** A message that asks a replica to store a value. */
-type Storing = Extract<QuorumMessage, { kind: 'write' | 'repair' }>
+type WriteMessage = Extract<QuorumMessage, { kind: 'write' | 'repair' }>
 
 /** Returns the role of a storage node (CS162 slides 3 to 5). Its data is on disk and survives a crash. */
-export function replicaOf(quorum: Quorum): ReplicaRole {
+export function createQuorumReplicaRole(quorum: QuorumSettings): ReplicaRole {
   return {
     onCommand(n, command, ctx) {
-      if (command.do === 'refuse') refuseNext(n, command.count, ctx)
-      else if (command.do === 'wipe') wipe(n, ctx)
-      else if (command.do === 'antiEntropy') compare(n, command.with, false, quorum, ctx)
-      else if (command.do === 'schedule') schedule(n, quorum, ctx)
+      if (command.do === 'refuse') refuseNextWrites(n, command.count, ctx)
+      else if (command.do === 'wipe') wipeReplicaDisk(n, ctx)
+      else if (command.do === 'antiEntropy') startAntiEntropy(n, command.with, false, quorum, ctx)
+      else if (command.do === 'schedule') scheduleAntiEntropy(n, quorum, ctx)
     },
 
     onMessage(n, message, from, ctx) {
-      const sender = from as Name
+      const sender = from as QuorumNodeName
       if (message.kind === 'write' || message.kind === 'repair') write(n, message, sender, quorum, ctx)
       else if (message.kind === 'read') read(n, message, sender, ctx)
-      else if (message.kind === 'handoff') takeBack(n, message, sender, quorum, ctx)
-      else if (message.kind === 'handedOff') dropHint(n, sender, message.key, message.copy, ctx)
-      else if (message.kind === 'tree') hashesArrive(n, message, sender, quorum, ctx)
-      else if (message.kind === 'copies') copiesArrive(n, message, sender, quorum, ctx)
-      else if (message.kind === 'inSync') inSync(n, message, sender, ctx)
+      else if (message.kind === 'handoff') handleHandoff(n, message, sender, quorum, ctx)
+      else if (message.kind === 'handedOff') deleteDeliveredHint(n, sender, message.key, message.copy, ctx)
+      else if (message.kind === 'tree') handleMerkleHashes(n, message, sender, quorum, ctx)
+      else if (message.kind === 'copies') handleAntiEntropyValues(n, message, sender, quorum, ctx)
+      else if (message.kind === 'inSync') handleInSyncReply(n, message, sender, ctx)
     },
 
     onTimer(n, timer, ctx) {
-      if (timer.do === 'handoff') offerHints(n, quorum, ctx)
-      else if (timer.do === 'antiEntropy') scheduled(n, quorum, ctx)
+      if (timer.do === 'handoff') attemptHintedHandoff(n, quorum, ctx)
+      else if (timer.do === 'antiEntropy') runAntiEntropyRound(n, quorum, ctx)
     },
 
     onRecover(n, ctx) {
-      offerAgain(n, quorum, ctx)
-      schedule(n, quorum, ctx)
+      restartHintedHandoff(n, quorum, ctx)
+      scheduleAntiEntropy(n, quorum, ctx)
     },
   }
 }
 
 /** Handles the `refuse` command, which makes the replica's next `count` writes fail. */
-export function refuseNext(n: ReplicaState, count: number, ctx: ReplicaContext): void {
+export function refuseNextWrites(n: QuorumReplicaState, count: number, ctx: ReplicaContext): void {
   n.refusing = count
   ctx.announce?.({
     line: 'write.refuse',
     says:
       count === 0
         ? say`Replica ${nodeSegment(ctx.self)} accepts writes again`
-        : say`Replica ${nodeSegment(ctx.self)} is set to ${changeSegment(`refuse its next ${count === 1 ? 'write' : counted(count, 'write')}`)}, to simulate a storage failure`,
-    milestone: count === 0 ? milestones.acceptWrites(ctx.self) : milestones.startRefusing(ctx.self),
+        : say`Replica ${nodeSegment(ctx.self)} is set to ${changeSegment(`refuse its next ${count === 1 ? 'write' : formatQuorumCount(count, 'write')}`)}, to simulate a storage failure`,
+    milestone: count === 0 ? quorumMilestones.acceptWrites(ctx.self) : quorumMilestones.startRefusing(ctx.self),
   })
 }
 
 /** Simulates the loss of a disk. The replica continues as if it had never stored anything. */
-export function wipe(n: ReplicaState, ctx: ReplicaContext): void {
+export function wipeReplicaDisk(n: QuorumReplicaState, ctx: ReplicaContext): void {
   const count = Object.keys(n.copies).length + n.hints.length
   n.copies = {}
   n.hints = []
@@ -86,8 +94,8 @@ export function wipe(n: ReplicaState, ctx: ReplicaContext): void {
   if (n.handoffTimer !== null) ctx.cancelTimer(n.handoffTimer)
   n.handoffTimer = null
   ctx.announce?.({
-    says: say`Replica ${nodeSegment(ctx.self)} loses its disk, and with it ${changeSegment(counted(count, 'stored value'))}`,
-    milestone: milestones.wipe(ctx.self),
+    says: say`Replica ${nodeSegment(ctx.self)} loses its disk, and with it ${changeSegment(formatQuorumCount(count, 'stored value'))}`,
+    milestone: quorumMilestones.wipe(ctx.self),
   })
 }
 
@@ -95,18 +103,24 @@ export function wipe(n: ReplicaState, ctx: ReplicaContext): void {
  * `replica.write(k, v, t)`: keeps the newer version. An older write is also acked, because it is already superseded
  * here. A write that is meant for another replica is stored separately, as a hint.
  */
-function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ctx: ReplicaContext): void {
+function write(
+  n: QuorumReplicaState,
+  message: WriteMessage,
+  from: QuorumNodeName,
+  quorum: QuorumSettings,
+  ctx: ReplicaContext,
+): void {
   const { operation, key: k, copy } = message
-  if (refuses(n, k, copy, ctx)) {
+  if (simulateWriteFailure(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${callSegment('refusal')} to ${clientName(from)}` })
+    ctx.explain?.({ sends: say`sends a ${callSegment('refusal')} to ${mentionClient(from)}` })
     return
   }
   const home = message.kind === 'write' ? message.home : undefined
-  if (home !== undefined) keepHint(n, home, k, copy, quorum, ctx)
-  else if (quorum.scheme === 'everyone') applyUpdate(n, k, copy, ctx)
+  if (home !== undefined) storeHint(n, home, k, copy, quorum, ctx)
+  else if (quorum.scheme === 'everyone') applyUnorderedUpdate(n, k, copy, ctx)
   else store(n, k, copy, quorum, ctx)
-  const isKept = home !== undefined || quorum.scheme === 'everyone' || includes(n.copies[k], copy)
+  const isKept = home !== undefined || quorum.scheme === 'everyone' || includesAllVersions(n.copies[k], copy)
   const isHint = home !== undefined && !quorum.sloppy
   ctx.send(from, {
     kind: 'ack',
@@ -114,20 +128,25 @@ function write(n: ReplicaState, message: Storing, from: Name, quorum: Quorum, ct
     ...(isKept ? {} : { hasNewer: true as const }),
     ...(isHint ? { hintFor: home } : {}),
   })
-  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${callSegment('ack')} to ${clientName(from)}` })
+  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${callSegment('ack')} to ${mentionClient(from)}` })
 }
 
 /**
  * Fails this write if the replica was set to refuse writes, and counts the refusal. Returns whether the write failed.
  */
-export function refuses(n: ReplicaState, k: string, copy: Copy, ctx: ReplicaContext): boolean {
+export function simulateWriteFailure(
+  n: QuorumReplicaState,
+  k: string,
+  copy: ReplicaValue,
+  ctx: ReplicaContext,
+): boolean {
   const isRefused = n.refusing > 0
   ctx.explain?.({ line: 'write.refuse', value: 'write fails', outcome: isRefused })
   if (!isRefused) return false
   n.refusing--
   ctx.announce?.({
-    says: say`Replica ${nodeSegment(ctx.self)} fails to store the value ${valueText(copy)}, so ${keySegment(k)} ${changeSegment(`stays ${valueText(n.copies[k])}`)}`,
-    milestone: milestones.refuseWrite(ctx.self),
+    says: say`Replica ${nodeSegment(ctx.self)} fails to store the value ${formatReplicaValue(copy)}, so ${keySegment(k)} ${changeSegment(`stays ${formatReplicaValue(n.copies[k])}`)}`,
+    milestone: quorumMilestones.refuseWrite(ctx.self),
   })
   return true
 }
@@ -136,67 +155,73 @@ export function refuses(n: ReplicaState, k: string, copy: Copy, ctx: ReplicaCont
  * Keeps the newer of the stored and the incoming value. If the user disabled the version check, keeps the value that
  * arrived last.
  */
-function store(n: ReplicaState, k: string, copy: Copy, { code }: Quorum, ctx: ReplicaContext): void {
+function store(
+  n: QuorumReplicaState,
+  k: string,
+  copy: ReplicaValue,
+  { code }: QuorumSettings,
+  ctx: ReplicaContext,
+): void {
   const old = n.copies[k]
-  const looks = code.has('write.if')
-  const newer = !looks || isNewer(copy, old)
-  if (looks)
+  const checksVersion = code.has('write.if')
+  const newer = !checksVersion || hasNewerVersion(copy, old)
+  if (checksVersion)
     ctx.explain?.({
       line: 'write.if',
-      value: `${valueText(copy)} newer than ${valueText(old)}`,
+      value: `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`,
       outcome: newer,
     })
   if (newer) {
-    const next = looks ? (newest([old, copy]) as Copy) : duplicate(copy)
-    const isBeside = versionsIn(next).length > versionsIn(copy).length
+    const next = checksVersion ? (mergeNewestVersions([old, copy]) as ReplicaValue) : cloneReplicaValue(copy)
+    const hasSiblings = listVersions(next).length > listVersions(copy).length
     ctx.explain?.({
       line: 'write.store',
-      says: isBeside
-        ? say`Replica ${nodeSegment(ctx.self)} keeps ${changeSegment(valueText(next))} as siblings for ${keySegment(k)}, because the writes are concurrent`
-        : say`Replica ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${valueText(old)} to ${valueText(next)}`)}`,
+      says: hasSiblings
+        ? say`Replica ${nodeSegment(ctx.self)} keeps ${changeSegment(formatReplicaValue(next))} as siblings for ${keySegment(k)}, because the writes are concurrent`
+        : say`Replica ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${formatReplicaValue(old)} to ${formatReplicaValue(next)}`)}`,
     })
     n.copies[k] = next
     return
   }
   ctx.explain?.({
-    says: isSameCopy(old, copy)
+    says: haveSameVersions(old, copy)
       ? say`Replica ${nodeSegment(ctx.self)} already stores this version of ${keySegment(k)}, so nothing changes`
-      : say`Replica ${nodeSegment(ctx.self)} keeps the value ${valueText(old)} for ${keySegment(k)}, because the incoming value ${valueText(copy)} has an older version`,
+      : say`Replica ${nodeSegment(ctx.self)} keeps the value ${formatReplicaValue(old)} for ${keySegment(k)}, because the incoming value ${formatReplicaValue(copy)} has an older version`,
   })
 }
 
 /** `replica.read(k)`: responds with the newest of its own value and its hints for the key, or with NIL. */
 function read(
-  n: ReplicaState,
+  n: QuorumReplicaState,
   { operation, key: k }: Extract<QuorumMessage, { kind: 'read' }>,
-  from: Name,
+  from: QuorumNodeName,
   ctx: ReplicaContext,
 ): void {
   const hinted = n.hints.filter((hint) => hint.key === k).map(({ copy }) => copy)
-  const copy = newest([n.copies[k], ...hinted])
+  const copy = mergeNewestVersions([n.copies[k], ...hinted])
   ctx.send(from, { kind: 'answer', operation, copy })
   ctx.explain?.({
     line: 'read.return',
-    value: valueText(copy),
+    value: formatReplicaValue(copy),
     says:
       copy === null
         ? say`Replica ${nodeSegment(ctx.self)} has no value for ${keySegment(k)}`
-        : say`Replica ${nodeSegment(ctx.self)} reads the value ${valueText(copy)} for ${keySegment(k)}`,
-    sends: say`responds to ${clientName(from)} with ${callSegment(valueText(copy))}`,
+        : say`Replica ${nodeSegment(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keySegment(k)}`,
+    sends: say`responds to ${mentionClient(from)} with ${callSegment(formatReplicaValue(copy))}`,
   })
 }
 
 /** Stores a hint that another node has delivered, and acknowledges it. */
-function takeBack(
-  n: ReplicaState,
+function handleHandoff(
+  n: QuorumReplicaState,
   { key: k, copy }: Extract<QuorumMessage, { kind: 'handoff' }>,
-  from: Name,
-  quorum: Quorum,
+  from: QuorumNodeName,
+  quorum: QuorumSettings,
   ctx: ReplicaContext,
 ): void {
-  if (refuses(n, k, copy, ctx)) return
+  if (simulateWriteFailure(n, k, copy, ctx)) return
   store(n, k, copy, quorum, ctx)
-  ctx.send(from, { kind: 'handedOff', key: k, copy: duplicate(copy) })
+  ctx.send(from, { kind: 'handedOff', key: k, copy: cloneReplicaValue(copy) })
   ctx.explain?.({
     line: 'handoff.ack',
     sends: say`sends an ${callSegment('ack')} to node ${nodeSegment(from)}, which held the hint`,

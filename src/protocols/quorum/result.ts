@@ -1,23 +1,23 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { historyOf } from './history.ts'
-import { type Judgement, returnedOk } from './judgement.ts'
-import type { Asked, GetResult, PutResult, QuorumState } from './messages.ts'
-import { type Copy, versionsIn } from './versions.ts'
+import { checkQuorumHistory } from './history.ts'
+import { hasReturnedOk, type QuorumOperationVerdict } from './judgement.ts'
+import type { QuorumGetResult, QuorumPutResult, QuorumRequest, QuorumState } from './messages.ts'
+import { listVersions, type ReplicaValue } from './versions.ts'
 
 /** Returns the result that the command line prints: the replicas' data and the results of the clients' operations. */
-export function result(world: World<QuorumState>): Record<string, unknown> {
+export function buildQuorumResult(world: World<QuorumState>): Record<string, unknown> {
   return {
     replicas: replicasByKey(world),
-    hints: hints(world),
+    hints: listHints(world),
     operations: world.operations.map(operationResult),
-    linearizable: linearizable(world.operations),
+    linearizable: buildLinearizabilityResult(world.operations),
   }
 }
 
 function replicasByKey(world: World<QuorumState>): Record<string, unknown> {
   const placed = new Map(
     world.operations.map(({ description }) => {
-      const { key, replicas } = description as Asked
+      const { key, replicas } = description as QuorumRequest
       return [key, replicas] as const
     }),
   )
@@ -35,7 +35,7 @@ function replicasByKey(world: World<QuorumState>): Record<string, unknown> {
 }
 
 /** Returns the hints that have not been delivered. */
-function hints(world: World<QuorumState>) {
+function listHints(world: World<QuorumState>) {
   return world.addresses.flatMap((node) => {
     const state = world.state(node)
     if (state?.role !== 'replica') return []
@@ -45,17 +45,17 @@ function hints(world: World<QuorumState>) {
 
 function operationResult(operation: UserOperation) {
   const { node, description, result: found, invoked_us, returned_us } = operation
-  const asked = description as Asked
-  const put = asked.do === 'put' ? (found as PutResult | undefined) : undefined
-  const get = asked.do === 'get' ? (found as GetResult | undefined) : undefined
+  const request = description as QuorumRequest
+  const put = request.do === 'put' ? (found as QuorumPutResult | undefined) : undefined
+  const get = request.do === 'get' ? (found as QuorumGetResult | undefined) : undefined
   return {
-    do: asked.do,
+    do: request.do,
     client: node,
-    key: asked.key,
-    value: askedValue(operation),
+    key: request.key,
+    value: getOperationValue(operation),
     ...siblingsOf(get?.copy),
     status: put?.status ?? get?.status ?? 'pending',
-    outcome: outcomeOf(operation),
+    outcome: getQuorumOutcome(operation),
     acks: put?.acks ?? [],
     answers: get?.answers.map(({ from, copy }) => ({ from, value: copy?.value ?? null })) ?? [],
     invoked_us,
@@ -64,8 +64,8 @@ function operationResult(operation: UserOperation) {
 }
 
 /** Returns all values of a get, newest first, if it returned concurrent versions. */
-function siblingsOf(copy: Copy | null | undefined): { siblings?: string[] } {
-  const values = versionsIn(copy).map(({ value }) => value)
+function siblingsOf(copy: ReplicaValue | null | undefined): { siblings?: string[] } {
+  const values = listVersions(copy).map(({ value }) => value)
   return values.length > 1 ? { siblings: values } : {}
 }
 
@@ -73,35 +73,35 @@ function siblingsOf(copy: Copy | null | undefined): { siblings?: string[] } {
  * Classifies an operation's result and whether it was up to date (CAP). Returns null while the client is waiting. A put
  * without enough acks is `unknown`: the replicas that it reached keep the value, and a later get may return it.
  */
-export function outcomeOf(
+export function getQuorumOutcome(
   operation: UserOperation,
 ): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
   const { description, result: found, returned_us, judgement } = operation
   if (returned_us === undefined) return null
-  const isPut = (description as Asked).do === 'put'
-  if (!returnedOk(operation)) return isPut ? 'unknown' : 'refused'
+  const isPut = (description as QuorumRequest).do === 'put'
+  if (!hasReturnedOk(operation)) return isPut ? 'unknown' : 'refused'
   if (isPut) return 'stored'
-  if ((found as GetResult).copy === null) return 'NIL'
-  return (judgement as Judgement).get?.fresh === false ? 'stale' : 'fresh'
+  if ((found as QuorumGetResult).copy === null) return 'NIL'
+  return (judgement as QuorumOperationVerdict).get?.fresh === false ? 'stale' : 'fresh'
 }
 
 /**
  * Checks the whole run for linearizability, treating each key as a register. The witness includes the linearization
  * points.
  */
-export function linearizable(operations: readonly UserOperation[]) {
-  const { verdict, witness } = historyOf(operations)
+export function buildLinearizabilityResult(operations: readonly UserOperation[]) {
+  const { verdict, witness } = checkQuorumHistory(operations)
   return {
     // If no operation returned ok, there is nothing to check.
-    verdict: operations.some(returnedOk) ? verdict : null,
+    verdict: operations.some(hasReturnedOk) ? verdict : null,
     witness: witness.map(({ operation, at_us }) => {
       const { node, description, invoked_us, returned_us } = operation
-      const { do: verb, key } = description as Asked
+      const { do: verb, key } = description as QuorumRequest
       return {
         client: node,
         do: verb,
         key,
-        value: askedValue(operation),
+        value: getOperationValue(operation),
         invoked_us,
         returned_us: returned_us ?? null,
         ...(at_us === undefined ? {} : { at_us }),
@@ -110,7 +110,7 @@ export function linearizable(operations: readonly UserOperation[]) {
   }
 }
 
-function askedValue({ description, result: found }: UserOperation): string | null {
-  const asked = description as Asked
-  return asked.do === 'put' ? asked.value : ((found as GetResult | undefined)?.copy?.value ?? null)
+function getOperationValue({ description, result: found }: UserOperation): string | null {
+  const request = description as QuorumRequest
+  return request.do === 'put' ? request.value : ((found as QuorumGetResult | undefined)?.copy?.value ?? null)
 }

@@ -1,7 +1,14 @@
 import { type HandlerContext, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { GetState, Name, PutState, QuorumMessage, QuorumTimer, StandIn } from './messages.ts'
-import type { Quorum } from './quorum.ts'
-import { replicaNames, theClient } from './words.ts'
+import type {
+  FallbackAssignment,
+  QuorumGetState,
+  QuorumMessage,
+  QuorumNodeName,
+  QuorumPutState,
+  QuorumTimer,
+} from './messages.ts'
+import type { QuorumSettings } from './quorum.ts'
+import { mentionClientAtStart, mentionReplicas } from './words.ts'
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
@@ -9,37 +16,46 @@ type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
  * Assigns the next unused fallback node to each of the given replicas (sloppy quorum, Dynamo 2007, section 4.6).
  * Returns fewer assignments, or none, when the fallback nodes run out.
  */
-export function standInsFor(op: PutState | GetState, homes: readonly Name[], { fallbacksOf }: Quorum): StandIn[] {
+export function assignFallbackNodes(
+  op: QuorumPutState | QuorumGetState,
+  homes: readonly QuorumNodeName[],
+  { fallbacksOf }: QuorumSettings,
+): FallbackAssignment[] {
   const free = fallbacksOf(op.key).filter((name) => !op.standIns.some((one) => one.node === name))
-  return homes.slice(0, free.length).map((home, i) => ({ home, node: free[i] as Name }))
+  return homes.slice(0, free.length).map((home, i) => ({ home, node: free[i] as QuorumNodeName }))
 }
 
 /**
  * Returns the replicas for which neither the replica nor its latest fallback node has responded. An unresponsive
  * fallback node is thus replaced too.
  */
-export function silentHomes(op: PutState | GetState, heard: readonly Name[]): Name[] {
-  return waitedFor(op).filter((home) => {
+export function findUnresponsiveReplicas(
+  op: QuorumPutState | QuorumGetState,
+  responders: readonly QuorumNodeName[],
+): QuorumNodeName[] {
+  return getContactedReplicas(op).filter((home) => {
     const last = op.standIns.findLast((one) => one.home === home)
-    return !heard.includes(home) && (last === undefined || !heard.includes(last.node))
+    return !responders.includes(home) && (last === undefined || !responders.includes(last.node))
   })
 }
 
-function waitedFor(op: PutState | GetState): readonly Name[] {
+function getContactedReplicas(op: QuorumPutState | QuorumGetState): readonly QuorumNodeName[] {
   return op.do === 'put' ? op.replicas : op.replicas.filter((name) => op.asked.includes(name))
 }
 
 /** Starts the timer for switching to fallback nodes, if the quorum is sloppy and unused fallback nodes remain. */
-export function waitForHomes(
-  op: PutState | GetState,
-  { sloppy, standIn_us, fallbacksOf }: Quorum,
+export function startFallbackTimer(
+  op: QuorumPutState | QuorumGetState,
+  { sloppy, standIn_us, fallbacksOf }: QuorumSettings,
   ctx: ClientContext,
 ): void {
-  const isLeft = sloppy && standIn_us !== undefined && op.standIns.length < fallbacksOf(op.key).length
-  op.standInTimer = isLeft ? ctx.setTimer({ operation: op.id, do: 'standIn' }, standIn_us, 'foreground') : null
+  const hasFallbacksLeft = sloppy && standIn_us !== undefined && op.standIns.length < fallbacksOf(op.key).length
+  op.standInTimer = hasFallbacksLeft
+    ? ctx.setTimer({ operation: op.id, do: 'standIn' }, standIn_us, 'foreground')
+    : null
 }
 
 /** Returns a sentence such as "The writer gets no reply from a and b in time". */
-export function silenceText(self: Name, silent: readonly Name[]): Sentence {
-  return say`${theClient(self)} gets no reply from ${replicaNames(silent)} in time`
+export function describeMissingReplies(self: QuorumNodeName, unresponsive: readonly QuorumNodeName[]): Sentence {
+  return say`${mentionClientAtStart(self)} gets no reply from ${mentionReplicas(unresponsive)} in time`
 }

@@ -4,11 +4,19 @@ import { partitionSeparates } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
-import { returnedOk } from './judgement.ts'
-import type { Asked, GetResult, Hint, Name, PutResult, QuorumState, ReplicaState } from './messages.ts'
-import { valueText } from './messages.ts'
-import { type Copy, covers, isSameCopy, newest, versionsIn } from './versions.ts'
-import { clientName, replicaNames } from './words.ts'
+import { hasReturnedOk } from './judgement.ts'
+import type {
+  HandoffHint,
+  QuorumGetResult,
+  QuorumNodeName,
+  QuorumPutResult,
+  QuorumReplicaState,
+  QuorumRequest,
+  QuorumState,
+} from './messages.ts'
+import { formatReplicaValue } from './messages.ts'
+import { coversVersion, haveSameVersions, listVersions, mergeNewestVersions, type ReplicaValue } from './versions.ts'
+import { mentionClient, mentionReplicas } from './words.ts'
 
 type QuorumWorld = World<QuorumState>
 
@@ -23,14 +31,14 @@ interface Obstacle {
  * Returns the work that is unfinished at the end of a run: unsuccessful operations, undelivered hints and diverged
  * replicas.
  */
-export function stuck(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
+export function findQuorumStuckWork(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
   const quorum = config as QuorumConfig
   const compares = quorum.antiEntropy_s !== undefined || actions.some((one) => one.do === 'antiEntropy')
   const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
   return [
-    ...unanswered(world).map((one) => askAgain(one, world, quorum)),
-    ...undelivered(world).map((one) => deliver(one, world, quorum)),
-    ...(repairs ? different(world) : []),
+    ...findUnsuccessfulOperations(world).map((one) => suggestRetry(one, world, quorum)),
+    ...findUndeliveredHints(world).map((one) => suggestHintDelivery(one, world, quorum)),
+    ...(repairs ? findDivergedReplicas(world) : []),
   ]
 }
 
@@ -38,41 +46,41 @@ export function stuck(world: QuorumWorld, { config, actions }: Scenario): StuckW
  * Returns the operations that did not return ok and were not repeated later. A repeat is the same kind of request for
  * the same key by the same client, or a successful put to that key by any client.
  */
-function unanswered({ operations }: QuorumWorld): UserOperation[] {
+function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[] {
   return operations.filter((one, i) => {
-    const asked = one.description as Asked
+    const request = one.description as QuorumRequest
     return (
-      !returnedOk(one) &&
+      !hasReturnedOk(one) &&
       !operations.slice(i + 1).some((later) => {
-        const { do: verb, key } = later.description as Asked
-        const isSame = verb === asked.do && key === asked.key
-        return isSame && (later.node === one.node || (verb === 'put' && returnedOk(later)))
+        const { do: verb, key } = later.description as QuorumRequest
+        const isSame = verb === request.do && key === request.key
+        return isSame && (later.node === one.node || (verb === 'put' && hasReturnedOk(later)))
       })
     )
   })
 }
 
-function askAgain(operation: UserOperation, world: QuorumWorld, { read }: QuorumConfig): StuckWork {
+function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: QuorumConfig): StuckWork {
   const { node: client, result } = operation
-  const asked = operation.description as Asked
+  const request = operation.description as QuorumRequest
   // A get also writes if it repairs replicas before it returns.
-  const isWriting = asked.do === 'put' || read === 'blockingRepair' || read === 'writeBack'
-  const between = isWriting ? obstaclesToWrites : obstaclesBetween
-  const away = world.status(client) === 'up' ? [] : [recovering(client)]
-  const obstacles = [...away, ...asked.replicas.flatMap((home) => between(client, home, world))]
-  const words = callSegment(asked.do === 'put' ? `put(${asked.key}, ${asked.value})` : `get(${asked.key})`)
+  const isWriting = request.do === 'put' || read === 'blockingRepair' || read === 'writeBack'
+  const findObstacles = isWriting ? obstaclesToWrites : obstaclesBetween
+  const clientObstacles = world.status(client) === 'up' ? [] : [crashObstacle(client)]
+  const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
+  const text = callSegment(request.do === 'put' ? `put(${request.key}, ${request.value})` : `get(${request.key})`)
   // A replica that replied and went down later is not the cause.
-  const silent = asked.replicas.filter((home) => !hasReplied(operation, home, isWriting))
-  const [first] = [...away, ...silent.flatMap((home) => between(client, home, world))]
-  const why = first?.why ?? (silent.length > 0 ? say`${replicaNames(silent)} did not reply` : TOO_FEW)
-  const says = say`The call ${words} by ${clientName(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
-  const again: ScenarioAction =
-    asked.do === 'put'
-      ? { do: 'put', client, key: asked.key, value: asked.value }
-      : { do: 'get', client, key: asked.key }
+  const unresponsive = request.replicas.filter((home) => !hasReplied(operation, home, isWriting))
+  const [first] = [...clientObstacles, ...unresponsive.flatMap((home) => findObstacles(client, home, world))]
+  const why = first?.why ?? (unresponsive.length > 0 ? say`${mentionReplicas(unresponsive)} did not reply` : TOO_FEW)
+  const says = say`The call ${text} by ${mentionClient(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
+  const retry: ScenarioAction =
+    request.do === 'put'
+      ? { do: 'put', client, key: request.key, value: request.value }
+      : { do: 'get', client, key: request.key }
   return {
     says,
-    remedy: remedyOf(obstacles, asked.do === 'put' ? 'retry the write' : 'retry the read', [again]),
+    remedy: createRemedy(obstacles, request.do === 'put' ? 'retry the write' : 'retry the read', [retry]),
   }
 }
 
@@ -82,88 +90,92 @@ const TOO_FEW = say`too few replicas replied`
  * Whether the operation's result includes a successful reply from this replica. For an operation that writes, including
  * a get that repairs, only an ack counts.
  */
-function hasReplied({ result }: UserOperation, home: Name, isWriting: boolean): boolean {
-  const { acks = [], answers = [] } = (result ?? {}) as Partial<PutResult & GetResult>
+function hasReplied({ result }: UserOperation, home: QuorumNodeName, isWriting: boolean): boolean {
+  const { acks = [], answers = [] } = (result ?? {}) as Partial<QuorumPutResult & QuorumGetResult>
   return acks.includes(home) || (!isWriting && answers.some(({ from }) => from === home))
 }
 
-interface Kept {
-  readonly holder: Name
-  readonly hint: Hint
+interface HeldHint {
+  readonly holder: QuorumNodeName
+  readonly hint: HandoffHint
 }
 
 /** Returns the hints whose intended replicas still lack the value. */
-function undelivered(world: QuorumWorld): Kept[] {
+function findUndeliveredHints(world: QuorumWorld): HeldHint[] {
   return world.addresses.flatMap((holder) => {
     const state = world.state(holder)
     if (state?.role !== 'replica') return []
     return state.hints
       .filter(({ home, key, copy }) =>
-        versionsIn(copy).some(({ version }) => !covers(copyOf(world, home, key), version)),
+        listVersions(copy).some(({ version }) => !coversVersion(copyOf(world, home, key), version)),
       )
-      .map((hint) => ({ holder: holder as Name, hint }))
+      .map((hint) => ({ holder: holder as QuorumNodeName, hint }))
   })
 }
 
-function deliver({ holder, hint }: Kept, world: QuorumWorld, { hintedHandoff }: QuorumConfig): StuckWork {
+function suggestHintDelivery(
+  { holder, hint }: HeldHint,
+  world: QuorumWorld,
+  { hintedHandoff }: QuorumConfig,
+): StuckWork {
   const { home, key, copy } = hint
   const obstacles = obstaclesToWrites(holder, home, world)
   const [first] = obstacles
   const why = !hintedHandoff ? say`hinted handoff is off` : (first?.why ?? say`all delivery attempts failed`)
-  const says = say`Node ${nodeSegment(holder)} still holds the value ${callSegment(valueText(copy))} as a hint for replica ${nodeSegment(home)}, because ${why}`
-  if (hintedHandoff && first !== undefined) return { says, remedy: remedyOf(obstacles, '', []) }
+  const says = say`Node ${nodeSegment(holder)} still holds the value ${callSegment(formatReplicaValue(copy))} as a hint for replica ${nodeSegment(home)}, because ${why}`
+  if (hintedHandoff && first !== undefined) return { says, remedy: createRemedy(obstacles, '', []) }
   // If no handoff will deliver the value, suggest that its original writers put it again.
-  const lacking = versionsIn(copy).filter(({ version }) => !covers(copyOf(world, home, key), version))
+  const lacking = listVersions(copy).filter(({ version }) => !coversVersion(copyOf(world, home, key), version))
   const writers = lacking.flatMap(({ version: { writer } }) => [
-    ...(world.status(writer) === 'up' ? [] : [recovering(writer)]),
+    ...(world.status(writer) === 'up' ? [] : [crashObstacle(writer)]),
     ...obstaclesToWrites(writer, home, world),
   ])
   const puts = lacking.map(
     ({ value, version: { writer } }): ScenarioAction => ({ do: 'put', client: writer, key, value }),
   )
-  return { says, remedy: remedyOf([...obstacles, ...writers], 'repeat the write', puts) }
+  return { says, remedy: createRemedy([...obstacles, ...writers], 'repeat the write', puts) }
 }
 
 /**
  * Reports live replicas that lack a value that other replicas have. Only used if read repair or anti-entropy should
  * have fixed that.
  */
-function different(world: QuorumWorld): StuckWork[] {
+function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
   const placed = new Map(
     world.operations.map(({ description }) => {
-      const { key, replicas } = description as Asked
+      const { key, replicas } = description as QuorumRequest
       return [key, replicas] as const
     }),
   )
   return [...placed].flatMap(([key, replicas]) => {
     const live = replicas.filter((name) => world.status(name) === 'up')
-    const best = newest(live.map((name) => copyOf(world, name, key)))
-    const old = live.filter((name) => !isSameCopy(copyOf(world, name, key), best))
+    const best = mergeNewestVersions(live.map((name) => copyOf(world, name, key)))
+    const outdated = live.filter((name) => !haveSameVersions(copyOf(world, name, key), best))
     // If no replica has all siblings, the first live replica collects them.
-    const source = live.find((name) => !old.includes(name)) ?? live[0]
-    if (old.length === 0 || source === undefined) return []
-    const others = old.filter((name) => name !== source)
-    const has = old.length === 1 ? 'has' : 'have'
-    const says = say`${replicaNames(old)} ${has} not yet received the latest value of ${keySegment(key)}, ${callSegment(valueText(best))}`
+    const source = live.find((name) => !outdated.includes(name)) ?? live[0]
+    if (outdated.length === 0 || source === undefined) return []
+    const others = outdated.filter((name) => name !== source)
+    const has = outdated.length === 1 ? 'has' : 'have'
+    const says = say`${mentionReplicas(outdated)} ${has} not yet received the latest value of ${keySegment(key)}, ${callSegment(formatReplicaValue(best))}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
     const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
-    return [{ says, remedy: remedyOf(obstacles, `run anti-entropy with ${source}`, comparisons) }]
+    return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]
   })
 }
 
-const copyOf = (world: QuorumWorld, name: Name, key: string): Copy | undefined =>
-  (world.state(name) as ReplicaState | undefined)?.copies[key]
+const copyOf = (world: QuorumWorld, name: QuorumNodeName, key: string): ReplicaValue | undefined =>
+  (world.state(name) as QuorumReplicaState | undefined)?.copies[key]
 
-const recovering = (name: Address): Obstacle => ({
+const crashObstacle = (name: Address): Obstacle => ({
   why: say`${nodeSegment(name)} is down`,
   label: `recover ${name}`,
   action: { do: 'recover', node: name },
 })
 
 /** Returns the obstacles that keep a node from reaching a replica. */
-function obstaclesBetween(from: Address, home: Name, world: QuorumWorld): Obstacle[] {
+function obstaclesBetween(from: Address, home: QuorumNodeName, world: QuorumWorld): Obstacle[] {
   return [
-    ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => recovering(name)),
+    ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => crashObstacle(name)),
     ...(partitionSeparates(world.networkPartition, from, home)
       ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
       : []),
@@ -171,9 +183,9 @@ function obstaclesBetween(from: Address, home: Name, world: QuorumWorld): Obstac
 }
 
 /** Returns the obstacles that keep a node from writing to a replica. */
-function obstaclesToWrites(from: Address, home: Name, world: QuorumWorld): Obstacle[] {
+function obstaclesToWrites(from: Address, home: QuorumNodeName, world: QuorumWorld): Obstacle[] {
   const before = obstaclesBetween(from, home, world)
-  if (((world.state(home) as ReplicaState | undefined)?.refusing ?? 0) === 0) return before
+  if (((world.state(home) as QuorumReplicaState | undefined)?.refusing ?? 0) === 0) return before
   const accept: Obstacle = {
     why: say`${nodeSegment(home)} refuses writes`,
     label: `let ${home} accept writes`,
@@ -183,15 +195,19 @@ function obstaclesToWrites(from: Address, home: Name, world: QuorumWorld): Obsta
 }
 
 /** The number of obstacles that a long button label names before it is abbreviated. */
-const MOST_WORDS = 2
+const MAX_LABEL_STEPS = 2
 
-function remedyOf(obstacles: readonly Obstacle[], then: string, last: readonly ScenarioAction[]): StuckWork['remedy'] {
-  const each = [...new Map(obstacles.map((one) => [JSON.stringify(one.action), one])).values()]
-  const labels = [...each.map(({ label }) => label), ...(then === '' ? [] : [then])]
-  const shown = labels.length > MOST_WORDS + 1 ? [...labels.slice(0, MOST_WORDS), '…', then] : labels
-  const words = shown.filter((word) => word !== '').join(', ')
+function createRemedy(
+  obstacles: readonly Obstacle[],
+  finalLabel: string,
+  last: readonly ScenarioAction[],
+): StuckWork['remedy'] {
+  const uniqueObstacles = [...new Map(obstacles.map((one) => [JSON.stringify(one.action), one])).values()]
+  const labels = [...uniqueObstacles.map(({ label }) => label), ...(finalLabel === '' ? [] : [finalLabel])]
+  const shown = labels.length > MAX_LABEL_STEPS + 1 ? [...labels.slice(0, MAX_LABEL_STEPS), '…', finalLabel] : labels
+  const text = shown.filter((word) => word !== '').join(', ')
   return {
-    label: words.charAt(0).toUpperCase() + words.slice(1),
-    actions: [...each.map(({ action }) => action), ...last],
+    label: text.charAt(0).toUpperCase() + text.slice(1),
+    actions: [...uniqueObstacles.map(({ action }) => action), ...last],
   }
 }

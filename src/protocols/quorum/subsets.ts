@@ -2,7 +2,7 @@
  * Returns C(n, k). The result is exact for n ≤ 50, where every intermediate value stays below 2^53. Above that, it is
  * accurate to about 12 digits up to n = 500, the largest n in the lab's tools.
  */
-export function choose(n: number, k: number): number {
+export function binomialCoefficient(n: number, k: number): number {
   if (k < 0 || k > n) return 0
   let count = 1
   for (let i = 1; i <= Math.min(k, n - k); i++) count = (count * (n - i + 1)) / i
@@ -10,26 +10,26 @@ export function choose(n: number, k: number): number {
 }
 
 /** The number of pairs of a write quorum and a read quorum. `apart` counts the pairs that do not overlap. */
-export interface SetPairs {
+export interface QuorumPairCounts {
   readonly pairs: number
   readonly apart: number
 }
 
 /** Counts the pairs by enumerating every write quorum and every read quorum. Intended for n ≤ 7, where this is fast. */
-export function countPairs(n: number, w: number, r: number): SetPairs {
-  const writeSets = subsetsOf(n, w)
-  const readSets = subsetsOf(n, r)
+export function countQuorumPairs(n: number, w: number, r: number): QuorumPairCounts {
+  const writeQuorums = listSubsetMasks(n, w)
+  const readQuorums = listSubsetMasks(n, r)
   let apart = 0
-  for (const write of writeSets) for (const read of readSets) if ((write & read) === 0) apart++
-  return { pairs: writeSets.length * readSets.length, apart }
+  for (const write of writeQuorums) for (const read of readQuorums) if ((write & read) === 0) apart++
+  return { pairs: writeQuorums.length * readQuorums.length, apart }
 }
 
 /** Returns all subsets of n replicas that have `size` members, as bit masks. */
-export function subsetsOf(n: number, size: number): number[] {
-  return Array.from({ length: 2 ** n }, (_, bits) => bits).filter((bits) => members(bits) === size)
+export function listSubsetMasks(n: number, size: number): number[] {
+  return Array.from({ length: 2 ** n }, (_, bits) => bits).filter((bits) => countBits(bits) === size)
 }
 
-function members(bits: number): number {
+function countBits(bits: number): number {
   let count = 0
   for (let rest = bits; rest > 0; rest &= rest - 1) count++
   return count
@@ -39,17 +39,17 @@ function members(bits: number): number {
  * Returns the probability that a read quorum misses the write quorum of the last put: C(N − W, R) / C(N, R). Assumes
  * that all read quorums are equally likely and that no late write arrives (Bailis et al. 2012, section 3.1).
  */
-export function missProbability(n: number, w: number, r: number): number {
-  return choose(n - w, r) / choose(n, r)
+export function quorumMissProbability(n: number, w: number, r: number): number {
+  return binomialCoefficient(n - w, r) / binomialCoefficient(n, r)
 }
 
 /** Returns how many replicas can be down while an operation that waits for `need` of n replies still completes. */
-export function survives(n: number, need: number): number {
+export function toleratedFailures(n: number, need: number): number {
   return n - need
 }
 
 /** Returns the indices of the set bits in a mask. */
-export function membersOf(bits: number): number[] {
+export function maskToIndices(bits: number): number[] {
   return Array.from({ length: 32 - Math.clz32(bits) }, (_, i) => i).filter((i) => (bits & (1 << i)) !== 0)
 }
 
@@ -57,7 +57,7 @@ export function membersOf(bits: number): number[] {
  * All write quorums and read quorums, after some replicas in each write quorum have lost the value. Quorums are bit
  * masks.
  */
-export interface SetMatrix {
+export interface QuorumOverlapMatrix {
   readonly writeSets: readonly number[]
   /** For each write quorum, the replicas that still have the value. */
   readonly held: readonly number[]
@@ -70,16 +70,16 @@ export interface SetMatrix {
  * Compares every write quorum with every read quorum, for n ≤ 7. The last `lost` members of each write quorum have lost
  * the value. The choice of members does not affect the number of stale pairs.
  */
-export function setMatrix(n: number, w: number, r: number, lost: number): SetMatrix {
-  const writeSets = subsetsOf(n, w)
-  const readSets = subsetsOf(n, r)
-  const held = writeSets.map((bits) => withoutLast(bits, lost))
-  const stale = held.reduce((sum, copies) => sum + readSets.filter((read) => (copies & read) === 0).length, 0)
-  return { writeSets, held, readSets, stale }
+export function computeQuorumOverlapMatrix(n: number, w: number, r: number, lost: number): QuorumOverlapMatrix {
+  const writeQuorums = listSubsetMasks(n, w)
+  const readQuorums = listSubsetMasks(n, r)
+  const held = writeQuorums.map((bits) => clearHighestBits(bits, lost))
+  const stale = held.reduce((sum, copies) => sum + readQuorums.filter((read) => (copies & read) === 0).length, 0)
+  return { writeSets: writeQuorums, held, readSets: readQuorums, stale }
 }
 
 /** Removes the last `count` members from a set that is given as a bit mask. */
-export function withoutLast(bits: number, count: number): number {
+export function clearHighestBits(bits: number, count: number): number {
   let rest = bits
   for (let i = 0; i < count && rest > 0; i++) rest ^= 1 << (31 - Math.clz32(rest))
   return rest
@@ -89,15 +89,17 @@ export function withoutLast(bits: number, count: number): number {
  * Returns the probability that a read quorum misses the last put after `lost` of its W replicas lose the value: C(N − W
  * + lost, R) / C(N, R). This is the worst case for that number of losses.
  */
-export function missAfterLosses(n: number, w: number, r: number, lost: number): number {
-  return missProbability(n, w - lost, r)
+export function worstMissProbability(n: number, w: number, r: number, lost: number): number {
+  return quorumMissProbability(n, w - lost, r)
 }
 
 /** Like `worstMissProbability`, but averaged over all choices of `lost` of the N replicas, each equally likely. */
-export function meanMissAfterLosses(n: number, w: number, r: number, lost: number): number {
+export function meanMissProbability(n: number, w: number, r: number, lost: number): number {
   let mean = 0
   for (let hit = Math.max(0, lost - (n - w)); hit <= Math.min(w, lost); hit++) {
-    mean += ((choose(w, hit) * choose(n - w, lost - hit)) / choose(n, lost)) * missAfterLosses(n, w, r, hit)
+    mean +=
+      ((binomialCoefficient(w, hit) * binomialCoefficient(n - w, lost - hit)) / binomialCoefficient(n, lost)) *
+      worstMissProbability(n, w, r, hit)
   }
   return mean
 }

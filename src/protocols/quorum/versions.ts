@@ -1,43 +1,43 @@
 /** A vector clock: for each writer, the number of its puts that a version has seen (Dynamo 2007, section 4.4). */
-export type Clock = Readonly<Record<string, number>>
+export type QuorumVectorClock = Readonly<Record<string, number>>
 
 /**
  * Identifies the put that wrote a value. Versions are ordered by timestamp, with the writer and the sequence number as
  * tie-breakers.
  */
-export interface Version {
+export interface WriteVersion {
   /** The time of the put on the writer's clock, which may be skewed. */
   readonly timestamp_us: number
   readonly writer: string
   /** The sequence number of the put at its writer, starting at 1. */
   readonly seq: number
   /** The puts that the writer had seen, including this put. Only with vector clocks. */
-  readonly clock?: Clock
+  readonly clock?: QuorumVectorClock
   /** The leader's term. `index` is the put's position in the leader's order. Only in the leader scheme. */
   readonly term?: number
   readonly index?: number
 }
 
-export interface Written {
+export interface VersionedValue {
   readonly value: string
-  readonly version: Version
+  readonly version: WriteVersion
 }
 
 /**
  * The data that a replica stores for a key: the newest version and, with vector clocks, its concurrent siblings. The
  * version with the newest timestamp comes first, so `value` is the last-write-wins value.
  */
-export interface Copy extends Written {
+export interface ReplicaValue extends VersionedValue {
   /** The other concurrent versions, newest first. Absent if there are none. */
-  readonly siblings?: readonly Written[]
+  readonly siblings?: readonly VersionedValue[]
 }
 
-type Maybe = Copy | null | undefined
+type OptionalValue = ReplicaValue | null | undefined
 
 /**
  * Returns a positive number if `a` is newer than `b`. This is a total order: different puts never have equal versions.
  */
-export function compareVersions(a: Version, b: Version): number {
+export function compareVersions(a: WriteVersion, b: WriteVersion): number {
   return (
     (a.term ?? 0) - (b.term ?? 0) ||
     (a.index ?? 0) - (b.index ?? 0) ||
@@ -48,47 +48,47 @@ export function compareVersions(a: Version, b: Version): number {
 }
 
 /** Whether `a` replaces `b`: `a` is newer or, with vector clocks, `a` has seen `b`. */
-export function supersedes(a: Version, b: Version): boolean {
+export function versionSupersedes(a: WriteVersion, b: WriteVersion): boolean {
   if (a.clock === undefined || b.clock === undefined) return compareVersions(a, b) > 0
-  return !isSamePut(a, b) && hasSeen(a.clock, b.clock)
+  return !isSamePut(a, b) && clockDescendsFrom(a.clock, b.clock)
 }
 
 /** Whether both versions come from the same put. */
-export function isSamePut(a: Version, b: Version): boolean {
+export function isSamePut(a: WriteVersion, b: WriteVersion): boolean {
   return a.writer === b.writer && a.seq === b.seq
 }
 
-function hasSeen(a: Clock, b: Clock): boolean {
+function clockDescendsFrom(a: QuorumVectorClock, b: QuorumVectorClock): boolean {
   return Object.entries(b).every(([writer, count]) => (a[writer] ?? 0) >= count)
 }
 
 /** Returns the versions of a stored value, newest first. There are several only if it has siblings. */
-export function versionsIn(copy: Maybe): readonly Written[] {
+export function listVersions(copy: OptionalValue): readonly VersionedValue[] {
   return copy === null || copy === undefined ? [] : [copy, ...(copy.siblings ?? [])]
 }
 
 /** Returns the values of all siblings, newest first. Empty for NIL. */
-export function valuesIn(copy: Maybe): string[] {
-  return versionsIn(copy).map(({ value }) => value)
+export function listSiblingValues(copy: OptionalValue): string[] {
+  return listVersions(copy).map(({ value }) => value)
 }
 
 /** Whether a stored value contains the version or a version that supersedes it. */
-export function covers(copy: Maybe, version: Version): boolean {
-  return versionsIn(copy).some((held) => isSamePut(held.version, version) || supersedes(held.version, version))
+export function coversVersion(copy: OptionalValue, version: WriteVersion): boolean {
+  return listVersions(copy).some((held) => isSamePut(held.version, version) || versionSupersedes(held.version, version))
 }
 
 /** Whether `copy` contains every version of `other` exactly. A superseding version does not count. */
-export function includes(copy: Maybe, other: Copy): boolean {
-  return versionsIn(other).every(({ version }) => versionsIn(copy).some((held) => isSamePut(held.version, version)))
+export function includesAllVersions(copy: OptionalValue, other: ReplicaValue): boolean {
+  return listVersions(other).every(({ version }) => listVersions(copy).some((held) => isSamePut(held.version, version)))
 }
 
 /** Whether `copy` has a version that `than` neither contains nor supersedes. Any value is newer than NIL. */
-export function isNewer(copy: Copy, than: Maybe): boolean {
-  return versionsIn(copy).some(({ version }) => !covers(than, version))
+export function hasNewerVersion(copy: ReplicaValue, than: OptionalValue): boolean {
+  return listVersions(copy).some(({ version }) => !coversVersion(than, version))
 }
 
-export function isSameCopy(a: Maybe, b: Maybe): boolean {
-  const [left, right] = [versionsIn(a), versionsIn(b)]
+export function haveSameVersions(a: OptionalValue, b: OptionalValue): boolean {
+  const [left, right] = [listVersions(a), listVersions(b)]
   return (
     left.length === right.length &&
     left.every(({ version }) => right.some((other) => isSamePut(version, other.version)))
@@ -99,33 +99,35 @@ export function isSameCopy(a: Maybe, b: Maybe): boolean {
  * Merges stored values and keeps the versions that are not superseded. Returns null if all are NIL. The result shares
  * no objects with the input.
  */
-export function newest(copies: readonly Maybe[]): Copy | null {
-  const latest: Written[] = []
-  for (const one of copies.flatMap(versionsIn)) {
-    const isOld = latest.some(({ version }) => isSamePut(version, one.version) || supersedes(version, one.version))
+export function mergeNewestVersions(copies: readonly OptionalValue[]): ReplicaValue | null {
+  const latest: VersionedValue[] = []
+  for (const one of copies.flatMap(listVersions)) {
+    const isOld = latest.some(
+      ({ version }) => isSamePut(version, one.version) || versionSupersedes(version, one.version),
+    )
     if (isOld) continue
-    const left = latest.filter(({ version }) => !supersedes(one.version, version))
+    const left = latest.filter(({ version }) => !versionSupersedes(one.version, version))
     latest.splice(0, latest.length, ...left, one)
   }
   latest.sort((a, b) => compareVersions(b.version, a.version))
-  const [first, ...siblings] = latest.map(ownWritten)
+  const [first, ...siblings] = latest.map(cloneVersionedValue)
   if (first === undefined) return null
   return siblings.length === 0 ? first : { ...first, siblings }
 }
 
 /** Returns a deep copy, so that messages and node states share no objects. */
-export function duplicate(copy: Copy): Copy {
-  const own = ownWritten(copy)
-  return copy.siblings === undefined ? own : { ...own, siblings: copy.siblings.map(ownWritten) }
+export function cloneReplicaValue(copy: ReplicaValue): ReplicaValue {
+  const own = cloneVersionedValue(copy)
+  return copy.siblings === undefined ? own : { ...own, siblings: copy.siblings.map(cloneVersionedValue) }
 }
 
-function ownWritten({ value, version }: Written): Written {
+function cloneVersionedValue({ value, version }: VersionedValue): VersionedValue {
   const { clock } = version
   return { value, version: clock === undefined ? { ...version } : { ...version, clock: { ...clock } } }
 }
 
 /** Returns the element-wise maximum of the clocks. Dynamo's get returns this as the context. */
-export function joined(clocks: readonly (Clock | undefined)[]): Record<string, number> {
+export function mergeVectorClocks(clocks: readonly (QuorumVectorClock | undefined)[]): Record<string, number> {
   const all: Record<string, number> = {}
   for (const clock of clocks) {
     for (const [writer, count] of Object.entries(clock ?? {})) all[writer] = Math.max(all[writer] ?? 0, count)
@@ -134,7 +136,7 @@ export function joined(clocks: readonly (Clock | undefined)[]): Record<string, n
 }
 
 /** Formats a vector clock as in the Dynamo paper: "[alice 2, bob 1]". */
-export function clockText(clock: Clock): string {
+export function formatVectorClock(clock: QuorumVectorClock): string {
   const entries = Object.entries(clock).sort(([a], [b]) => compareText(a, b))
   return `[${entries.map(([writer, count]) => `${writer} ${count}`).join(', ')}]`
 }

@@ -4,7 +4,7 @@ import { type Address, nodeSegment, type Sentence, say } from '../../engine/kern
 const MAX_NAMES = 5
 
 /** Returns "N1, N3 and N4" with each name drawn as a node, or only the count if there are many. */
-export function replicaNames(names: readonly Address[]): Sentence {
+export function mentionReplicas(names: readonly Address[]): Sentence {
   if (names.length > MAX_NAMES) return [`${names.length} replicas`]
   return names.flatMap((name, i): Sentence => {
     const before = i === 0 ? '' : i === names.length - 1 ? ' and ' : ', '
@@ -13,8 +13,8 @@ export function replicaNames(names: readonly Address[]): Sentence {
 }
 
 /** Formats a count with its noun: "1 ack", "3 acks". */
-export function counted(count: number, thing: string): string {
-  return `${count} ${thing}${count === 1 ? '' : 's'}`
+export function formatQuorumCount(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`
 }
 
 /** Clients that are named after their role take an article. */
@@ -23,31 +23,31 @@ const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])
 const STORE_CLIENT = 'store'
 
 /** Names a client at the start of a sentence: "The writer", "The store client", "Client alice". */
-export function theClient(name: Address): Sentence {
+export function mentionClientAtStart(name: Address): Sentence {
   if (name === STORE_CLIENT) return say`The ${nodeSegment(name)} client`
   return ROLE_NAMES.has(name) ? say`The ${nodeSegment(name)}` : say`Client ${nodeSegment(name)}`
 }
 
 /** Names a client inside a sentence: "the writer", "client alice". */
-export function clientName(name: Address): Sentence {
+export function mentionClient(name: Address): Sentence {
   if (name === STORE_CLIENT) return say`the ${nodeSegment(name)} client`
   return ROLE_NAMES.has(name) ? say`the ${nodeSegment(name)}` : say`client ${nodeSegment(name)}`
 }
 
 /** Formats progress toward a quorum: "1 of 2 acks". */
-export function progress(have: number, need: number, thing: string): string {
-  return `${have} of ${counted(need, thing)}`
+export function formatReplyProgress(have: number, need: number, noun: string): string {
+  return `${have} of ${formatQuorumCount(need, noun)}`
 }
 
 /** Returns a sentence about the replicas that keep the value of an unsuccessful put, as far as the client knows. */
-export function leftBehind(acks: readonly Address[]): Sentence {
+export function describePartialWrite(acks: readonly Address[]): Sentence {
   if (acks.length === 0) return say`. Some replicas may still store the value`
-  return say`. The value stays on ${replicaNames(acks)}`
+  return say`. The value stays on ${mentionReplicas(acks)}`
 }
 
-const MAX_TEXT = 24
+const MAX_LABEL_LENGTH = 24
 
 /** Truncates a text to fit in a milestone or message label. */
-export function brief(text: string): string {
-  return text.length <= MAX_TEXT ? text : `${text.slice(0, MAX_TEXT - 1)}…`
+export function truncateQuorumLabel(text: string): string {
+  return text.length <= MAX_LABEL_LENGTH ? text : `${text.slice(0, MAX_LABEL_LENGTH - 1)}…`
 }

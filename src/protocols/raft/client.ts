@@ -1,24 +1,38 @@
 import type { Milestone } from '../../engine/kernel/milestone.ts'
 import { callSegment, changeSegment, errorSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
-import { milestones } from './milestones.ts'
-import type { Asked, Client, Outcome, RaftCommand, RaftContext, RaftMessage, RaftTimer, Settings } from './state.ts'
-import { requestWords } from './words.ts'
+import { raftMilestones } from './milestones.ts'
+import type {
+  RaftClientRequest,
+  RaftClientState,
+  RaftCommand,
+  RaftContext,
+  RaftMessage,
+  RaftRequestOutcome,
+  RaftSettings,
+  RaftTimer,
+} from './state.ts'
+import { formatRaftRequest } from './words.ts'
 
 /** Enough to try every server of the largest cluster twice. */
-const MOST_TRIES = 18
+const MAX_TRIES = 18
 
-function replyMilestone(asked: Asked, value: string | null): Milestone {
-  if (asked.do === 'get') return milestones.getOk(asked.key, value)
-  return asked.do === 'put' ? milestones.putOk(asked.key, asked.value) : milestones.changeOk(asked.members.length)
+function replyMilestone(asked: RaftClientRequest, value: string | null): Milestone {
+  if (asked.do === 'get') return raftMilestones.getOk(asked.key, value)
+  return asked.do === 'put'
+    ? raftMilestones.putOk(asked.key, asked.value)
+    : raftMilestones.changeOk(asked.members.length)
 }
 
 /**
  * A client has one request in progress at a time. It resends the request with the same sequence number until a leader
  * replies (§8).
  */
-export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMessage, RaftTimer, RaftCommand> {
-  function resetTimer(c: Client, ctx: RaftContext): void {
+export function raftClientRole({
+  servers,
+  retry_ms,
+}: RaftSettings): Role<RaftClientState, RaftMessage, RaftTimer, RaftCommand> {
+  function resetTimer(c: RaftClientState, ctx: RaftContext): void {
     if (c.timer !== null) ctx.cancelTimer(c.timer)
     c.timer =
       c.isHeld || c.requests.length === 0
@@ -26,12 +40,12 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
         : ctx.setTimer({ kind: 'retry' }, fromMilliseconds(retry_ms), 'foreground')
   }
 
-  function send(c: Client, server: string, ctx: RaftContext): void {
-    const { asked } = c.requests[0] as Client['requests'][number]
-    if (c.tries++ === MOST_TRIES) {
+  function send(c: RaftClientState, server: string, ctx: RaftContext): void {
+    const { asked } = c.requests[0] as RaftClientState['requests'][number]
+    if (c.tries++ === MAX_TRIES) {
       ctx.announce?.({
-        sends: say`${errorSegment('gives up')} and cannot know whether ${requestWords(asked)} took effect`,
-        milestone: milestones.abandonRequest(String(ctx.self)),
+        sends: say`${errorSegment('gives up')} and cannot know whether ${formatRaftRequest(asked)} took effect`,
+        milestone: raftMilestones.abandonRequest(String(ctx.self)),
       })
       return finish(c, { status: 'unknown', value: null }, ctx)
     }
@@ -39,11 +53,11 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
     ctx.send(server, { kind: 'request', seq: c.seq, asked })
     resetTimer(c, ctx)
     ctx.explain?.({
-      sends: say`${c.tries > 1 ? 'resends' : 'sends'} ${callSegment(requestWords(asked))} to server ${nodeSegment(server)} with sequence number ${c.seq}`,
+      sends: say`${c.tries > 1 ? 'resends' : 'sends'} ${callSegment(formatRaftRequest(asked))} to server ${nodeSegment(server)} with sequence number ${c.seq}`,
     })
   }
 
-  function begin(c: Client, ctx: RaftContext): void {
+  function begin(c: RaftClientState, ctx: RaftContext): void {
     const [request] = c.requests
     if (request === undefined) return resetTimer(c, ctx)
     c.seq++
@@ -51,7 +65,7 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
     send(c, request.via ?? c.server, ctx)
   }
 
-  function finish(c: Client, outcome: Outcome, ctx: RaftContext): void {
+  function finish(c: RaftClientState, outcome: RaftRequestOutcome, ctx: RaftContext): void {
     ctx.reply(c.requests.shift()?.operation as number, outcome)
     begin(c, ctx)
   }
@@ -72,7 +86,7 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
       c.requests.push({ operation: ctx.begin(asked), asked, via: command.via })
       if (c.requests.length > 1)
         return ctx.explain?.({
-          says: say`Client ${nodeSegment(ctx.self)} queues ${requestWords(asked)}, because it is still waiting for the reply to request ${c.seq}`,
+          says: say`Client ${nodeSegment(ctx.self)} queues ${formatRaftRequest(asked)}, because it is still waiting for the reply to request ${c.seq}`,
         })
       ctx.explain?.({
         line: 'client.send',
@@ -85,14 +99,14 @@ export function clientRole({ servers, retry_ms }: Settings): Role<Client, RaftMe
       const asked = c.requests[0]?.asked
       const isAwaited = asked !== undefined && 'seq' in message && message.seq === c.seq
       if (isAwaited && message.kind === 'reply') {
-        const words =
+        const description =
           asked.do === 'get'
-            ? `${requestWords(asked)} returned ${message.value ?? 'NIL'}`
-            : `${requestWords(asked)} succeeded`
+            ? `${formatRaftRequest(asked)} returned ${message.value ?? 'NIL'}`
+            : `${formatRaftRequest(asked)} succeeded`
         c.server = from as string
         ctx.announce?.({
           line: 'client.done',
-          says: say`Client ${nodeSegment(ctx.self)} receives the reply from server ${nodeSegment(from)}: ${changeSegment(words)}`,
+          says: say`Client ${nodeSegment(ctx.self)} receives the reply from server ${nodeSegment(from)}: ${changeSegment(description)}`,
           milestone: replyMilestone(asked, message.value),
         })
         finish(c, { status: 'ok', value: message.value }, ctx)

@@ -1,12 +1,12 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
-import { configurationOf, isMajority, lastLogIndex, termAt, votersOf } from './log.ts'
-import type { RaftState, Server } from './state.ts'
+import { configurationVoters, isConfigurationMajority, lastLogIndex, latestConfiguration, logTermAt } from './log.ts'
+import type { RaftServerState, RaftState } from './state.ts'
 
-export type Named = readonly [name: string, s: Server]
+export type NamedRaftServer = readonly [name: string, s: RaftServerState]
 
-export function serversOf(world: World<RaftState>): Named[] {
-  return world.addresses.flatMap((name): Named[] => {
+export function raftServersOf(world: World<RaftState>): NamedRaftServer[] {
+  return world.addresses.flatMap((name): NamedRaftServer[] => {
     const s = world.state(name) as RaftState
     return s.role === 'client' ? [] : [[name as string, s]]
   })
@@ -16,17 +16,18 @@ const reaches = (world: World<RaftState>, from: string) => (to: string) =>
   world.status(to) === 'up' && !partitionSeparates(world.networkPartition, from, to)
 
 /** Returns the live servers that can reach a majority of the members in their own configuration. */
-export function withMajority(world: World<RaftState>): Named[] {
-  const servers = serversOf(world)
+export function serversReachingMajority(world: World<RaftState>): NamedRaftServer[] {
+  const servers = raftServersOf(world)
   const names = servers.map(([name]) => name)
   return servers.filter(
-    ([name, s]) => world.status(name) === 'up' && isMajority(configurationOf(s, names), reaches(world, name)),
+    ([name, s]) =>
+      world.status(name) === 'up' && isConfigurationMajority(latestConfiguration(s, names), reaches(world, name)),
   )
 }
 
 /** Returns the leader with the highest term among the leaders that can reach a majority. */
-export function leaderOf(world: World<RaftState>): Named | undefined {
-  return withMajority(world)
+export function findRaftLeader(world: World<RaftState>): NamedRaftServer | undefined {
+  return serversReachingMajority(world)
     .filter(([, s]) => s.role === 'leader')
     .sort(([, a], [, b]) => b.currentTerm - a.currentTerm)[0]
 }
@@ -35,20 +36,20 @@ export function leaderOf(world: World<RaftState>): Named | undefined {
  * Returns the reachable members that have not caught up with the leader, or whose progress the leader does not know
  * yet.
  */
-export function behind(world: World<RaftState>, [leader, l]: Named): string[] {
+export function laggingRaftMembers(world: World<RaftState>, [leader, l]: NamedRaftServer): string[] {
   const last = lastLogIndex(l)
-  const voters = votersOf(
-    configurationOf(
+  const voters = configurationVoters(
+    latestConfiguration(
       l,
-      serversOf(world).map(([name]) => name),
+      raftServersOf(world).map(([name]) => name),
     ),
   )
   return voters.filter(reaches(world, leader)).filter((name) => {
-    const s = world.state(name) as Server
-    const isLevel = s.currentTerm === l.currentTerm && s.leaderId === leader && s.commitIndex >= l.commitIndex
-    return !isLevel || termAt(s, last) !== termAt(l, last) || (name !== leader && l.matchIndex[name] !== last)
+    const s = world.state(name) as RaftServerState
+    const isUpToDate = s.currentTerm === l.currentTerm && s.leaderId === leader && s.commitIndex >= l.commitIndex
+    return !isUpToDate || logTermAt(s, last) !== logTermAt(l, last) || (name !== leader && l.matchIndex[name] !== last)
   })
 }
 
-export const isHeld = (world: World<RaftState>): boolean =>
+export const areRaftTimersFrozen = (world: World<RaftState>): boolean =>
   world.addresses.some((name) => world.status(name) === 'up' && world.state(name)?.isHeld)

@@ -2,28 +2,34 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 
-export const MOST_SERVERS = 9
+export const MAX_RAFT_SERVERS = 9
 
 const name = v.pipe(
   v.string(),
   v.regex(/^[A-Za-z][A-Za-z0-9]{0,6}$/, 'a name of up to 7 letters and digits that starts with a letter'),
 )
-const names = (least: number, most: number) =>
+const names = (min: number, max: number) =>
   v.pipe(
     v.array(name),
-    v.minLength(least, `at least ${least} name${least === 1 ? '' : 's'}`),
-    v.maxLength(most, `at most ${most} names`),
+    v.minLength(min, `at least ${min} name${min === 1 ? '' : 's'}`),
+    v.maxLength(max, `at most ${max} names`),
   )
 const text = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(100, 'at most 100 characters'))
 const term = integerSchema(1, 1000, 'a term number')
 
 export const raftConfigSchema = strictObjectSchema({
   servers: v.optional(
-    withDescription('The names of all servers, including servers that join the cluster later.', names(1, MOST_SERVERS)),
+    withDescription(
+      'The names of all servers, including servers that join the cluster later.',
+      names(1, MAX_RAFT_SERVERS),
+    ),
     ['S1', 'S2', 'S3', 'S4', 'S5'],
   ),
   members: v.optional(
-    withDescription('The servers that are voting members at the start. Default: all servers.', names(1, MOST_SERVERS)),
+    withDescription(
+      'The servers that are voting members at the start. Default: all servers.',
+      names(1, MAX_RAFT_SERVERS),
+    ),
   ),
   clients: v.optional(withDescription('The names of the clients that send requests.', names(1, 4)), ['A', 'B']),
   leader: v.optional(
@@ -124,7 +130,7 @@ export const raftConfigSchema = strictObjectSchema({
 
 export type RaftConfig = v.InferOutput<typeof raftConfigSchema>
 
-const asking = {
+const requestFields = {
   client: v.optional(withDescription('The client that sends the request. Default: the first client.', name)),
   via: v.optional(
     withDescription(
@@ -137,19 +143,19 @@ const key = withDescription('The key to read or write.', text)
 
 export const raftActionSchema = v.variant('do', [
   defineActionSchema('put', 'A client writes a value to a key.', {
-    ...asking,
+    ...requestFields,
     key,
     value: withDescription('The value to write.', text),
   }),
-  defineActionSchema('get', 'A client reads a key.', { ...asking, key }),
+  defineActionSchema('get', 'A client reads a key.', { ...requestFields, key }),
   defineActionSchema('change', 'A client requests a change of the cluster membership.', {
-    ...asking,
-    members: withDescription('The servers that will be voting members after the change.', names(1, MOST_SERVERS)),
+    ...requestFields,
+    members: withDescription('The servers that will be voting members after the change.', names(1, MAX_RAFT_SERVERS)),
   }),
   defineActionSchema('timeout', 'The election timeout of a server expires immediately.', {
     node: withDescription('The server that times out.', name),
     reaches: v.optional(
-      withDescription('The servers that receive the candidate’s RequestVote messages.', names(0, MOST_SERVERS)),
+      withDescription('The servers that receive the candidate’s RequestVote messages.', names(0, MAX_RAFT_SERVERS)),
     ),
     noop: v.optional(
       withDescription(

@@ -1,26 +1,34 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import { advance } from './leader.ts'
-import { append, configurationOf, isMajority, lastLogIndex, lastLogTerm, tally, votersOf } from './log.ts'
-import { milestones } from './milestones.ts'
-import { broadcast } from './sending.ts'
-import type { Campaign, Message, Server, Turn } from './state.ts'
-import { endLoyalty, heedTerm, isOlder, resetTimer } from './terms.ts'
-import { label, tallyWords } from './words.ts'
+import { advanceLeader } from './leader.ts'
+import {
+  appendLogEntry,
+  configurationVoters,
+  formatMajorityTally,
+  isConfigurationMajority,
+  lastLogIndex,
+  lastLogTerm,
+  latestConfiguration,
+} from './log.ts'
+import { raftMilestones } from './milestones.ts'
+import { broadcastAppendEntries } from './sending.ts'
+import type { RaftElectionOptions, RaftMessageOfKind, RaftServerState, RaftStepContext } from './state.ts'
+import { expireLeaderLease, isStaleTerm, resetRaftServerTimer, updateTerm } from './terms.ts'
+import { describeMajorityTally, raftMessageLabel } from './words.ts'
 
-type Candidacy = Message<'requestVote' | 'requestPreVote'>
+type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
 
 /**
  * Starts an election (§5.2). A server that is not a member does not start one, unless the entry that removes it is
  * uncommitted and may still need this server.
  */
-export function onTimeout(turn: Turn, campaign: Campaign): void {
+export function onElectionTimeout(turn: RaftStepContext, campaign: RaftElectionOptions): void {
   const { s, self, ctx, settings } = turn
-  const mayStand = [lastLogIndex(s), s.commitIndex].some((index) =>
-    votersOf(configurationOf(s, settings.servers, index)).includes(self),
+  const canBeCandidate = [lastLogIndex(s), s.commitIndex].some((index) =>
+    configurationVoters(latestConfiguration(s, settings.servers, index)).includes(self),
   )
   s.leaderId = null
-  endLoyalty(turn)
-  if (!mayStand)
+  expireLeaderLease(turn)
+  if (!canBeCandidate)
     return ctx.announce?.({
       routine: true,
       says: say`Server ${nodeSegment(self)} times out but starts no election, because it is not a cluster member`,
@@ -32,10 +40,10 @@ export function onTimeout(turn: Turn, campaign: Campaign): void {
     line: 'timeout.probe',
     says: say`Server ${nodeSegment(self)} times out, but stays in term ${s.currentTerm} until it knows that it could win an election`,
   })
-  canvass(turn, 'requestPreVote', s.currentTerm + 1)
+  requestVotes(turn, 'requestPreVote', s.currentTerm + 1)
 }
 
-function startElection(turn: Turn, because: string): void {
+function startElection(turn: RaftStepContext, reason: string): void {
   const { s, self, ctx } = turn
   s.role = 'candidate'
   s.currentTerm++
@@ -43,55 +51,59 @@ function startElection(turn: Turn, because: string): void {
   ctx.announce?.({
     line: 'timeout.term',
     value: String(s.currentTerm),
-    milestone: milestones.becomeCandidate(self, s.currentTerm),
+    milestone: raftMilestones.becomeCandidate(self, s.currentTerm),
   })
   ctx.explain?.({
     line: 'timeout.self',
-    says: say`Server ${nodeSegment(self)} ${because} and ${changeSegment(`becomes a candidate in term ${s.currentTerm}`)}`,
+    says: say`Server ${nodeSegment(self)} ${reason} and ${changeSegment(`becomes a candidate in term ${s.currentTerm}`)}`,
   })
   ctx.explain?.({ line: 'timeout.ask' })
-  canvass(turn, 'requestVote', s.currentTerm)
+  requestVotes(turn, 'requestVote', s.currentTerm)
 }
 
-function canvass(turn: Turn, kind: Candidacy['kind'], term: number): void {
+function requestVotes(turn: RaftStepContext, kind: VoteRequest['kind'], term: number): void {
   const { s, self, ctx, settings } = turn
-  const configuration = configurationOf(s, settings.servers)
+  const configuration = latestConfiguration(s, settings.servers)
   const { reaches } = s.campaign
   s.votes = [self]
-  resetTimer(turn)
-  if (isMajority(configuration, (name) => name === self)) return win(turn, 'is the only member')
+  resetRaftServerTimer(turn)
+  if (isConfigurationMajority(configuration, (name) => name === self)) return winElection(turn, 'is the only member')
   const request = { kind, term, lastLogIndex: lastLogIndex(s), lastLogTerm: lastLogTerm(s) }
-  const others = votersOf(configuration).filter((name) => name !== self && (reaches?.includes(name) ?? true))
+  const others = configurationVoters(configuration).filter((name) => name !== self && (reaches?.includes(name) ?? true))
   for (const name of others) ctx.send(name, request)
   ctx.explain?.({
-    sends: say`${kind === 'requestVote' ? 'votes for itself and ' : ''}sends ${callSegment(label(request))} to ${reaches ? others.join(', ') || 'no server' : 'the others'}`,
+    sends: say`${kind === 'requestVote' ? 'votes for itself and ' : ''}sends ${callSegment(raftMessageLabel(request))} to ${reaches ? others.join(', ') || 'no server' : 'the others'}`,
   })
 }
 
 /** §5.4.1: the log with the later last term is more up-to-date. If the terms are equal, the longer log is. */
 function compareLogs(
-  s: Server,
-  candidate: Candidacy,
+  s: RaftServerState,
+  candidate: VoteRequest,
 ): { readonly what: string; readonly its: number; readonly own: number } {
   return candidate.lastLogTerm === lastLogTerm(s)
     ? { what: 'index', its: candidate.lastLogIndex, own: lastLogIndex(s) }
     : { what: 'term', its: candidate.lastLogTerm, own: lastLogTerm(s) }
 }
 
-export function onRequestVote(turn: Turn, request: Candidacy, candidate: string): void {
+export function onRequestVote(turn: RaftStepContext, request: VoteRequest, candidate: string): void {
   const { s, self, ctx, settings } = turn
   // §6: a removed server receives no heartbeats and would keep deposing leaders, so ignore it. The exception is a
   // candidate with a newer log, which may have become a member through an entry that this server lacks.
   const { its, own } = compareLogs(s, request)
-  if (s.leaderId !== null && its <= own && !votersOf(configurationOf(s, settings.servers)).includes(candidate))
+  if (
+    s.leaderId !== null &&
+    its <= own &&
+    !configurationVoters(latestConfiguration(s, settings.servers)).includes(candidate)
+  )
     return ctx.explain?.({
       says: say`Server ${nodeSegment(self)} ignores the RequestVote from ${nodeSegment(candidate)}: it already has a leader and does not know ${nodeSegment(candidate)} as a cluster member`,
     })
-  const heeded = heedTerm(turn, request.term, 'vote')
-  const refusal = whyNot(turn, request, candidate)
+  const termChange = updateTerm(turn, request.term, 'vote')
+  const refusal = voteRefusalReason(turn, request, candidate)
   if (refusal === undefined) {
     s.votedFor = candidate
-    resetTimer(turn)
+    resetRaftServerTimer(turn)
   }
   const answer = { kind: 'vote', term: s.currentTerm, voteGranted: refusal === undefined } as const
   ctx.send(candidate, answer)
@@ -99,25 +111,25 @@ export function onRequestVote(turn: Turn, request: Candidacy, candidate: string)
     refusal === undefined
       ? {
           line: 'vote.grant',
-          says: say`Server ${nodeSegment(self)} receives RequestVote${heeded && `, ${heeded}`} and ${changeSegment(`votes for candidate ${candidate}`)}`,
-          sends: say`replies with ${callSegment(label(answer))}`,
+          says: say`Server ${nodeSegment(self)} receives RequestVote${termChange && `, ${termChange}`} and ${changeSegment(`votes for candidate ${candidate}`)}`,
+          sends: say`replies with ${callSegment(raftMessageLabel(answer))}`,
         }
       : {
           line: 'vote.refuse',
-          says: say`Server ${nodeSegment(self)} ${heeded && `${heeded} but `}refuses to vote for ${nodeSegment(candidate)}: ${refusal}`,
-          sends: say`replies with ${callSegment(label(answer))}`,
+          says: say`Server ${nodeSegment(self)} ${termChange && `${termChange} but `}refuses to vote for ${nodeSegment(candidate)}: ${refusal}`,
+          sends: say`replies with ${callSegment(raftMessageLabel(answer))}`,
         },
   )
 }
 
-function whyNot(turn: Turn, request: Candidacy, candidate: string): string | undefined {
+function voteRefusalReason(turn: RaftStepContext, request: VoteRequest, candidate: string): string | undefined {
   const {
     s,
     self,
     ctx,
     settings: { code },
   } = turn
-  if (isOlder(turn, request.term, 'vote'))
+  if (isStaleTerm(turn, request.term, 'vote'))
     return `the request is from term ${request.term}, but the current term is ${s.currentTerm}`
   if (code.has('vote.once')) {
     const isFree = s.votedFor === null || s.votedFor === candidate
@@ -131,36 +143,44 @@ function whyNot(turn: Turn, request: Candidacy, candidate: string): string | und
 }
 
 /** Handles a PreVote request (Ongaro's dissertation, §9.6). The reply is not binding and changes no state. */
-export function onRequestPreVote({ s, self, ctx, settings }: Turn, request: Candidacy, candidate: string): void {
-  const isLoyal = s.role === 'leader' || s.loyalty !== null
+export function onRequestPreVote(
+  { s, self, ctx, settings }: RaftStepContext,
+  request: VoteRequest,
+  candidate: string,
+): void {
+  const hasLiveLeader = s.role === 'leader' || s.loyalty !== null
   const { its, own } = compareLogs(s, request)
   const isBehind = request.term <= s.currentTerm || (its < own && settings.code.has('vote.complete'))
   const answer = {
     kind: 'preVote',
-    term: isLoyal || isBehind ? s.currentTerm : request.term,
-    voteGranted: !isLoyal && !isBehind,
+    term: hasLiveLeader || isBehind ? s.currentTerm : request.term,
+    voteGranted: !hasLiveLeader && !isBehind,
   } as const
   ctx.send(candidate, answer)
-  ctx.explain?.({ line: 'probe.loyal', value: 'leader alive', outcome: isLoyal })
+  ctx.explain?.({ line: 'probe.loyal', value: 'leader alive', outcome: hasLiveLeader })
   ctx.explain?.({
-    ...(!isLoyal && { line: 'probe.grant' }),
-    says: isLoyal
+    ...(!hasLiveLeader && { line: 'probe.grant' }),
+    says: hasLiveLeader
       ? say`Server ${nodeSegment(self)} refuses the pre-vote for ${nodeSegment(candidate)}, because the current leader is still alive`
       : isBehind
         ? say`Server ${nodeSegment(self)} refuses the pre-vote for ${nodeSegment(candidate)}, because its own term or log is newer`
         : say`Server ${nodeSegment(self)} grants the pre-vote: it would vote for ${nodeSegment(candidate)} in a real election`,
-    sends: say`replies with ${callSegment(label(answer))}`,
+    sends: say`replies with ${callSegment(raftMessageLabel(answer))}`,
   })
 }
 
-export function onVote(turn: Turn, { kind, term, voteGranted }: Message<'vote' | 'preVote'>, voter: string): void {
+export function onVoteReply(
+  turn: RaftStepContext,
+  { kind, term, voteGranted }: RaftMessageOfKind<'vote' | 'preVote'>,
+  voter: string,
+): void {
   const { s, self, ctx, settings } = turn
   // A granted pre-vote carries a term that has not started yet.
   const isAhead = kind === 'preVote' && voteGranted
-  const heeded = isAhead ? '' : heedTerm(turn, term, 'count')
-  if (heeded)
+  const termChange = isAhead ? '' : updateTerm(turn, term, 'count')
+  if (termChange)
     return ctx.explain?.({
-      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(voter)} and ${changeSegment(heeded)}`,
+      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(voter)} and ${changeSegment(termChange)}`,
     })
   if (s.role !== (kind === 'vote' ? 'candidate' : 'precandidate') || term !== s.currentTerm + Number(isAhead))
     return ctx.announce?.({
@@ -168,49 +188,49 @@ export function onVote(turn: Turn, { kind, term, voteGranted }: Message<'vote' |
       says: say`Server ${nodeSegment(self)} ignores the reply from ${nodeSegment(voter)}, because that round of voting is over`,
     })
   if (voteGranted && !s.votes.includes(voter)) s.votes.push(voter)
-  const configuration = configurationOf(s, settings.servers)
+  const configuration = latestConfiguration(s, settings.servers)
   const hasVoted = (name: string) => s.votes.includes(name)
-  const wins = isMajority(configuration, hasVoted)
+  const wins = isConfigurationMajority(configuration, hasVoted)
   const ballot = kind === 'vote' ? 'vote' : 'pre-vote'
-  const votes = `${ballot}s from ${tallyWords(configuration, hasVoted)}`
-  ctx.explain?.({ line: 'count.majority', value: tally(configuration, hasVoted), outcome: wins })
-  if (wins) win(turn, `has ${votes}`)
+  const votes = `${ballot}s from ${describeMajorityTally(configuration, hasVoted)}`
+  ctx.explain?.({ line: 'count.majority', value: formatMajorityTally(configuration, hasVoted), outcome: wins })
+  if (wins) winElection(turn, `has ${votes}`)
   else
     ctx.explain?.({
       says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${nodeSegment(self)} ${voteGranted ? 'receives' : 'does not get'} the ${ballot} of ${nodeSegment(voter)}. It has ${voteGranted ? changeSegment(votes) : votes}, which is not enough to win`,
     })
 }
 
-function win(turn: Turn, because: string): void {
+function winElection(turn: RaftStepContext, reason: string): void {
   const { s, self, ctx, settings } = turn
-  if (s.role === 'precandidate') return startElection(turn, because)
+  if (s.role === 'precandidate') return startElection(turn, reason)
   s.role = 'leader'
   s.leaderId = self
   ctx.announce?.({
     line: 'count.lead',
-    says: say`Candidate ${nodeSegment(self)} ${because} and ${changeSegment(`becomes leader of term ${s.currentTerm}`)}`,
-    milestone: milestones.becomeLeader(self, s.currentTerm),
+    says: say`Candidate ${nodeSegment(self)} ${reason} and ${changeSegment(`becomes leader of term ${s.currentTerm}`)}`,
+    milestone: raftMilestones.becomeLeader(self, s.currentTerm),
   })
-  Object.assign(s, progressAtStart(s, self, settings.servers))
+  Object.assign(s, initialLeaderProgress(s, self, settings.servers))
   ctx.explain?.({ line: 'count.next', value: String(lastLogIndex(s) + 1) })
   if (settings.noop || s.campaign.noop) {
-    append(s, { command: { do: 'noop' } })
+    appendLogEntry(s, { command: { do: 'noop' } })
     ctx.explain?.({ ...(settings.noop && { line: 'count.noop' }), sends: say`appends a no-op entry` })
   }
-  resetTimer(turn)
-  broadcast(turn, 'count.tell')
-  advance(turn)
+  resetRaftServerTimer(turn)
+  broadcastAppendEntries(turn, 'count.tell')
+  advanceLeader(turn)
 }
 
 /**
  * Returns a new leader's `nextIndex` and `matchIndex`. The leader optimistically assumes that every log matches its
  * own, but has confirmed nothing.
  */
-export function progressAtStart(
-  s: Server,
+export function initialLeaderProgress(
+  s: RaftServerState,
   self: string,
   servers: readonly string[],
-): Pick<Server, 'nextIndex' | 'matchIndex'> {
+): Pick<RaftServerState, 'nextIndex' | 'matchIndex'> {
   const each = (index: number) =>
     Object.fromEntries(servers.filter((name) => name !== self).map((name) => [name, index]))
   return { nextIndex: each(lastLogIndex(s) + 1), matchIndex: each(0) }

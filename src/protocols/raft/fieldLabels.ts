@@ -1,5 +1,5 @@
 /** Display names of the fields in the state of a server or client. */
-export const fieldLabels: Readonly<Record<string, string>> = {
+export const raftFieldLabels: Readonly<Record<string, string>> = {
   currentTerm: 'current term',
   votedFor: 'voted for',
   commitIndex: 'commit index',

@@ -1,10 +1,10 @@
 import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
-import { entriesBetween, lastLogIndex, termAt } from './log.ts'
-import { applyUpTo } from './machine.ts'
-import { milestones } from './milestones.ts'
-import type { Message, Turn } from './state.ts'
-import { follow, heedTerm, isOlder } from './terms.ts'
-import { entriesWords, label } from './words.ts'
+import { lastLogIndex, logEntriesBetween, logTermAt } from './log.ts'
+import { commitAndApplyUpTo } from './machine.ts'
+import { raftMilestones } from './milestones.ts'
+import type { RaftMessageOfKind, RaftStepContext } from './state.ts'
+import { followLeader, isStaleTerm, updateTerm } from './terms.ts'
+import { formatLogEntryRange, raftMessageLabel } from './words.ts'
 
 /** The result of handling a leader's message, with sentences that describe its effects. */
 interface Result {
@@ -15,16 +15,16 @@ interface Result {
 
 /** The receiver of AppendEntries (figure 2) and of InstallSnapshot (figure 13). */
 export function onLeaderMessage(
-  turn: Turn,
-  message: Message<'appendEntries' | 'installSnapshot'>,
+  turn: RaftStepContext,
+  message: RaftMessageOfKind<'appendEntries' | 'installSnapshot'>,
   leader: string,
 ): void {
   const { s, self, ctx, settings } = turn
   const procedure = message.kind === 'appendEntries' ? 'append' : 'install'
-  const heeded = heedTerm(turn, message.term, procedure)
-  const isStale = settings.code.has(`${procedure}.older`) && isOlder(turn, message.term, procedure)
-  const first = heeded || (!isStale && s.leaderId !== leader && `accepts ${leader} as leader`)
-  if (!isStale) follow(turn, leader)
+  const termChange = updateTerm(turn, message.term, procedure)
+  const isStale = settings.code.has(`${procedure}.older`) && isStaleTerm(turn, message.term, procedure)
+  const first = termChange || (!isStale && s.leaderId !== leader && `accepts ${leader} as leader`)
+  if (!isStale) followLeader(turn, leader)
   const { success, index, effects } = isStale
     ? {
         success: false,
@@ -55,25 +55,25 @@ export function onLeaderMessage(
         : 'a heartbeat'
   // The message and the reply are named only while the sentence stays within two lines.
   const all = actions.length < 3 ? [say`receives ${received}`, ...actions] : actions
-  const told = all.flatMap((deed, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...deed])
+  const clauses = all.flatMap((action, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...action])
   ctx.announce?.({
     ...(actions.length === 0 && message.isBeat && { routine: true }),
-    says: say`Server ${nodeSegment(self)}${told}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
-    ...(actions.length < 3 && { sends: say`replies with ${callSegment(label(answer))}` }),
+    says: say`Server ${nodeSegment(self)}${clauses}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
+    ...(actions.length < 3 && { sends: say`replies with ${callSegment(raftMessageLabel(answer))}` }),
   })
 }
 
 function appendEntries(
-  turn: Turn,
-  { prevLogIndex, prevLogTerm, entries, leaderCommit }: Message<'appendEntries'>,
+  turn: RaftStepContext,
+  { prevLogIndex, prevLogTerm, entries, leaderCommit }: RaftMessageOfKind<'appendEntries'>,
 ): Result {
   const { s, self, ctx, settings } = turn
   const last = lastLogIndex(s)
   // Entries covered by a snapshot are committed, so they match the leader's entries.
-  const has = (index: number, term: number) => index <= s.snapshot.lastIncludedIndex || termAt(s, index) === term
+  const has = (index: number, term: number) => index <= s.snapshot.lastIncludedIndex || logTermAt(s, index) === term
   if (settings.code.has('append.match') || prevLogIndex > last) {
     const matches = has(prevLogIndex, prevLogTerm)
-    const own = matches ? prevLogTerm : termAt(s, prevLogIndex)
+    const own = matches ? prevLogTerm : logTermAt(s, prevLogIndex)
     ctx.explain?.({ line: 'append.match', value: `${own ?? 'none'} ≠ ${prevLogTerm}`, outcome: !matches })
     if (!matches)
       return {
@@ -86,45 +86,48 @@ function appendEntries(
         ],
       }
   }
-  const deeds: Sentence[] = []
+  const effects: Sentence[] = []
   const index = prevLogIndex + entries.length
-  const known = entries.findIndex(({ term }, i) => !has(prevLogIndex + 1 + i, term))
-  if (known >= 0) {
-    const from = prevLogIndex + 1 + known
+  const firstNew = entries.findIndex(({ term }, i) => !has(prevLogIndex + 1 + i, term))
+  if (firstNew >= 0) {
+    const from = prevLogIndex + 1 + firstNew
     if (from <= last) {
-      deeds.push([changeSegment(`deletes conflicting ${entriesWords(from, last)}`)])
+      effects.push([changeSegment(`deletes conflicting ${formatLogEntryRange(from, last)}`)])
       ctx.announce?.({
         line: 'append.conflict',
         value: `index ${from}`,
-        milestone: milestones.truncateLog(self, from),
+        milestone: raftMilestones.truncateLog(self, from),
       })
     }
-    s.log = Object.freeze([...entriesBetween(s, 0, from - 1), ...entries.slice(known)])
-    deeds.push([changeSegment(`appends ${from <= last ? 'new ' : ''}${entriesWords(from, index)}`)])
+    s.log = Object.freeze([...logEntriesBetween(s, 0, from - 1), ...entries.slice(firstNew)])
+    effects.push([changeSegment(`appends ${from <= last ? 'new ' : ''}${formatLogEntryRange(from, index)}`)])
   }
   ctx.explain?.({
     line: 'append.commit',
     value: `${leaderCommit} > ${s.commitIndex}`,
     outcome: leaderCommit > s.commitIndex,
   })
-  if (known >= 0) ctx.explain?.({ line: 'append.store', value: `up to index ${index}` })
+  if (firstNew >= 0) ctx.explain?.({ line: 'append.store', value: `up to index ${index}` })
   const committed = Math.min(leaderCommit, index)
   if (committed > s.commitIndex) {
-    deeds.push([changeSegment(`sets commitIndex to ${committed}`)])
+    effects.push([changeSegment(`sets commitIndex to ${committed}`)])
     ctx.explain?.({ line: 'append.apply' })
-    applyUpTo(turn, committed)
+    commitAndApplyUpTo(turn, committed)
   }
-  return { success: true, index, effects: deeds }
+  return { success: true, index, effects }
 }
 
-function installSnapshot({ s, self, ctx }: Turn, { snapshot }: Message<'installSnapshot'>): Result {
+function installSnapshot(
+  { s, self, ctx }: RaftStepContext,
+  { snapshot }: RaftMessageOfKind<'installSnapshot'>,
+): Result {
   const index = snapshot.lastIncludedIndex
   if (index <= s.commitIndex) return { success: true, index, effects: [] }
-  s.log = termAt(s, index) === snapshot.lastIncludedTerm ? entriesBetween(s, index) : Object.freeze([])
+  s.log = logTermAt(s, index) === snapshot.lastIncludedTerm ? logEntriesBetween(s, index) : Object.freeze([])
   s.snapshot = snapshot
   s.machine = snapshot.machine
   s.commitIndex = index
   ctx.explain?.({ line: 'install.keep', value: String(s.log.length) })
-  ctx.announce?.({ line: 'install.reset', milestone: milestones.installSnapshot(self) })
-  return { success: true, index, effects: [[changeSegment(`loads the snapshot of ${entriesWords(1, index)}`)]] }
+  ctx.announce?.({ line: 'install.reset', milestone: raftMilestones.installSnapshot(self) })
+  return { success: true, index, effects: [[changeSegment(`loads the snapshot of ${formatLogEntryRange(1, index)}`)]] }
 }

@@ -3,57 +3,57 @@ import { type ValidationError, validationError } from '../../engine/scenario/fau
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
-import { groupFaults } from '../groupFaults.ts'
+import { validatePartitionGroups } from '../groupFaults.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
-import { bends } from './listing.ts'
-import { lastTermIn } from './population.ts'
+import { raftMutations } from './listing.ts'
+import { highestInitialTerm } from './population.ts'
 import { raftProperties } from './properties.ts'
-import { startWarnings } from './startWarnings.ts'
+import { raftInitialStateWarnings } from './startWarnings.ts'
 
 /** The format of Raft scenarios: the schema, and the constraints between fields. */
 export const raftFormat: ScenarioFormat = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
-  mutations: bends,
-  warnings: startWarnings,
+  mutations: raftMutations,
+  warnings: raftInitialStateWarnings,
   properties: raftProperties.properties.map(({ name }) => name),
-  check(document, sound) {
+  check(document, isValid) {
     const { success, output: config } = v.safeParse(raftConfigSchema, document.config)
     if (!success) return []
-    const ofActions = ['actions', 'may', 'solution'].flatMap((list) =>
+    const actionErrors = ['actions', 'may', 'solution'].flatMap((list) =>
       (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((one, i) =>
-        sound([list, i]) ? actionFaults(one, list, i, config) : [],
+        isValid([list, i]) ? validateAction(one, list, i, config) : [],
       ),
     )
-    return [...configFaults(config), ...pastFaults(config), ...ofActions]
+    return [...validateConfig(config), ...validateInitialLogs(config), ...actionErrors]
   },
 }
 
 /** Checks that a name, or each name in a list, is known and not repeated. */
-function nameFaults(path: string, named: unknown, known: readonly string[]): ValidationError[] {
+function validateNames(path: string, named: unknown, known: readonly string[]): ValidationError[] {
   return [named ?? []].flat().flatMap((name, i, all) => {
     if (!known.includes(name as string)) return validationError(path, `one of ${known.join(', ')}`, name, known)
     return all.indexOf(name) < i ? validationError(path, 'a list without duplicate names', name) : []
   })
 }
 
-function configFaults(config: RaftConfig): ValidationError[] {
+function validateConfig(config: RaftConfig): ValidationError[] {
   const { servers, clients, members, leader, logs, term } = config
   const nodes = [...servers, ...clients]
   return [
-    ...nameFaults('config', nodes, nodes),
+    ...validateNames('config', nodes, nodes),
     ...nodes.flatMap((name) =>
       name === 'all' || name in Object.prototype ? validationError('config', 'a name that is not reserved', name) : [],
     ),
-    ...nameFaults('config.members', members, servers),
-    ...nameFaults('config.leader', leader, members ?? servers),
-    ...nameFaults('config.logs', Object.keys(logs), servers),
+    ...validateNames('config.members', members, servers),
+    ...validateNames('config.leader', leader, members ?? servers),
+    ...validateNames('config.logs', Object.keys(logs), servers),
     ...Object.entries(logs).flatMap(([name, terms]) =>
       terms.some((one, i) => one < (terms[i - 1] ?? 0))
         ? validationError(`config.logs.${name}`, 'a list of terms that never decrease', terms)
         : [],
     ),
-    ...(term !== undefined && term < lastTermIn(config)
-      ? [validationError('config.term', `at least ${lastTermIn(config)}, the highest term in the logs`, term)]
+    ...(term !== undefined && term < highestInitialTerm(config)
+      ? [validationError('config.term', `at least ${highestInitialTerm(config)}, the highest term in the logs`, term)]
       : []),
   ]
 }
@@ -62,7 +62,14 @@ function configFaults(config: RaftConfig): ValidationError[] {
  * Rejects initial logs that Raft cannot produce. They would violate Raft's properties even though the rules are
  * correct.
  */
-function pastFaults({ servers, members = servers, leader, logs, term, committed }: RaftConfig): ValidationError[] {
+function validateInitialLogs({
+  servers,
+  members = servers,
+  leader,
+  logs,
+  term,
+  committed,
+}: RaftConfig): ValidationError[] {
   const logOf = (name: string) => (Object.hasOwn(logs, name) && logs[name]) || []
   const holders = members.filter((name) => logOf(name).length >= committed)
   const model = logOf(leader ?? holders[0] ?? '')
@@ -85,7 +92,7 @@ function pastFaults({ servers, members = servers, leader, logs, term, committed 
   )
 }
 
-function actionFaults(
+function validateAction(
   action: ScenarioAction,
   list: string,
   i: number,
@@ -101,8 +108,8 @@ function actionFaults(
     to: servers.filter((name) => name !== action.node),
   }
   return [
-    ...Object.entries(known).flatMap(([field, names]) => nameFaults(`${list}[${i}].${field}`, action[field], names)),
-    ...groupFaults(
+    ...Object.entries(known).flatMap(([field, names]) => validateNames(`${list}[${i}].${field}`, action[field], names)),
+    ...validatePartitionGroups(
       (action.groups ?? []) as string[][],
       [list, i, 'groups'],
       (name) => (nodes.includes(name) ? undefined : `one of ${nodes.join(', ')}`),

@@ -4,7 +4,7 @@ import {
   type LinearizabilityResult,
 } from '../../engine/check/linearizability.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
-import type { Asked, Outcome } from './state.ts'
+import type { RaftClientRequest, RaftRequestOutcome } from './state.ts'
 
 /** Caches the last result, because every step is checked and most steps do not change the history. */
 let latest: { readonly text: string; readonly found: LinearizabilityResult } | undefined
@@ -13,13 +13,13 @@ let latest: { readonly text: string; readonly found: LinearizabilityResult } | u
  * Checks the clients' operations for linearizability, and returns the witness as operations. When an operation returns,
  * the protocol records how many operations have started. This orders events that have the same timestamp.
  */
-export function historyOf(operations: readonly UserOperation[]): {
+export function checkRaftLinearizability(operations: readonly UserOperation[]): {
   readonly verdict: boolean | null
   readonly witness: readonly UserOperation[]
 } {
   const entries = operations.flatMap(({ description, result, judgement }, call): HistoryEntry[] => {
-    const asked = description as Asked
-    const outcome = result as Outcome | undefined
+    const asked = description as RaftClientRequest
+    const outcome = result as RaftRequestOutcome | undefined
     const end = outcome?.status === 'ok' ? (judgement as number) - 0.5 : null
     if (asked.do === 'put') return [{ ...asked, call, return: end }]
     return asked.do === 'get' && end !== null ? [{ ...asked, value: outcome?.value ?? null, call, return: end }] : []

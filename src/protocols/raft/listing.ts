@@ -1,6 +1,6 @@
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { CodeMutation } from '../../engine/scenario/bends.ts'
-import { procedure } from '../listing.ts'
+import { defineProcedure } from '../listing.ts'
 import type { RaftConfig } from './config.ts'
 
 /** This rule applies to all servers, and comes first in each procedure that receives a term. */
@@ -14,15 +14,15 @@ const NEXT_CONFIGURATION = {
 } as const
 
 /** Returns the pseudocode for figure 2 of the paper, plus the rules from sections 6 to 8 and figure 13. */
-export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig): ListingProcedure[] {
+export function raftListing({ preVote, readIndex, noop, membership }: RaftConfig): ListingProcedure[] {
   return [
-    procedure('timeout', 'on election timeout', {
+    defineProcedure('timeout', 'on election timeout', {
       ...(preVote && { probe: 'collect pre-votes from a majority' }),
       term: 'become candidate; currentTerm += 1',
       self: 'vote for self; reset election timer',
       ask: 'send RequestVote to all other servers',
     }),
-    procedure('vote', 'on RequestVote', {
+    defineProcedure('vote', 'on RequestVote', {
       newer,
       older,
       once: 'if votedFor is null or candidateId',
@@ -32,13 +32,13 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
     }),
     ...(preVote
       ? [
-          procedure('probe', 'on PreVote', {
+          defineProcedure('probe', 'on PreVote', {
             loyal: 'if the leader is alive: reply false',
             grant: 'grant if term and log are up-to-date',
           }),
         ]
       : []),
-    procedure('count', 'on RequestVote reply', {
+    defineProcedure('count', 'on RequestVote reply', {
       newer,
       majority: 'if a majority granted votes',
       lead: '  become leader',
@@ -46,7 +46,7 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
       ...(noop && { noop: '  append a no-op entry' }),
       tell: '  send AppendEntries to all',
     }),
-    procedure('serve', 'on client request', {
+    defineProcedure('serve', 'on client request', {
       redirect: 'if not leader: redirect the client',
       known: 'if duplicate: resend the saved reply',
       ...(readIndex && {
@@ -56,11 +56,11 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
       append: 'append the command to the log',
       send: 'send AppendEntries to all',
     }),
-    procedure('send', 'replicate to follower f', {
+    defineProcedure('send', 'replicate to follower f', {
       snapshot: 'if entry discarded: send the snapshot',
       entries: 'send entries from nextIndex[f]',
     }),
-    procedure('append', 'on AppendEntries', {
+    defineProcedure('append', 'on AppendEntries', {
       newer,
       older,
       match: 'if prevLogTerm differs: reply false',
@@ -69,7 +69,7 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
       commit: 'if leaderCommit > commitIndex',
       apply: '  advance commitIndex; apply entries',
     }),
-    procedure('commit', 'on AppendEntries reply from f', {
+    defineProcedure('commit', 'on AppendEntries reply from f', {
       newer,
       back: 'if failed: lower nextIndex[f]; retry',
       match: 'update matchIndex[f], nextIndex[f]',
@@ -78,26 +78,26 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
       apply: '  commitIndex = N; apply; reply',
       once: '  skip duplicate requests',
     }),
-    procedure('install', 'on InstallSnapshot', {
+    defineProcedure('install', 'on InstallSnapshot', {
       newer,
       older,
       keep: 'keep only entries after the snapshot',
       reset: 'load snapshot into the state machine',
     }),
-    procedure('compact', 'take a snapshot', { save: 'save state; discard applied entries' }),
-    procedure('change', 'change the membership', {
+    defineProcedure('compact', 'take a snapshot', { save: 'save state; discard applied entries' }),
+    defineProcedure('change', 'change the membership', {
       ownTerm: 'wait for a commit in currentTerm',
       catchUp: 'wait for new servers to catch up',
       next: NEXT_CONFIGURATION[membership],
       ...(membership === 'joint' && { finish: 'once committed: append C(new)' }),
       leave: 'once committed: step down if removed',
     }),
-    procedure('restart', 'on recovery', {
+    defineProcedure('restart', 'on recovery', {
       keep: 'read currentTerm and log from disk',
       vote: 'read votedFor from disk',
       follow: 'start as a follower',
     }),
-    procedure('client', 'client.request(command)', {
+    defineProcedure('client', 'client.request(command)', {
       send: 'seq += 1; send to the leader',
       redirect: 'on redirect: send to that server',
       retry: 'on timeout: try the next server',
@@ -106,7 +106,7 @@ export function listingOf({ preVote, readIndex, noop, membership }: RaftConfig):
   ]
 }
 
-export const bends: readonly CodeMutation[] = [
+export const raftMutations: readonly CodeMutation[] = [
   'commit.ownTerm',
   'vote.complete',
   'vote.once',

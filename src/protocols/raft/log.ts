@@ -1,39 +1,43 @@
-import type { Configuration, Entry, Server } from './state.ts'
+import type { RaftConfiguration, RaftLogEntry, RaftServerState } from './state.ts'
 
-export const lastLogIndex = (s: Server): number => s.snapshot.lastIncludedIndex + s.log.length
+export const lastLogIndex = (s: RaftServerState): number => s.snapshot.lastIncludedIndex + s.log.length
 
 /**
  * Returns the entry at an index, counted from 1. Returns undefined after the end of the log and inside the snapshot.
  */
-export const entryAt = (s: Server, index: number): Entry | undefined => s.log[index - s.snapshot.lastIncludedIndex - 1]
+export const logEntryAt = (s: RaftServerState, index: number): RaftLogEntry | undefined =>
+  s.log[index - s.snapshot.lastIncludedIndex - 1]
 
-export const termAt = (s: Server, index: number): number | undefined =>
-  index === s.snapshot.lastIncludedIndex ? s.snapshot.lastIncludedTerm : entryAt(s, index)?.term
+export const logTermAt = (s: RaftServerState, index: number): number | undefined =>
+  index === s.snapshot.lastIncludedIndex ? s.snapshot.lastIncludedTerm : logEntryAt(s, index)?.term
 
-export const lastLogTerm = (s: Server): number => termAt(s, lastLogIndex(s)) as number
+export const lastLogTerm = (s: RaftServerState): number => logTermAt(s, lastLogIndex(s)) as number
 
 /** Returns the entries after index `after`, up to and including `upTo`. */
-export const entriesBetween = (
-  { log, snapshot: { lastIncludedIndex } }: Server,
+export const logEntriesBetween = (
+  { log, snapshot: { lastIncludedIndex } }: RaftServerState,
   after: number,
   upTo = Number.POSITIVE_INFINITY,
-): readonly Entry[] => Object.freeze(log.slice(Math.max(0, after - lastIncludedIndex), upTo - lastIncludedIndex))
+): readonly RaftLogEntry[] => Object.freeze(log.slice(Math.max(0, after - lastIncludedIndex), upTo - lastIncludedIndex))
 
 /** Appends an entry with the leader's current term. */
-export function append(s: Server, entry: Omit<Entry, 'term'>): void {
+export function appendLogEntry(s: RaftServerState, entry: Omit<RaftLogEntry, 'term'>): void {
   s.log = Object.freeze([...s.log, Object.freeze({ term: s.currentTerm, ...entry })])
 }
 
 /** Returns the log including the entries that the snapshot replaced. Only views and property checks may use it. */
-export const wholeLog = ({ snapshot: { covers }, log }: Pick<Server, 'snapshot' | 'log'>): readonly Entry[] =>
+export const logIncludingSnapshot = ({
+  snapshot: { covers },
+  log,
+}: Pick<RaftServerState, 'snapshot' | 'log'>): readonly RaftLogEntry[] =>
   covers.length === 0 ? log : [...covers, ...log]
 
 /** Returns the latest configuration in a server's log, which applies even before it is committed (§6). */
-export function configurationOf(
-  s: Server,
+export function latestConfiguration(
+  s: RaftServerState,
   servers: readonly string[],
   upTo = lastLogIndex(s),
-): Configuration & { readonly index: number } {
+): RaftConfiguration & { readonly index: number } {
   const { log, snapshot } = s
   for (let index = upTo; index > snapshot.lastIncludedIndex; index--) {
     const command = log[index - snapshot.lastIncludedIndex - 1]?.command
@@ -43,16 +47,20 @@ export function configurationOf(
   return { ...(snapshot.configuration ?? { members: servers }), index: 0 }
 }
 
-export const votersOf = ({ members, old }: Configuration): readonly string[] =>
+export const configurationVoters = ({ members, old }: RaftConfiguration): readonly string[] =>
   old ? [...new Set([...old, ...members])] : members
 
-const groupsOf = ({ members, old }: Configuration) => (old ? [old, members] : [members])
+const groupsOf = ({ members, old }: RaftConfiguration) => (old ? [old, members] : [members])
 
-export const isMajority = (configuration: Configuration, counts: (name: string) => boolean): boolean =>
+export const isConfigurationMajority = (configuration: RaftConfiguration, counts: (name: string) => boolean): boolean =>
   groupsOf(configuration).every((group) => 2 * group.filter(counts).length > group.length)
 
 /** Returns "3 of 5", or "1 of 3 and 3 of 5" for a joint configuration. */
-export const tally = (configuration: Configuration, counts: (name: string) => boolean, separator = ' and '): string =>
+export const formatMajorityTally = (
+  configuration: RaftConfiguration,
+  counts: (name: string) => boolean,
+  separator = ' and ',
+): string =>
   groupsOf(configuration)
     .map((group) => `${group.filter(counts).length} of ${group.length}`)
     .join(separator)

@@ -1,11 +1,11 @@
 import { changeSegment, say } from '../../engine/kernel/role.ts'
-import { append, configurationOf, termAt } from './log.ts'
-import { isApplied, reply } from './machine.ts'
-import { milestones } from './milestones.ts'
-import { broadcast } from './sending.ts'
-import type { Configuration, Turn } from './state.ts'
+import { appendLogEntry, latestConfiguration, logTermAt } from './log.ts'
+import { isRequestApplied, replyToRaftClient } from './machine.ts'
+import { raftMilestones } from './milestones.ts'
+import { broadcastAppendEntries } from './sending.ts'
+import type { RaftConfiguration, RaftStepContext } from './state.ts'
 import { becomeFollower } from './terms.ts'
-import { commandWords } from './words.ts'
+import { encodeRaftCommand } from './words.ts'
 
 const without = (some: readonly string[], others: readonly string[]) => some.filter((name) => !others.includes(name))
 const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.length && without(a, b).length === 0
@@ -14,18 +14,18 @@ const isSame = (a: readonly string[], b: readonly string[]) => a.length === b.le
  * Takes the next step of a membership change once the previous step is committed: by joint consensus (§6), or one
  * server at a time (Ongaro's dissertation, §4.1). Returns whether it appended an entry.
  */
-export function advanceMembership(turn: Turn): boolean {
+export function advanceMembershipChange(turn: RaftStepContext): boolean {
   const { s, self, ctx, settings } = turn
-  const { members, old, index } = configurationOf(s, settings.servers)
+  const { members, old, index } = latestConfiguration(s, settings.servers)
   if (index > s.commitIndex) return false
   // Until the leader commits an entry of its own term, an earlier leader's change could still take effect.
-  if (settings.code.has('change.ownTerm') && termAt(s, s.commitIndex) !== s.currentTerm) {
+  if (settings.code.has('change.ownTerm') && logTermAt(s, s.commitIndex) !== s.currentTerm) {
     if (s.goal) ctx.explain?.({ line: 'change.ownTerm', value: `no commit in term ${s.currentTerm}` })
     return false
   }
   if (old) return configure(turn, { members }, 'change.finish')
   if (s.goal && isSame(members, s.goal.members)) {
-    if (!isApplied(s.machine, s.goal.serial)) reply(turn, s.goal.serial, null)
+    if (!isRequestApplied(s.machine, s.goal.serial)) replyToRaftClient(turn, s.goal.serial, null)
     s.goal = null
   }
   if (!members.includes(self)) {
@@ -47,17 +47,17 @@ export function advanceMembership(turn: Turn): boolean {
   )
 }
 
-function configure(turn: Turn, configuration: Configuration, line: string): true {
+function configure(turn: RaftStepContext, configuration: RaftConfiguration, line: string): true {
   const { s, ctx } = turn
   const { goal } = s
   const command = { do: 'configure', ...configuration } as const
   const isLast = goal && !configuration.old && isSame(configuration.members, goal.members)
-  append(s, { command, ...(isLast && { serial: goal.serial }) })
+  appendLogEntry(s, { command, ...(isLast && { serial: goal.serial }) })
   ctx.announce?.({
     line,
-    sends: say`${changeSegment(`appends ${commandWords(command)}`)}`,
-    milestone: configuration.old ? milestones.appendJointConfig() : milestones.appendNewConfig(),
+    sends: say`${changeSegment(`appends ${encodeRaftCommand(command)}`)}`,
+    milestone: configuration.old ? raftMilestones.appendJointConfig() : raftMilestones.appendNewConfig(),
   })
-  broadcast(turn, line)
+  broadcastAppendEntries(turn, line)
   return true
 }

@@ -1,7 +1,7 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
-import { RELEASED_LABELS } from './releasedLabels.ts'
+import { RAFT_RELEASED_LABELS } from './releasedLabels.ts'
 
-export const milestones = defineMilestones(
+export const raftMilestones = defineMilestones(
   {
     becomeCandidate: (server: string, term: number) => `${server} is candidate, term ${term}`,
     becomeLeader: (server: string, term: number) => `${server} is leader, term ${term}`,
@@ -16,5 +16,5 @@ export const milestones = defineMilestones(
     changeOk: (members: number) => `Cluster has ${members} member${members === 1 ? '' : 's'}`,
     abandonRequest: (client: string) => `Client ${client} gives up`,
   },
-  RELEASED_LABELS,
+  RAFT_RELEASED_LABELS,
 )

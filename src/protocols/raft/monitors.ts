@@ -3,15 +3,15 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import { isViolation } from '../../engine/run/violations.ts'
 import { raftProperties } from './properties.ts'
-import type { RaftState, Server } from './state.ts'
+import type { RaftServerState, RaftState } from './state.ts'
 
 /**
  * Checks these invariants only when their inputs change. Most steps are heartbeats and timers, which change nothing
  * that they read.
  */
-export function monitors(world: World<RaftState>): InvariantMonitors {
+export function raftMonitors(world: World<RaftState>): InvariantMonitors {
   /** @param inputs the fields that the invariant reads. Servers replace them and never change them in place. */
-  function checkOnChange(property: string, inputs: (server: Server) => readonly unknown[]): InvariantMonitor {
+  function checkOnChange(property: string, inputs: (server: RaftServerState) => readonly unknown[]): InvariantMonitor {
     const lastInputs = new Map<Address, readonly unknown[]>()
     return {
       afterStep(node) {

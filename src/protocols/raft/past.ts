@@ -1,20 +1,20 @@
 import { isSameData } from '../../engine/record/difference.ts'
-import { wholeLog } from './log.ts'
-import type { Entry, Server } from './state.ts'
+import { logIncludingSnapshot } from './log.ts'
+import type { RaftLogEntry, RaftServerState } from './state.ts'
 
-export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
+export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
   a === b || (a?.term === b?.term && isSameData(a, b))
 
 /** Runs a server's step, and then updates `past`: the history variables that the safety properties need. */
-export function witnessing(s: Server, step: () => void): void {
+export function runAndRecordHistory(s: RaftServerState, step: () => void): void {
   const { role, currentTerm, commitIndex, log, snapshot } = s
   step()
   const staysLeader = role === 'leader' && s.role === 'leader' && s.currentTerm === currentTerm
   if (s.role === 'leader' && !staysLeader)
     s.past = Object.freeze({ ...s.past, ledTerms: [...s.past.ledTerms, s.currentTerm] })
   if (s.log === log && s.commitIndex <= commitIndex) return
-  const now = wholeLog(s)
-  if (staysLeader && wholeLog({ log, snapshot }).some((entry, i) => !isSameEntry(entry, now[i])))
+  const now = logIncludingSnapshot(s)
+  if (staysLeader && logIncludingSnapshot({ log, snapshot }).some((entry, i) => !isSameLogEntry(entry, now[i])))
     s.past = Object.freeze({ ...s.past, rewroteAsLeader: true })
   if (s.commitIndex <= commitIndex) return
   const { applied, appliedOtherwise } = s.past
@@ -26,6 +26,6 @@ export function witnessing(s: Server, step: () => void): void {
     ],
     appliedOtherwise:
       appliedOtherwise ||
-      applied.slice(commitIndex, s.commitIndex).some(({ entry }, i) => !isSameEntry(entry, now[commitIndex + i])),
+      applied.slice(commitIndex, s.commitIndex).some(({ entry }, i) => !isSameLogEntry(entry, now[commitIndex + i])),
   })
 }

@@ -1,13 +1,14 @@
 import type { RaftConfig } from './config.ts'
-import { progressAtStart } from './election.ts'
-import type { Entry, Machine, RaftState, Server } from './state.ts'
-import { asFollower } from './terms.ts'
+import { initialLeaderProgress } from './election.ts'
+import type { RaftLogEntry, RaftServerState, RaftState, RaftStateMachine } from './state.ts'
+import { initialFollowerFields } from './terms.ts'
 
-const EMPTY: Machine = Object.freeze({ values: [], sessions: {} })
+const EMPTY: RaftStateMachine = Object.freeze({ values: [], sessions: {} })
 
-export const lastTermIn = ({ logs }: Pick<RaftConfig, 'logs'>): number => Math.max(0, ...Object.values(logs).flat())
+export const highestInitialTerm = ({ logs }: Pick<RaftConfig, 'logs'>): number =>
+  Math.max(0, ...Object.values(logs).flat())
 
-export function* population(config: RaftConfig): Generator<[string, RaftState]> {
+export function* raftInitialNodes(config: RaftConfig): Generator<[string, RaftState]> {
   const { servers, clients, leader, held } = config
   for (const name of servers) yield [name, serverAtStart(name, config)]
   for (const name of clients)
@@ -25,16 +26,16 @@ export function* population(config: RaftConfig): Generator<[string, RaftState]> 
     ]
 }
 
-function serverAtStart(name: string, config: RaftConfig): Server {
+function serverAtStart(name: string, config: RaftConfig): RaftServerState {
   const { servers, members, leader = null, logs, committed, held } = config
-  const currentTerm = config.term ?? lastTermIn(config) + Number(leader !== null)
+  const currentTerm = config.term ?? highestInitialTerm(config) + Number(leader !== null)
   const log = Object.freeze(
-    (logs[name] ?? []).map((term): Entry => Object.freeze({ term, command: { do: 'noop' as const } })),
+    (logs[name] ?? []).map((term): RaftLogEntry => Object.freeze({ term, command: { do: 'noop' as const } })),
   )
   const applied = log.slice(0, committed).map((entry) => ({ entry, inTerm: currentTerm }))
   const known = (members ?? servers).includes(name) ? leader : null
-  const s: Server = {
-    ...asFollower(),
+  const s: RaftServerState = {
+    ...initialFollowerFields(),
     currentTerm,
     votedFor: known,
     log,
@@ -59,5 +60,5 @@ function serverAtStart(name: string, config: RaftConfig): Server {
       rewroteAsLeader: false,
     }),
   }
-  return name === leader ? { ...s, role: 'leader', ...progressAtStart(s, name, servers) } : s
+  return name === leader ? { ...s, role: 'leader', ...initialLeaderProgress(s, name, servers) } : s
 }

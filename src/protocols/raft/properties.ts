@@ -6,20 +6,20 @@ import {
   VERDICT_UNDECIDED,
 } from '../../engine/explore/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { leaderOf, serversOf } from './cluster.ts'
-import { historyOf } from './history.ts'
-import { wholeLog } from './log.ts'
-import { isSameEntry } from './past.ts'
-import type { RaftState, Server } from './state.ts'
+import { findRaftLeader, raftServersOf } from './cluster.ts'
+import { checkRaftLinearizability } from './history.ts'
+import { logIncludingSnapshot } from './log.ts'
+import { isSameLogEntry } from './past.ts'
+import type { RaftServerState, RaftState } from './state.ts'
 
 /** Builds a check that is violated at each server that conflicts with any server, including itself. */
 const noServer =
-  (isAtOdds: (s: Server, other: Server, isSelf: boolean) => boolean) =>
+  (conflicts: (s: RaftServerState, other: RaftServerState, isSelf: boolean) => boolean) =>
   (world: World<RaftState>): PropertyVerdict => {
-    const servers = serversOf(world)
+    const servers = raftServersOf(world)
     return holdsUnless(
       servers
-        .filter(([name, s]) => servers.some(([another, other]) => isAtOdds(s, other, name === another)))
+        .filter(([name, s]) => servers.some(([another, other]) => conflicts(s, other, name === another)))
         .map(([name]) => name),
     )
   }
@@ -54,9 +54,9 @@ export const raftProperties = createPropertySuite(
         'If two logs contain an entry with the same index and term, they are identical up to that index (Raft paper, §5.3).',
       check: noServer((s, other, isSelf) => {
         if (isSelf) return false
-        const [a, b] = [wholeLog(s), wholeLog(other)]
+        const [a, b] = [logIncludingSnapshot(s), logIncludingSnapshot(other)]
         const last = a.findLastIndex(({ term }, i) => term === b[i]?.term)
-        return a.some((entry, i) => i <= last && !isSameEntry(entry, b[i]))
+        return a.some((entry, i) => i <= last && !isSameLogEntry(entry, b[i]))
       }),
     },
     {
@@ -66,8 +66,10 @@ export const raftProperties = createPropertySuite(
       meaning: 'A leader’s log contains every entry that was committed in an earlier term (Raft paper, §5.4).',
       check: noServer((s, other) => {
         if (s.role !== 'leader') return false
-        const log = wholeLog(s)
-        return other.past.applied.some(({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameEntry(entry, log[i]))
+        const log = logIncludingSnapshot(s)
+        return other.past.applied.some(
+          ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameLogEntry(entry, log[i]),
+        )
       }),
     },
     {
@@ -79,7 +81,7 @@ export const raftProperties = createPropertySuite(
       check: noServer(
         ({ past }, { past: { applied } }) =>
           past.appliedOtherwise ||
-          past.applied.some(({ entry }, i) => i < applied.length && !isSameEntry(entry, applied[i]?.entry)),
+          past.applied.some(({ entry }, i) => i < applied.length && !isSameLogEntry(entry, applied[i]?.entry)),
       ),
     },
     {
@@ -90,7 +92,7 @@ export const raftProperties = createPropertySuite(
       meaning:
         'Every read and write appears to take effect at a single instant between its request and its reply (Herlihy and Wing, 1990).',
       check({ operations }) {
-        const { verdict, witness } = historyOf(operations)
+        const { verdict, witness } = checkRaftLinearizability(operations)
         return verdict === null
           ? VERDICT_UNDECIDED
           : verdict
@@ -104,7 +106,7 @@ export const raftProperties = createPropertySuite(
       kind: 'eventually',
       meaning:
         'At least one leader is running and can communicate with a majority of the members, so new entries can be committed.',
-      check: (world) => (leaderOf(world) ? VERDICT_HOLDS : { holds: false }),
+      check: (world) => (findRaftLeader(world) ? VERDICT_HOLDS : { holds: false }),
     },
   ],
 )

@@ -5,25 +5,25 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { clientRole } from './client.ts'
-import { isHeld, leaderOf, serversOf } from './cluster.ts'
+import { raftClientRole } from './client.ts'
+import { areRaftTimersFrozen, findRaftLeader, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
-import { exploring } from './exploring.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { raftModelCheckSpec } from './exploring.ts'
+import { raftFieldLabels } from './fieldLabels.ts'
 import { raftFormat } from './format.ts'
-import { listingOf } from './listing.ts'
-import { configurationOf, wholeLog } from './log.ts'
-import { monitors } from './monitors.ts'
-import { population } from './population.ts'
+import { raftListing } from './listing.ts'
+import { latestConfiguration, logIncludingSnapshot } from './log.ts'
+import { raftMonitors } from './monitors.ts'
+import { raftInitialNodes } from './population.ts'
 import { raftProperties } from './properties.ts'
-import { serverRole } from './server.ts'
-import { skipsAction } from './skipsAction.ts'
-import type { Asked, Outcome, RaftCommand, RaftMessage, RaftState, RaftTimer } from './state.ts'
-import { givesUp, stuck, unfinished } from './stuck.ts'
-import { commandWords, label } from './words.ts'
+import { raftServerRole } from './server.ts'
+import { raftSkipsAction } from './skipsAction.ts'
+import type { RaftClientRequest, RaftCommand, RaftMessage, RaftRequestOutcome, RaftState, RaftTimer } from './state.ts'
+import { hasRaftPendingWork, hasRaftWaitedTooLong, raftStuckWork } from './stuck.ts'
+import { encodeRaftCommand, raftMessageLabel } from './words.ts'
 
 const configOf = ({ config }: Scenario) => config as RaftConfig
-const to = (name: Address, command: RaftCommand): KernelInstruction<RaftCommand> => ({
+const commandTo = (name: Address, command: RaftCommand): KernelInstruction<RaftCommand> => ({
   do: 'command',
   node: name,
   command,
@@ -34,33 +34,35 @@ const followsWrite = (message: RaftMessage) =>
   (message.kind === 'appended' && message.success && !message.isBeat)
 
 /** The protocol definition of Raft. */
-export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> = {
+export const raftProtocol: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> = {
   lab: 'raft',
   format: raftFormat,
   suite: raftProperties,
-  skipsAction,
-  monitors,
+  skipsAction: raftSkipsAction,
+  monitors: raftMonitors,
   bookkeeping: ['timer', 'loyalty', 'campaign', 'round', 'heardRound', 'isHeld', 'isPaused', 'past', 'tries'],
-  fieldLabels,
-  listing: (scenario) => listingOf(configOf(scenario)),
+  fieldLabels: raftFieldLabels,
+  listing: (scenario) => raftListing(configOf(scenario)),
   parameters: (scenario) => parameters(configOf(scenario)),
-  behavior: (scenario) => behaviour(configOf(scenario), codeVariantOf(scenario)),
-  initialNodes: (scenario) => population(configOf(scenario)),
+  behavior: (scenario) => raftBehavior(configOf(scenario), codeVariantOf(scenario)),
+  initialNodes: (scenario) => raftInitialNodes(configOf(scenario)),
   startupInstructions: (scenario) =>
-    configOf(scenario).held ? [] : configOf(scenario).servers.map((name) => to(name, { do: 'start' })),
+    configOf(scenario).held ? [] : configOf(scenario).servers.map((name) => commandTo(name, { do: 'start' })),
   instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
   checkPreconditions: ({ do: verb, node: name, client = name }, world) =>
     verb !== 'recover' && world.status(client as Address) === 'crashed'
       ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
       : [],
   evaluateResult: (_, { operations }) => operations.length,
-  hasUnfinishedWork: unfinished,
-  shouldStopWaiting: (world, waited_us, scenario) => givesUp(world, waited_us, configOf(scenario)),
+  hasUnfinishedWork: hasRaftPendingWork,
+  shouldStopWaiting: (world, waited_us, scenario) => hasRaftWaitedTooLong(world, waited_us, configOf(scenario)),
   missedWhileDown: (name, world) =>
-    world.state(name)?.isHeld === isHeld(world) ? [] : [to(name, { do: isHeld(world) ? 'hold' : 'release' })],
-  stuck,
-  modelCheckSpec: exploring,
-  label,
+    world.state(name)?.isHeld === areRaftTimersFrozen(world)
+      ? []
+      : [commandTo(name, { do: areRaftTimersFrozen(world) ? 'hold' : 'release' })],
+  stuck: raftStuckWork,
+  modelCheckSpec: raftModelCheckSpec,
+  label: raftMessageLabel,
   isLossRoutine: isBeat,
   explainCrash: (name, world) =>
     world.state(name)?.role === 'leader'
@@ -69,12 +71,12 @@ export const raft: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> =
   result,
 }
 
-export function behaviour(
+export function raftBehavior(
   config: RaftConfig,
   code = codeVariantOf({}),
 ): Behavior<RaftState, RaftMessage, RaftTimer, RaftCommand> {
   const settings = { ...config, code }
-  const [server, client] = [serverRole(settings), clientRole(settings)]
+  const [server, client] = [raftServerRole(settings), raftClientRole(settings)]
   return {
     role: (name) =>
       (settings.clients.includes(name as string) ? client : server) as Role<
@@ -94,9 +96,10 @@ function instructions(
   world: World<RaftState>,
   { clients }: RaftConfig,
 ): KernelInstruction<RaftCommand>[] {
-  const request = ({ client, via }: { client?: string | undefined; via?: string | undefined }, asked: Asked) => [
-    to(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null }),
-  ]
+  const request = (
+    { client, via }: { client?: string | undefined; via?: string | undefined },
+    asked: RaftClientRequest,
+  ) => [commandTo(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null })]
   switch (action.do) {
     case 'put':
       return request(action, { do: 'put', key: action.key, value: action.value })
@@ -106,19 +109,19 @@ function instructions(
       return request(action, { do: 'change', members: action.members })
     case 'timeout':
       return [
-        to(action.node, {
+        commandTo(action.node, {
           do: 'timeout',
           ...(action.reaches && { reaches: action.reaches }),
           ...(action.noop && { noop: true }),
         }),
       ]
     case 'replicate':
-      return [to(action.node, { do: 'replicate', to: action.to })]
+      return [commandTo(action.node, { do: 'replicate', to: action.to })]
     case 'snapshot':
-      return [to(action.node, { do: 'snapshot' })]
+      return [commandTo(action.node, { do: 'snapshot' })]
     case 'pause':
       return [
-        to(action.node, { do: 'pause' }),
+        commandTo(action.node, { do: 'pause' }),
         {
           do: 'crash',
           node: action.node,
@@ -131,7 +134,7 @@ function instructions(
     case 'release':
       return world.addresses
         .filter((name) => world.state(name)?.isHeld !== (action.do === 'hold'))
-        .map((name) => to(name, { do: action.do }))
+        .map((name) => commandTo(name, { do: action.do }))
     default:
       return []
   }
@@ -167,11 +170,11 @@ function parameters({
 }
 
 function result(world: World<RaftState>): Record<string, unknown> {
-  const servers = serversOf(world)
+  const servers = raftServersOf(world)
   return {
-    leader: leaderOf(world)?.[0] ?? null,
+    leader: findRaftLeader(world)?.[0] ?? null,
     servers: servers.map(([name, s]) => {
-      const { members, old = null } = configurationOf(
+      const { members, old = null } = latestConfiguration(
         s,
         servers.map(([one]) => one),
       )
@@ -182,8 +185,8 @@ function result(world: World<RaftState>): Record<string, unknown> {
         term: s.currentTerm,
         votedFor: s.votedFor,
         votes: [...s.votes],
-        terms: wholeLog(s).map(({ term }) => term),
-        commands: wholeLog(s).map(({ command }) => commandWords(command)),
+        terms: logIncludingSnapshot(s).map(({ term }) => term),
+        commands: logIncludingSnapshot(s).map(({ command }) => encodeRaftCommand(command)),
         commitIndex: s.commitIndex,
         snapshotIndex: s.snapshot.lastIncludedIndex,
         members,
@@ -195,8 +198,8 @@ function result(world: World<RaftState>): Record<string, unknown> {
       ({ node: client, description, result: outcome, invoked_us, returned_us = null }) => ({
         client,
         status: 'pending',
-        ...(outcome as Outcome | undefined),
-        ...(description as Asked),
+        ...(outcome as RaftRequestOutcome | undefined),
+        ...(description as RaftClientRequest),
         invoked_us,
         returned_us,
       }),

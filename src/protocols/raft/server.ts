@@ -1,25 +1,33 @@
 import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
-import { onRequestPreVote, onRequestVote, onTimeout, onVote } from './election.ts'
+import { onElectionTimeout, onRequestPreVote, onRequestVote, onVoteReply } from './election.ts'
 import { onLeaderMessage } from './follower.ts'
-import { onAppended, onRequest } from './leader.ts'
-import { takeSnapshot } from './machine.ts'
-import { witnessing } from './past.ts'
-import { onHeartbeat, replicate } from './sending.ts'
-import type { RaftCommand, RaftContext, RaftMessage, RaftTimer, Server, Settings, Turn } from './state.ts'
-import { asFollower, endLoyalty, resetTimer } from './terms.ts'
+import { onAppendEntriesReply, onRaftClientRequest } from './leader.ts'
+import { takeRaftSnapshot } from './machine.ts'
+import { runAndRecordHistory } from './past.ts'
+import { replicateToFollower, sendLeaderHeartbeats } from './sending.ts'
+import type {
+  RaftCommand,
+  RaftContext,
+  RaftMessage,
+  RaftServerState,
+  RaftSettings,
+  RaftStepContext,
+  RaftTimer,
+} from './state.ts'
+import { expireLeaderLease, initialFollowerFields, resetRaftServerTimer } from './terms.ts'
 
 /**
  * A Raft server (Ongaro and Ousterhout 2014). Section numbers in the Raft code refer to the extended version of the
  * paper.
  */
-export function serverRole(settings: Settings): Role<Server, RaftMessage, RaftTimer, RaftCommand> {
-  const step = (s: Server, ctx: RaftContext, rule: (turn: Turn) => void) =>
-    witnessing(s, () => {
+export function raftServerRole(settings: RaftSettings): Role<RaftServerState, RaftMessage, RaftTimer, RaftCommand> {
+  const step = (s: RaftServerState, ctx: RaftContext, rule: (turn: RaftStepContext) => void) =>
+    runAndRecordHistory(s, () => {
       const turn = { s, self: ctx.self as string, ctx, settings }
       const before = s.commitIndex
       rule(turn)
       const isDue = settings.snapshotEvery > 0 && s.commitIndex - s.snapshot.lastIncludedIndex >= settings.snapshotEvery
-      if (isDue && s.commitIndex > before) takeSnapshot(turn)
+      if (isDue && s.commitIndex > before) takeRaftSnapshot(turn)
     })
   return {
     onMessage: (s, message, from, ctx) => step(s, ctx, (turn) => onMessage(turn, message, from as string)),
@@ -29,7 +37,7 @@ export function serverRole(settings: Settings): Role<Server, RaftMessage, RaftTi
   }
 }
 
-function onMessage(turn: Turn, message: RaftMessage, from: string): void {
+function onMessage(turn: RaftStepContext, message: RaftMessage, from: string): void {
   switch (message.kind) {
     case 'requestVote':
       return onRequestVote(turn, message, from)
@@ -37,18 +45,18 @@ function onMessage(turn: Turn, message: RaftMessage, from: string): void {
       return onRequestPreVote(turn, message, from)
     case 'vote':
     case 'preVote':
-      return onVote(turn, message, from)
+      return onVoteReply(turn, message, from)
     case 'appendEntries':
     case 'installSnapshot':
       return onLeaderMessage(turn, message, from)
     case 'appended':
-      return onAppended(turn, message, from)
+      return onAppendEntriesReply(turn, message, from)
     case 'request':
-      return onRequest(turn, message, from)
+      return onRaftClientRequest(turn, message, from)
   }
 }
 
-function onTimer(turn: Turn, { kind }: RaftTimer): void {
+function onTimer(turn: RaftStepContext, { kind }: RaftTimer): void {
   if (kind === 'loyalty') {
     turn.s.loyalty = null
     return turn.ctx.announce?.({
@@ -57,25 +65,25 @@ function onTimer(turn: Turn, { kind }: RaftTimer): void {
     })
   }
   turn.s.timer = null
-  if (kind === 'heartbeat') onHeartbeat(turn)
-  else onTimeout(turn, {})
+  if (kind === 'heartbeat') sendLeaderHeartbeats(turn)
+  else onElectionTimeout(turn, {})
 }
 
-function onCommand(turn: Turn, command: RaftCommand): void {
+function onCommand(turn: RaftStepContext, command: RaftCommand): void {
   const { s, self, ctx } = turn
   switch (command.do) {
     case 'timeout': {
       const { do: _, ...campaign } = command
       return s.role === 'leader'
         ? ctx.explain?.({ says: say`Server ${nodeSegment(self)} is the leader, so it has no election timeout` })
-        : onTimeout(turn, campaign)
+        : onElectionTimeout(turn, campaign)
     }
     case 'replicate': {
       if (s.role !== 'leader')
         return ctx.explain?.({
           says: say`Server ${nodeSegment(self)} is not the leader, so it cannot send AppendEntries`,
         })
-      const { kind } = replicate(turn, command.to, 1)
+      const { kind } = replicateToFollower(turn, command.to, 1)
       return ctx.explain?.({
         line: kind === 'installSnapshot' ? 'send.snapshot' : 'send.entries',
         says: say`Leader ${nodeSegment(self)} replicates its log`,
@@ -83,14 +91,14 @@ function onCommand(turn: Turn, command: RaftCommand): void {
     }
     case 'snapshot':
       ctx.explain?.({ line: 'compact.save', says: say`Server ${nodeSegment(self)} compacts its log` })
-      return takeSnapshot(turn)
+      return takeRaftSnapshot(turn)
     case 'pause':
       s.isPaused = true
       return ctx.announce?.({ routine: true, says: say`Server ${nodeSegment(self)} is about to be paused` })
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
-      endLoyalty(turn)
-      resetTimer(turn)
+      expireLeaderLease(turn)
+      resetRaftServerTimer(turn)
       ctx.announce?.({
         routine: true,
         says: say`Server ${nodeSegment(self)} ${s.isHeld ? 'freezes' : 'starts'} its ${s.role === 'leader' ? 'heartbeat' : 'election'} timer`,
@@ -98,14 +106,17 @@ function onCommand(turn: Turn, command: RaftCommand): void {
   }
 }
 
-function onRecover(turn: Turn): void {
+function onRecover(turn: RaftStepContext): void {
   const { s, self, ctx, settings } = turn
   if (s.isPaused)
     ctx.explain?.({
       says: say`Server ${nodeSegment(self)} resumes with its state unchanged: it is still a ${s.role} in term ${s.currentTerm}`,
     })
   else {
-    Object.assign(s, asFollower(), { commitIndex: s.snapshot.lastIncludedIndex, machine: s.snapshot.machine })
+    Object.assign(s, initialFollowerFields(), {
+      commitIndex: s.snapshot.lastIncludedIndex,
+      machine: s.snapshot.machine,
+    })
     ctx.explain?.({ line: 'restart.keep', value: `term ${s.currentTerm}` })
     if (settings.code.has('restart.vote')) ctx.explain?.({ line: 'restart.vote', value: String(s.votedFor) })
     else s.votedFor = null
@@ -115,5 +126,5 @@ function onRecover(turn: Turn): void {
     })
   }
   Object.assign(s, { timer: null, loyalty: null, isPaused: false })
-  resetTimer(turn)
+  resetRaftServerTimer(turn)
 }

@@ -1,20 +1,20 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import type { RaftConfig } from './config.ts'
-import { lastTermIn } from './population.ts'
+import { highestInitialTerm } from './population.ts'
 
 /** The terms of a log's entries. */
 type Log = readonly number[]
 
 /** Finds initial states that Raft cannot reach. An invariant that fails after such a start says nothing about Raft. */
-export function startWarnings(scenario: Scenario): ScenarioLintWarning[] {
+export function raftInitialStateWarnings(scenario: Scenario): ScenarioLintWarning[] {
   const config = scenario.config as RaftConfig
   return [...electionWarnings(config), ...logWarnings(config)]
 }
 
 /** The election restriction (section 5.4.1): a server refuses a candidate whose log is less up-to-date than its own. */
 function electionWarnings(config: RaftConfig): ScenarioLintWarning[] {
-  const { servers, members = servers, leader, logs, term = lastTermIn(config) + 1 } = config
+  const { servers, members = servers, leader, logs, term = highestInitialTerm(config) + 1 } = config
   if (leader === undefined) return []
   const logAtElection = entriesBefore(term, logs[leader] ?? [])
   const refusing = members.filter((name) => {

@@ -6,75 +6,75 @@ import type { RaftConfig } from './config.ts'
  * The voting members. If `old` is present, this is a joint configuration, and a decision needs a majority of both
  * groups.
  */
-export interface Configuration {
+export interface RaftConfiguration {
   readonly members: readonly string[]
   readonly old?: readonly string[]
 }
 
-export type Asked =
+export type RaftClientRequest =
   | { readonly do: 'put'; readonly key: string; readonly value: string }
   | { readonly do: 'get'; readonly key: string }
   | { readonly do: 'change'; readonly members: readonly string[] }
 
 /** Identifies a client's request across retries. */
-export interface Serial {
+export interface RaftRequestId {
   readonly client: string
   readonly seq: number
 }
 
-export interface Entry {
+export interface RaftLogEntry {
   readonly term: number
   readonly command:
-    | Exclude<Asked, { do: 'change' }>
+    | Exclude<RaftClientRequest, { do: 'change' }>
     | { readonly do: 'noop' }
-    | ({ readonly do: 'configure' } & Configuration)
-  readonly serial?: Serial
+    | ({ readonly do: 'configure' } & RaftConfiguration)
+  readonly serial?: RaftRequestId
 }
 
 /** The replicated state machine: the key-value pairs, and the last reply to each client. */
-export interface Machine {
+export interface RaftStateMachine {
   readonly values: readonly (readonly [key: string, value: string])[]
   readonly sessions: Readonly<Record<string, { readonly seq: number; readonly value: string | null }>>
 }
 
-export interface Snapshot {
+export interface RaftSnapshot {
   readonly lastIncludedIndex: number
   readonly lastIncludedTerm: number
-  readonly machine: Machine
+  readonly machine: RaftStateMachine
   /** Null means that all servers are voting members. */
-  readonly configuration: Configuration | null
+  readonly configuration: RaftConfiguration | null
   /** The entries that the snapshot replaced. Only views and property checks read them. */
-  readonly covers: readonly Entry[]
+  readonly covers: readonly RaftLogEntry[]
 }
 
 /**
  * History variables for the safety properties. The protocol's rules never read them, and a crash does not erase them.
  */
-export interface Past {
+export interface RaftServerHistory {
   readonly ledTerms: readonly number[]
   /** For each log index in order, the entry that the server first applied there, and the server's term at that time. */
-  readonly applied: readonly { readonly entry: Entry; readonly inTerm: number }[]
+  readonly applied: readonly { readonly entry: RaftLogEntry; readonly inTerm: number }[]
   readonly appliedOtherwise: boolean
   readonly rewroteAsLeader: boolean
 }
 
 /** The state of a Raft server. The `readonly` lists and records are frozen, and are replaced as a whole. */
-export interface Server {
+export interface RaftServerState {
   role: 'follower' | 'precandidate' | 'candidate' | 'leader'
   // Persistent state, which survives a crash.
   currentTerm: number
   votedFor: string | null
   /** The entries after the snapshot. */
-  log: readonly Entry[]
-  snapshot: Snapshot
+  log: readonly RaftLogEntry[]
+  snapshot: RaftSnapshot
   // Volatile state, which is lost in a crash. Entries are applied in the step that commits them, so `commitIndex` also
   // serves as `lastApplied`.
   commitIndex: number
-  machine: Machine
+  machine: RaftStateMachine
   leaderId: string | null
   votes: string[]
   /** The options that a `timeout` action set for the current election. */
-  campaign: Campaign
+  campaign: RaftElectionOptions
   // Leader state.
   nextIndex: Record<string, number>
   matchIndex: Record<string, number>
@@ -82,11 +82,11 @@ export interface Server {
    * The reads that are waiting for a heartbeat round, the latest round, and the latest round that each follower has
    * answered.
    */
-  reads: (Serial & { readonly key: string; readonly round: number })[]
+  reads: (RaftRequestId & { readonly key: string; readonly round: number })[]
   round: number
   heardRound: Record<string, number>
   /** The membership that a client has requested, or null if no change is in progress. */
-  goal: { readonly members: readonly string[]; readonly serial: Serial } | null
+  goal: { readonly members: readonly string[]; readonly serial: RaftRequestId } | null
   /** The election timer or, on a leader, the heartbeat timer. */
   timer: TimerId | null
   /**
@@ -96,36 +96,36 @@ export interface Server {
   loyalty: TimerId | null
   isHeld: boolean
   isPaused: boolean
-  past: Past
+  past: RaftServerHistory
 }
 
-export interface Campaign {
+export interface RaftElectionOptions {
   readonly reaches?: readonly string[]
   readonly noop?: true
 }
 
-export interface Client {
+export interface RaftClientState {
   readonly role: 'client'
   /** The server that the client sends its requests to. */
   server: string
   seq: number
   /** The queued requests. The first one is in progress. */
-  requests: { readonly operation: OperationId; readonly asked: Asked; readonly via: string | null }[]
+  requests: { readonly operation: OperationId; readonly asked: RaftClientRequest; readonly via: string | null }[]
   tries: number
   timer: TimerId | null
   isHeld: boolean
 }
 
-export type RaftState = Server | Client
+export type RaftState = RaftServerState | RaftClientState
 
 /** The status is `unknown` if the client gave up. The request may still take effect. */
-export interface Outcome {
+export interface RaftRequestOutcome {
   readonly status: 'ok' | 'unknown'
   readonly value: string | null
 }
 
 /** `isBeat` marks a periodic heartbeat or the reply to one. For `round`, see `RaftServerState.reads`. */
-interface OfLeader {
+interface ReplicationFields {
   readonly term: number
   readonly isBeat: boolean
   readonly round: number
@@ -139,21 +139,21 @@ export type RaftMessage =
       readonly lastLogTerm: number
     }
   | { readonly kind: 'vote' | 'preVote'; readonly term: number; readonly voteGranted: boolean }
-  | (OfLeader & {
+  | (ReplicationFields & {
       readonly kind: 'appendEntries'
       readonly prevLogIndex: number
       readonly prevLogTerm: number
-      readonly entries: readonly Entry[]
+      readonly entries: readonly RaftLogEntry[]
       readonly leaderCommit: number
     })
-  | (OfLeader & { readonly kind: 'installSnapshot'; readonly snapshot: Snapshot })
+  | (ReplicationFields & { readonly kind: 'installSnapshot'; readonly snapshot: RaftSnapshot })
   /** On success, the logs match up to `index`. On failure, they match at most up to `index`. */
-  | (OfLeader & { readonly kind: 'appended'; readonly success: boolean; readonly index: number })
-  | { readonly kind: 'request'; readonly seq: number; readonly asked: Asked }
+  | (ReplicationFields & { readonly kind: 'appended'; readonly success: boolean; readonly index: number })
+  | { readonly kind: 'request'; readonly seq: number; readonly asked: RaftClientRequest }
   | { readonly kind: 'reply'; readonly seq: number; readonly value: string | null }
   | { readonly kind: 'redirect'; readonly seq: number; readonly leaderId: string | null }
 
-export type Message<K extends RaftMessage['kind']> = RaftMessage & { readonly kind: K }
+export type RaftMessageOfKind<K extends RaftMessage['kind']> = RaftMessage & { readonly kind: K }
 
 export interface RaftTimer {
   readonly kind: 'election' | 'heartbeat' | 'loyalty' | 'retry'
@@ -161,18 +161,18 @@ export interface RaftTimer {
 
 export type RaftCommand =
   | { readonly do: 'start' | 'hold' | 'release' | 'snapshot' | 'pause' }
-  | ({ readonly do: 'timeout' } & Campaign)
+  | ({ readonly do: 'timeout' } & RaftElectionOptions)
   | { readonly do: 'replicate'; readonly to: string }
-  | { readonly do: 'request'; readonly asked: Asked; readonly via: string | null }
+  | { readonly do: 'request'; readonly asked: RaftClientRequest; readonly via: string | null }
 
 export type RaftContext = HandlerContext<RaftMessage, RaftTimer>
 
-export type Settings = RaftConfig & { readonly code: CodeVariant }
+export type RaftSettings = RaftConfig & { readonly code: CodeVariant }
 
 /** The server and its environment during one step. Every rule receives this object. */
-export interface Turn {
-  readonly s: Server
+export interface RaftStepContext {
+  readonly s: RaftServerState
   readonly self: string
   readonly ctx: RaftContext
-  readonly settings: Settings
+  readonly settings: RaftSettings
 }

@@ -1,9 +1,13 @@
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
-import { milestones } from './milestones.ts'
-import type { Server, Turn } from './state.ts'
+import { raftMilestones } from './milestones.ts'
+import type { RaftServerState, RaftStepContext } from './state.ts'
 
 /** Restarts a server's timer: the next heartbeat for a leader, and otherwise a randomized election timeout. */
-export function resetTimer({ s, ctx, settings: { timeout_ms, spread_ms, heartbeat_ms = timeout_ms / 2 } }: Turn): void {
+export function resetRaftServerTimer({
+  s,
+  ctx,
+  settings: { timeout_ms, spread_ms, heartbeat_ms = timeout_ms / 2 },
+}: RaftStepContext): void {
   if (s.timer !== null) ctx.cancelTimer(s.timer)
   if (s.isHeld) s.timer = null
   else if (s.role === 'leader')
@@ -16,13 +20,13 @@ export function resetTimer({ s, ctx, settings: { timeout_ms, spread_ms, heartbea
     )
 }
 
-export function endLoyalty({ s, ctx }: Turn): void {
+export function expireLeaderLease({ s, ctx }: RaftStepContext): void {
   if (s.loyalty !== null) ctx.cancelTimer(s.loyalty)
   s.loyalty = null
 }
 
 /** Returns the values that a follower has for the candidate and leader fields. */
-export const asFollower = () =>
+export const initialFollowerFields = () =>
   ({
     role: 'follower',
     leaderId: null,
@@ -34,33 +38,33 @@ export const asFollower = () =>
     round: 0,
     heardRound: {},
     goal: null,
-  }) satisfies Partial<Server>
+  }) satisfies Partial<RaftServerState>
 
-export function becomeFollower(turn: Turn): void {
-  const hasLed = turn.s.role === 'leader'
-  Object.assign(turn.s, asFollower())
-  if (!hasLed) return
-  resetTimer(turn)
-  turn.ctx.announce?.({ milestone: milestones.stepDown(turn.self) })
+export function becomeFollower(turn: RaftStepContext): void {
+  const wasLeader = turn.s.role === 'leader'
+  Object.assign(turn.s, initialFollowerFields())
+  if (!wasLeader) return
+  resetRaftServerTimer(turn)
+  turn.ctx.announce?.({ milestone: raftMilestones.stepDown(turn.self) })
 }
 
 /**
  * Applies the rule for all servers: on seeing a higher term, adopt it and become a follower. Returns a phrase that
  * describes the change, or an empty string if the term is not higher.
  */
-export function heedTerm(turn: Turn, term: number, procedure: string): string {
+export function updateTerm(turn: RaftStepContext, term: number, procedure: string): string {
   const { s, ctx } = turn
   const isNewer = term > s.currentTerm
   ctx.explain?.({ line: `${procedure}.newer`, value: `${term} > ${s.currentTerm}`, outcome: isNewer })
   if (!isNewer) return ''
-  const words = s.role === 'leader' ? `becomes a follower in term ${term}` : `moves to term ${term}`
+  const description = s.role === 'leader' ? `becomes a follower in term ${term}` : `moves to term ${term}`
   s.currentTerm = term
   s.votedFor = null
   becomeFollower(turn)
-  return words
+  return description
 }
 
-export function isOlder({ s, ctx }: Turn, term: number, procedure: string): boolean {
+export function isStaleTerm({ s, ctx }: RaftStepContext, term: number, procedure: string): boolean {
   ctx.explain?.({
     line: `${procedure}.older`,
     value: `${term} < ${s.currentTerm}`,
@@ -69,12 +73,12 @@ export function isOlder({ s, ctx }: Turn, term: number, procedure: string): bool
   return term < s.currentTerm
 }
 
-export function follow(turn: Turn, leader: string): void {
+export function followLeader(turn: RaftStepContext, leader: string): void {
   const { s, ctx, settings } = turn
   if (s.role !== 'follower') becomeFollower(turn)
   s.leaderId = leader
-  resetTimer(turn)
+  resetRaftServerTimer(turn)
   if (!settings.preVote || s.isHeld) return
-  endLoyalty(turn)
+  expireLeaderLease(turn)
   s.loyalty = ctx.setTimer({ kind: 'loyalty' }, fromMilliseconds(settings.timeout_ms), 'background')
 }

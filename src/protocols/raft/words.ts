@@ -1,7 +1,7 @@
-import type { Asked, Configuration, Entry, RaftMessage } from './state.ts'
+import type { RaftClientRequest, RaftConfiguration, RaftLogEntry, RaftMessage } from './state.ts'
 
 /** Returns the short form of a request or a log entry: `x=9`, `x?`, `C(old,new)`. */
-export function commandWords(command: Asked | Entry['command']): string {
+export function encodeRaftCommand(command: RaftClientRequest | RaftLogEntry['command']): string {
   switch (command.do) {
     case 'put':
       return `${command.key}=${command.value}`
@@ -20,25 +20,25 @@ export function commandWords(command: Asked | Entry['command']): string {
  * Formats a command for display. The output of `encodeRaftCommand` is part of a run's result, so that text cannot
  * change.
  */
-export const formatCommand = (command: Asked | Entry['command']): string =>
-  command.do === 'get' ? `get(${command.key})` : commandWords(command)
+export const formatRaftCommand = (command: RaftClientRequest | RaftLogEntry['command']): string =>
+  command.do === 'get' ? `get(${command.key})` : encodeRaftCommand(command)
 
 /** A client's request as a call: `put(x, 9)`, `get(x)`, `setMembers(5)`. */
-export function requestWords(asked: Asked): string {
+export function formatRaftRequest(asked: RaftClientRequest): string {
   if (asked.do === 'put') return `put(${asked.key}, ${asked.value})`
   return asked.do === 'get' ? `get(${asked.key})` : `setMembers(${asked.members.length})`
 }
 
 /** `3 of 5 servers`; in a joint configuration, `1 of 3 old and 3 of 5 new servers`. */
-export function tallyWords({ members, old }: Configuration, counts: (name: string) => boolean): string {
+export function describeMajorityTally({ members, old }: RaftConfiguration, counts: (name: string) => boolean): string {
   const share = (group: readonly string[]) => `${group.filter(counts).length} of ${group.length}`
   return old ? `${share(old)} old and ${share(members)} new servers` : `${share(members)} servers`
 }
 
-export const entriesWords = (first: number, last: number): string =>
+export const formatLogEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${last}` : `entries ${first} to ${last}`
 
-export function label(message: RaftMessage): string {
+export function raftMessageLabel(message: RaftMessage): string {
   switch (message.kind) {
     case 'requestVote':
       return `RequestVote(${message.term})`
@@ -60,7 +60,7 @@ export function label(message: RaftMessage): string {
     case 'appended':
       return message.success ? `success(${message.index})` : 'failure'
     case 'request':
-      return requestWords(message.asked)
+      return formatRaftRequest(message.asked)
     case 'reply':
       return message.value === null ? 'ok' : `ok(${message.value})`
     case 'redirect':

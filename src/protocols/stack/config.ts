@@ -5,7 +5,7 @@ import { mapReduceConfigSchema } from '../mapreduce/config.ts'
 import { mesosConfigSchema } from '../mesos/config.ts'
 import { quorumConfigSchema } from '../quorum/config.ts'
 
-function picked<E extends v.ObjectEntries, K extends keyof E>(
+function pickFields<E extends v.ObjectEntries, K extends keyof E>(
   { entries }: { readonly entries: E },
   names: readonly K[],
 ): Pick<E, K> {
@@ -13,8 +13,8 @@ function picked<E extends v.ObjectEntries, K extends keyof E>(
 }
 
 /** Every heartbeat of every layer is a step, so the stack restricts its intervals more than the individual labs do. */
-const seconds = (meaning: string, usual: number, most: number) =>
-  v.optional(withDescription(meaning, numberSchema(1, most)), usual)
+const seconds = (meaning: string, defaultValue: number, max: number) =>
+  v.optional(withDescription(meaning, numberSchema(1, max)), defaultValue)
 
 export const stackConfigSchema = strictObjectSchema({
   machines: withDescription(
@@ -37,7 +37,7 @@ export const stackConfigSchema = strictObjectSchema({
       mapreduce: withDescription(
         'Settings of the MapReduce job and HDFS.',
         strictObjectSchema({
-          ...picked(mapReduceConfigSchema, [
+          ...pickFields(mapReduceConfigSchema, [
             'input',
             'reducers',
             'combiner',
@@ -62,7 +62,7 @@ export const stackConfigSchema = strictObjectSchema({
       mesos: withDescription(
         'Settings of Mesos. The framework Hadoop, which runs the job, is added automatically.',
         strictObjectSchema({
-          ...picked(mesosConfigSchema, ['frameworks', 'allocator']),
+          ...pickFields(mesosConfigSchema, ['frameworks', 'allocator']),
           report_interval_s: seconds(
             'Interval between an agent’s reports, in seconds. The master marks an agent dead after five missed reports.',
             1,
@@ -82,7 +82,7 @@ export const stackConfigSchema = strictObjectSchema({
       ),
       quorum: withDescription(
         'Settings of the key-value store that holds the results.',
-        strictObjectSchema(picked(quorumConfigSchema, ['n', 'w', 'r'])),
+        strictObjectSchema(pickFields(quorumConfigSchema, ['n', 'w', 'r'])),
       ),
     }),
   ),

@@ -1,9 +1,11 @@
-import { PART_NAMES } from './names.ts'
-import { PROTOCOLS } from './parts.ts'
+import { STACK_PART_NAMES } from './names.ts'
+import { STACK_PART_PROTOCOLS } from './parts.ts'
 
 /** Display names of the state fields of all layers, and of the fields that the stack adds. */
-export const fieldLabels: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(PART_NAMES.flatMap((part) => Object.entries(PROTOCOLS[part].fieldLabels ?? {}))),
+export const stackFieldLabels: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(
+    STACK_PART_NAMES.flatMap((part) => Object.entries(STACK_PART_PROTOCOLS[part].fieldLabels ?? {})),
+  ),
   slots: 'Mesos allocations',
   slotsAsked: 'resource requests',
   patience: 'job timeout',

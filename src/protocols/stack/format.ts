@@ -5,71 +5,73 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
-import { timeoutOf } from '../dht/requests.ts'
+import { dhtRequestTimeoutFor } from '../dht/requests.ts'
 import { type StackConfig, stackActionSchema, stackConfigSchema } from './config.ts'
-import { HADOOP, isFramework, PART_NAMES } from './names.ts'
-import { machinesOf, readPart } from './parts.ts'
+import { HADOOP_FRAMEWORK, isValidFrameworkName, STACK_PART_NAMES } from './names.ts'
+import { parseStackPart, stackMachineNames } from './parts.ts'
 import { stackProperties } from './properties.ts'
 
 /** The limits are low because each word costs a lookup and a put, and each split and each reducer is a Mesos task. */
-const MOST = { characters: 20_000, words: 200, blocks: 24, reducers: 8, tasks: 100, delay_ms: 100 } as const
-const JOB = 'config.parts.mapreduce'
+const LIMITS = { characters: 20_000, words: 200, blocks: 24, reducers: 8, tasks: 100, delay_ms: 100 } as const
+const JOB_PATH = 'config.parts.mapreduce'
 
 /** The format of stack scenarios. Each lab validates its own part, and this format adds the checks that span parts. */
 export const stackFormat: ScenarioFormat = {
   schema: scenarioSchema('stack', stackConfigSchema, stackActionSchema),
   properties: stackProperties.properties.map(({ name }) => name),
-  check({ config: given, actions, network }, sound) {
+  check({ config: given, actions, network }, isValidAt) {
     const { success, output: config } = v.safeParse(stackConfigSchema, given)
     if (!success) return []
-    const own = [...jobFaults(config), ...frameworkFaults(config)]
+    const errors = [...validateJob(config), ...validateFrameworks(config)]
     return [
-      ...(own.length > 0 ? own : partFaults(config)),
+      ...(errors.length > 0 ? errors : validateParts(config)),
       ...(isObject(network) && network.loss
         ? [validationError('network.loss', '0, because requests between layers are not retried', network.loss)]
         : []),
-      ...(isObject(network) && sound(['network'])
-        ? delayFaults(network.latency_ms as LatencyDistribution | undefined)
+      ...(isObject(network) && isValidAt(['network'])
+        ? validateLatency(network.latency_ms as LatencyDistribution | undefined)
         : []),
       ...(Array.isArray(actions) ? (actions as ScenarioAction[]) : []).flatMap((one, i) =>
-        sound(['actions', i]) ? actionFaults(one, `actions[${i}]`, config) : [],
+        isValidAt(['actions', i]) ? validateAction(one, `actions[${i}]`, config) : [],
       ),
     ]
   },
 }
 
-const delayFaults = (latency: LatencyDistribution = 0): ValidationError[] =>
-  timeoutOf(latency) > timeoutOf(MOST.delay_ms)
+const validateLatency = (latency: LatencyDistribution = 0): ValidationError[] =>
+  dhtRequestTimeoutFor(latency) > dhtRequestTimeoutFor(LIMITS.delay_ms)
     ? [
         validationError(
           'network.latency_ms',
-          `a latency of at most ${MOST.delay_ms} ms, because a lookup times out after one second`,
+          `a latency of at most ${LIMITS.delay_ms} ms, because a lookup times out after one second`,
           latency,
         ),
       ]
     : []
 
-function partFaults(config: StackConfig): ValidationError[] {
-  return PART_NAMES.flatMap((part) => {
-    const read = readPart(config, part)
-    const moved = (text: string) => text.replace(/^config/, `config.parts.${part}`)
-    return read.ok ? [] : read.faults.map((found) => ({ ...found, path: moved(found.path), text: moved(found.text) }))
+function validateParts(config: StackConfig): ValidationError[] {
+  return STACK_PART_NAMES.flatMap((part) => {
+    const read = parseStackPart(config, part)
+    const prefixPath = (text: string) => text.replace(/^config/, `config.parts.${part}`)
+    return read.ok
+      ? []
+      : read.faults.map((found) => ({ ...found, path: prefixPath(found.path), text: prefixPath(found.text) }))
   })
 }
 
-const keyFaults = (path: string, word: string): ValidationError[] =>
+const validateKey = (path: string, word: string): ValidationError[] =>
   word in Object.prototype
     ? [validationError(path, 'a different word, because JavaScript reserves this one as a property name', word)]
     : []
-const atMost = (path: string, what: keyof typeof MOST, count: number): ValidationError[] =>
-  count > MOST[what] ? [validationError(path, `at most ${MOST[what]} ${what}`, count)] : []
+const atMost = (path: string, what: keyof typeof LIMITS, count: number): ValidationError[] =>
+  count > LIMITS[what] ? [validationError(path, `at most ${LIMITS[what]} ${what}`, count)] : []
 
-function jobFaults({
+function validateJob({
   parts: {
     mapreduce: { input, block_bytes, reducers },
   },
 }: StackConfig): ValidationError[] {
-  const path = `${JOB}.input`
+  const path = `${JOB_PATH}.input`
   const texts = input && ('text' in input ? [input.text] : 'files' in input && input.files.map(({ text }) => text))
   if (!texts) return [validationError(path, '{"text"} or {"files"}', input)]
   const long = atMost(path, 'characters', texts.join('').length)
@@ -82,12 +84,12 @@ function jobFaults({
       'blocks',
       texts.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / block_bytes)), 0),
     ),
-    ...atMost(`${JOB}.reducers`, 'reducers', reducers),
-    ...words.flatMap((word) => keyFaults(path, word)),
+    ...atMost(`${JOB_PATH}.reducers`, 'reducers', reducers),
+    ...words.flatMap((word) => validateKey(path, word)),
   ]
 }
 
-function frameworkFaults({
+function validateFrameworks({
   parts: {
     mesos: { frameworks },
   },
@@ -100,7 +102,7 @@ function frameworkFaults({
       frameworks.flatMap(({ tasks }) => tasks).reduce((sum, { count }) => sum + count, 0),
     ),
     ...frameworks.flatMap(({ name, policy }, i) => [
-      ...(isFramework(name) && name !== HADOOP
+      ...(isValidFrameworkName(name) && name !== HADOOP_FRAMEWORK
         ? []
         : [validationError(`${path}[${i}].name`, 'a name that no other node in the stack uses', name)]),
       ...(policy === 'manual' ? [validationError(`${path}[${i}].policy`, 'greedy or delay', policy)] : []),
@@ -108,9 +110,9 @@ function frameworkFaults({
   ]
 }
 
-function actionFaults(action: ScenarioAction, path: string, config: StackConfig): ValidationError[] {
-  const machines = machinesOf(config)
-  if (action.do === 'get') return keyFaults(`${path}.key`, action.key as string)
+function validateAction(action: ScenarioAction, path: string, config: StackConfig): ValidationError[] {
+  const machines = stackMachineNames(config)
+  if (action.do === 'get') return validateKey(`${path}.key`, action.key as string)
   if (action.do === 'partition')
     return [
       validationError(
@@ -119,8 +121,8 @@ function actionFaults(action: ScenarioAction, path: string, config: StackConfig)
         action.do,
       ),
     ]
-  const isOfMachine = action.node !== undefined && action.do !== 'fire'
-  return isOfMachine && !machines.includes(action.node as string)
+  const targetsMachine = action.node !== undefined && action.do !== 'fire'
+  return targetsMachine && !machines.includes(action.node as string)
     ? [validationError(`${path}.node`, `one of ${machines.join(', ')}`, action.node, machines)]
     : []
 }

@@ -1,16 +1,22 @@
 import { changeSegment, nodeSegment, type StepNote, say } from '../../engine/kernel/role.ts'
-import { assignMap, assignReduce } from '../mapreduce/assign.ts'
-import { master } from '../mapreduce/master.ts'
-import { workerLost } from '../mapreduce/outcomes.ts'
-import { mayReduce } from '../mapreduce/schedule.ts'
-import type { Settings } from '../mapreduce/settings.ts'
-import { type Job, type MapTask, type MasterState, type Task, taskOf } from '../mapreduce/state.ts'
-import { shortList } from '../mesos/messages.ts'
-import { type AnyRole, around, type StackContext } from './handovers.ts'
-import { milestones } from './milestones.ts'
-import { HADOOP, MESOS } from './names.ts'
+import { assignMapTask, assignReduceTask } from '../mapreduce/assign.ts'
+import { mapReduceMasterRole } from '../mapreduce/master.ts'
+import { handleWorkerFailure } from '../mapreduce/outcomes.ts'
+import { canStartReducers } from '../mapreduce/schedule.ts'
+import type { MapReduceSettings } from '../mapreduce/settings.ts'
+import {
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTask,
+  type MapTask,
+  parseAttemptId,
+} from '../mapreduce/state.ts'
+import { formatShortList } from '../mesos/messages.ts'
+import { type AnyRole, type StackContext, wrapLayerRole } from './handovers.ts'
+import { stackMilestones } from './milestones.ts'
+import { HADOOP_FRAMEWORK, MESOS_PART } from './names.ts'
 
-export interface Jobtracker extends MasterState {
+export interface StackJobtrackerState extends MapReduceMasterState {
   /**
    * The Mesos tasks that reserve resources for the job's tasks, named `m0`, then `m0.1` and so on. The value is the
    * machine, or null until the launch.
@@ -20,35 +26,38 @@ export interface Jobtracker extends MasterState {
   slotsAsked: Record<string, number>
 }
 
-const NEEDS = { cpus: 2, mem_gb: 4 } as const
+const TASK_RESOURCES = { cpus: 2, mem_gb: 4 } as const
 
-function taskIn(job: Job, slot: string): Task {
-  const { kind, task } = taskOf(slot)
-  return (kind === 'map' ? job.maps : job.reduces)[task] as Task
+function taskIn(job: MapReduceJob, slot: string): MapReduceTask {
+  const { kind, task } = parseAttemptId(slot)
+  return (kind === 'map' ? job.maps : job.reduces)[task] as MapReduceTask
 }
 
 /**
  * Creates the MapReduce master that runs on Mesos (NSDI 2011, section 5.1). It does not place tasks itself, but runs
  * each task where Mesos has allocated resources.
  */
-export function jobtracker(settings: Settings): AnyRole {
-  return around<Jobtracker>(master(settings), (m, { kind, request, runOriginal }, ctx) => {
-    if (request?.do === 'launched') launched(m, request.slot, request.machine, ctx)
-    else if (request?.do === 'lost') lost(m, request.slot, request.machine, settings, ctx)
-    else if (kind === 'timer' && (m.job?.phase === 'done' || m.job?.phase === 'failed'))
-      ctx.announce?.({
-        routine: true,
-        says: say`The ${nodeSegment(ctx.self)} stops pinging the workers, because the job has ended`,
-      })
-    else runOriginal(ctx)
-    if (m.job === null) return
-    giveBack(m, m.job, ctx)
-    if (m.job.phase === 'running') askForRoom(m, m.job, settings, ctx)
-  })
+export function createStackJobtracker(settings: MapReduceSettings): AnyRole {
+  return wrapLayerRole<StackJobtrackerState>(
+    mapReduceMasterRole(settings),
+    (m, { kind, request, runOriginal }, ctx) => {
+      if (request?.do === 'launched') onSlotLaunched(m, request.slot, request.machine, ctx)
+      else if (request?.do === 'lost') onSlotLost(m, request.slot, request.machine, settings, ctx)
+      else if (kind === 'timer' && (m.job?.phase === 'done' || m.job?.phase === 'failed'))
+        ctx.announce?.({
+          routine: true,
+          says: say`The ${nodeSegment(ctx.self)} stops pinging the workers, because the job has ended`,
+        })
+      else runOriginal(ctx)
+      if (m.job === null) return
+      releaseUnusedSlots(m, m.job, ctx)
+      if (m.job.phase === 'running') requestSlots(m, m.job, settings, ctx)
+    },
+  )
 }
 
-function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext): void {
-  const job = m.job as Job
+function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, ctx: StackContext): void {
+  const job = m.job as MapReduceJob
   const { id, state } = taskIn(job, slot)
   m.slots[slot] = worker
   const isUseful = job.phase === 'running' && state === 'waiting' && m.workers[worker]?.alive === true
@@ -56,14 +65,14 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
     return ctx.explain?.({
       says: say`The ${nodeSegment(ctx.self)} cannot use the resources that Mesos allocated for task ${id} on ${worker}`,
     })
-  const { kind, task } = taskOf(slot)
+  const { kind, task } = parseAttemptId(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
   if (kind === 'map') {
     job.waitingMaps = job.waitingMaps.filter((one) => one !== task)
-    assignMap(m, job, { task, worker, locality: isLocal ? 'node' : 'rack', backup: false }, ctx)
+    assignMapTask(m, job, { task, worker, locality: isLocal ? 'node' : 'rack', backup: false }, ctx)
   } else {
     job.waitingReduces = job.waitingReduces.filter((one) => one !== task)
-    assignReduce(m, job, { task, worker, locality: null, backup: false }, ctx)
+    assignReduceTask(m, job, { task, worker, locality: null, backup: false }, ctx)
   }
   ctx.explain?.({
     line: 'slots.launched',
@@ -74,7 +83,13 @@ function launched(m: Jobtracker, slot: string, worker: string, ctx: StackContext
 }
 
 /** Marks a lost slot as pending again, because Hadoop's scheduler requeues a lost task automatically. */
-function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, ctx: StackContext): void {
+function onSlotLost(
+  m: StackJobtrackerState,
+  slot: string,
+  machine: string,
+  settings: MapReduceSettings,
+  ctx: StackContext,
+): void {
   const hasRun = m.slots[slot] === machine
   if (slot in m.slots) m.slots[slot] = null
   ctx.explain?.({
@@ -83,36 +98,41 @@ function lost(m: Jobtracker, slot: string, machine: string, settings: Settings, 
   })
   // The MapReduce lab's narration says that the worker timed out. Replace it, because here Mesos reported the loss.
   const { announce } = ctx
-  const told: StepNote = {
+  const lostNote: StepNote = {
     line: 'slots.lost',
     value: machine,
     says: say`It ${changeSegment(`marks ${machine} dead`)}`,
-    milestone: milestones.jobLosesMachine(machine),
+    milestone: stackMilestones.jobLosesMachine(machine),
   }
-  const retold = announce
-    ? { ...ctx, announce: (note: StepNote) => announce(note.line === 'tick.lost' ? told : note) }
+  const narratingContext = announce
+    ? { ...ctx, announce: (note: StepNote) => announce(note.line === 'tick.lost' ? lostNote : note) }
     : ctx
-  if (hasRun) workerLost(m, m.job as Job, machine, settings, retold)
+  if (hasRun) handleWorkerFailure(m, m.job as MapReduceJob, machine, settings, narratingContext)
   // The other slots on that machine are also lost, and the scheduler requeues them too.
   if (hasRun) for (const [other, on] of Object.entries(m.slots)) if (on === machine) m.slots[other] = null
 }
 
-function giveBack(m: Jobtracker, job: Job, ctx: StackContext): void {
+function releaseUnusedSlots(m: StackJobtrackerState, job: MapReduceJob, ctx: StackContext): void {
   for (const [slot, machine] of Object.entries(m.slots)) {
     if (machine === null) continue
     const { id, attempts } = taskIn(job, slot)
     const isUsed = attempts.some(({ worker, state }) => worker === machine && state === 'running')
     if (isUsed) continue
     delete m.slots[slot]
-    ctx.handOver(MESOS, machine, { do: 'finish', framework: HADOOP, task: slot })
+    ctx.handOver(MESOS_PART, machine, { do: 'finish', framework: HADOOP_FRAMEWORK, task: slot })
     if (m.workers[machine]?.alive) ctx.explain?.({ sends: say`releases the resources of ${id}` })
   }
 }
 
-function askForRoom(m: Jobtracker, job: Job, settings: Settings, ctx: StackContext): void {
+function requestSlots(
+  m: StackJobtrackerState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: StackContext,
+): void {
   const waiting = [
     ...job.waitingMaps.map((i) => `m${i}`),
-    ...(mayReduce(job, settings) ? job.waitingReduces.map((i) => `r${i}`) : []),
+    ...(canStartReducers(job, settings) ? job.waitingReduces.map((i) => `r${i}`) : []),
   ]
   const unplaced = waiting.filter((id) => !Object.keys(m.slots).some((slot) => taskIn(job, slot).id === id))
   if (unplaced.length === 0) return
@@ -125,11 +145,11 @@ function askForRoom(m: Jobtracker, job: Job, settings: Settings, ctx: StackConte
     return {
       name,
       job: null,
-      ...NEEDS,
+      ...TASK_RESOURCES,
       duration_us: null,
       prefers: hosts.filter((host) => m.workers[host]?.alive),
     }
   })
-  ctx.handOver(MESOS, HADOOP, { do: 'submit', tasks })
-  ctx.explain?.({ line: 'slots.ask', sends: say`requests resources for ${shortList(unplaced)}` })
+  ctx.handOver(MESOS_PART, HADOOP_FRAMEWORK, { do: 'submit', tasks })
+  ctx.explain?.({ line: 'slots.ask', sends: say`requests resources for ${formatShortList(unplaced)}` })
 }

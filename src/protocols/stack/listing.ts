@@ -1,12 +1,12 @@
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { procedure } from '../listing.ts'
-import type { PartName } from './names.ts'
-import { PROTOCOLS, partScenario } from './parts.ts'
+import { defineProcedure } from '../listing.ts'
+import type { StackPartName } from './names.ts'
+import { STACK_PART_PROTOCOLS, stackPartScenario } from './parts.ts'
 
-const ADDED: Readonly<Record<PartName, readonly ListingProcedure[]>> = {
+const ADDED_PROCEDURES: Readonly<Record<StackPartName, readonly ListingProcedure[]>> = {
   mapreduce: [
-    procedure('slots', 'jobtracker on Mesos', {
+    defineProcedure('slots', 'jobtracker on Mesos', {
       ask: 'if a task waits: request resources',
       launched: 'on launch: assign the task',
       lost: 'on task lost: mark worker dead',
@@ -14,14 +14,14 @@ const ADDED: Readonly<Record<PartName, readonly ListingProcedure[]>> = {
     }),
   ],
   mesos: [],
-  chord: [procedure('introduce', 'owner.replicas(key)', { name: 'return owner and its N − 1 successors' })],
+  chord: [defineProcedure('introduce', 'owner.replicas(key)', { name: 'return owner and its N − 1 successors' })],
   quorum: [
-    procedure('place', 'store.request(word)', {
+    defineProcedure('place', 'store.request(word)', {
       lookup: 'replicas = lookup(hash(word))',
       ask: 'send put or get to the replicas',
       again: 'on timeout: retry',
     }),
-    procedure('share', 'replica.synchronize()', {
+    defineProcedure('share', 'replica.synchronize()', {
       send: 'send my keys to my successors',
       keep: 'store any missing keys',
     }),
@@ -32,7 +32,10 @@ const ADDED: Readonly<Record<PartName, readonly ListingProcedure[]>> = {
  * Returns a lab's listing plus the procedures that the stack adds. Dummy actions are passed because some labs list only
  * the procedures that their actions use.
  */
-export function partListing(scenario: Scenario, part: PartName): ListingProcedure[] {
+export function stackPartListing(scenario: Scenario, part: StackPartName): ListingProcedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))
-  return [...PROTOCOLS[part].listing({ ...partScenario(scenario, part), actions }), ...ADDED[part]]
+  return [
+    ...STACK_PART_PROTOCOLS[part].listing({ ...stackPartScenario(scenario, part), actions }),
+    ...ADDED_PROCEDURES[part],
+  ]
 }

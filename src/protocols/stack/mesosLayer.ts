@@ -1,19 +1,19 @@
 import { type Sentence, say } from '../../engine/kernel/role.ts'
-import { MASTER } from '../mapreduce/state.ts'
+import { MAPREDUCE_MASTER } from '../mapreduce/state.ts'
 import type { MesosMessage } from '../mesos/messages.ts'
-import type { milestones } from '../mesos/milestones.ts'
+import type { mesosMilestones } from '../mesos/milestones.ts'
 import type { MesosState } from '../mesos/state.ts'
-import { type AnyRole, around, type StackContext, withoutMilestones } from './handovers.ts'
-import { HADOOP, MAPREDUCE } from './names.ts'
+import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './handovers.ts'
+import { HADOOP_FRAMEWORK, MAPREDUCE_PART } from './names.ts'
 
-const KEPT_MILESTONES: readonly (keyof typeof milestones)[] = ['markDead']
+const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
 
 /**
  * Creates the Mesos role of the stack. An agent notifies the jobtracker when one of Hadoop's tasks starts, and Hadoop's
  * scheduler notifies it when a task is lost.
  */
-export function mesosRole(lab: AnyRole): AnyRole {
-  return around<MesosState>(lab, (state, { kind, input, runOriginal }, ctx) => {
+export function createMesosLayerRole(lab: AnyRole): AnyRole {
+  return wrapLayerRole<MesosState>(lab, (state, { kind, input, runOriginal }, ctx) => {
     const message = kind === 'message' ? (input as MesosMessage) : undefined
     const count = () =>
       state.role === 'agent' ? state.tasks.length : state.role === 'framework' ? state.queue.length : 0
@@ -23,10 +23,14 @@ export function mesosRole(lab: AnyRole): AnyRole {
     else runOriginal(layerContext)
     // A duplicate or outdated message adds no task, so there is nothing to report.
     if (count() <= before) return
-    if (message?.kind === 'runTask' && message.launch.framework === HADOOP)
-      ctx.handOver(MAPREDUCE, MASTER, { do: 'launched', slot: message.launch.task, machine: ctx.self as string })
-    else if (message?.kind === 'statusUpdate' && ctx.self === HADOOP)
-      ctx.handOver(MAPREDUCE, MASTER, { do: 'lost', slot: message.update.task, machine: message.agent })
+    if (message?.kind === 'runTask' && message.launch.framework === HADOOP_FRAMEWORK)
+      ctx.handOver(MAPREDUCE_PART, MAPREDUCE_MASTER, {
+        do: 'launched',
+        slot: message.launch.task,
+        machine: ctx.self as string,
+      })
+    else if (message?.kind === 'statusUpdate' && ctx.self === HADOOP_FRAMEWORK)
+      ctx.handOver(MAPREDUCE_PART, MAPREDUCE_MASTER, { do: 'lost', slot: message.update.task, machine: message.agent })
     else return
     ctx.explain?.({ sends: say`notifies the jobtracker` })
   })

@@ -8,83 +8,95 @@ import { composeBehaviors } from '../../engine/parts/together.ts'
 import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordState } from '../chord/messages.ts'
-import type { Id } from '../dht/identifiers.ts'
+import type { DhtId } from '../dht/identifiers.ts'
 import type { MapReduceConfig } from '../mapreduce/config.ts'
-import { MASTER, NAMENODE } from '../mapreduce/state.ts'
+import { MAPREDUCE_MASTER, NAMENODE } from '../mapreduce/state.ts'
 import type { QuorumConfig } from '../quorum/config.ts'
-import { newClient } from '../quorum/population.ts'
-import { quorumOf } from '../quorum/quorum.ts'
+import { createQuorumClientState } from '../quorum/population.ts'
+import { createQuorumSettings } from '../quorum/quorum.ts'
 import type { StackConfig } from './config.ts'
-import type { AnyRole, Handover } from './handovers.ts'
-import { jobRoles } from './jobLayer.ts'
-import { mesosRole } from './mesosLayer.ts'
-import { MAPREDUCE, PART_NAMES, PARTS, type PartName, QUORUM, STORE } from './names.ts'
-import { machinesOf, PROTOCOLS, partScenario, ringId } from './parts.ts'
-import { neighboursOf, ringRole } from './ringLayer.ts'
-import { type StoreClient, storeClient } from './storeClient.ts'
-import { storeReplica } from './storeReplica.ts'
+import type { AnyRole, LayerRequest } from './handovers.ts'
+import { createMapReduceLayerRoles } from './jobLayer.ts'
+import { createMesosLayerRole } from './mesosLayer.ts'
+import {
+  MAPREDUCE_PART,
+  QUORUM_PART,
+  STACK_PART_NAMES,
+  STACK_PARTS,
+  STORE_CLIENT,
+  type StackPartName,
+} from './names.ts'
+import { STACK_PART_PROTOCOLS, stackMachineNames, stackPartScenario, stackRingId } from './parts.ts'
+import { createChordLayerRole, ringNeighborsOf } from './ringLayer.ts'
+import { createStoreClientRole, type StoreClientState } from './storeClient.ts'
+import { createStoreReplicaRole } from './storeReplica.ts'
 
-export const isUpkeep = (handover: unknown): boolean => ['share', 'neighbours'].includes((handover as Handover).do)
+export const isMaintenanceRequest = (request: unknown): boolean =>
+  ['share', 'neighbours'].includes((request as LayerRequest).do)
 
 /** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
-export function behaviour(scenario: Scenario): Behavior<unknown, PartEnvelope, unknown, unknown> {
+export function createStackBehavior(scenario: Scenario): Behavior<unknown, PartEnvelope, unknown, unknown> {
   const config = scenario.config as StackConfig
   const { parts } = config
-  const alone = (part: PartName) => PROTOCOLS[part].behavior(partScenario(scenario, part))
-  const machineOf = (id: Id) => machinesOf(config).find((name) => ringId(name) === id) as string
-  const quorum = quorumOf(partScenario(scenario, 'quorum').config as QuorumConfig, codeVariantOf({}))
+  const standaloneBehavior = (part: StackPartName) =>
+    STACK_PART_PROTOCOLS[part].behavior(stackPartScenario(scenario, part))
+  const machineOf = (id: DhtId) => stackMachineNames(config).find((name) => stackRingId(name) === id) as string
+  const quorum = createQuorumSettings(stackPartScenario(scenario, 'quorum').config as QuorumConfig, codeVariantOf({}))
   const [client, replica] = [
-    storeClient(quorum, machineOf),
-    storeReplica(quorum, fromSeconds(parts.chord.stabilize_s), machineOf),
+    createStoreClientRole(quorum, machineOf),
+    createStoreReplicaRole(quorum, fromSeconds(parts.chord.stabilize_s), machineOf),
   ]
-  const mesos = mesosRole(alone('mesos').role(MASTER))
-  const ring = ringRole(alone('chord').role(0), quorum.n, machineOf)
-  const roles: Readonly<Record<PartName, (address: Address) => AnyRole>> = {
-    mapreduce: jobRoles(
-      partScenario(scenario, 'mapreduce').config as MapReduceConfig,
+  const mesos = createMesosLayerRole(standaloneBehavior('mesos').role(MAPREDUCE_MASTER))
+  const ring = createChordLayerRole(standaloneBehavior('chord').role(0), quorum.n, machineOf)
+  const roles: Readonly<Record<StackPartName, (address: Address) => AnyRole>> = {
+    mapreduce: createMapReduceLayerRoles(
+      stackPartScenario(scenario, 'mapreduce').config as MapReduceConfig,
       parts.mapreduce.datanode_timeout_s,
     ),
     mesos: () => mesos,
     chord: () => ring,
-    quorum: (address) => (address === STORE ? client : replica),
+    quorum: (address) => (address === STORE_CLIENT ? client : replica),
   }
   return composeBehaviors(
-    new Map(PART_NAMES.map((part) => [PARTS[part], { ...alone(part), role: roles[part] }])),
-    isUpkeep,
+    new Map(STACK_PART_NAMES.map((part) => [STACK_PARTS[part], { ...standaloneBehavior(part), role: roles[part] }])),
+    isMaintenanceRequest,
   )
 }
 
 /** Returns the initial nodes of the four labs, with the state fields that the stack adds. */
-export function population(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
+export function createStackNodes(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
   const config = scenario.config as StackConfig
   const nodes = new Map<Address, unknown>()
-  for (const part of PART_NAMES)
-    for (const [local, state] of PROTOCOLS[part].initialNodes(partScenario(scenario, part), workload))
-      nodes.set(PARTS[part].toGlobal(local), state)
+  for (const part of STACK_PART_NAMES)
+    for (const [local, state] of STACK_PART_PROTOCOLS[part].initialNodes(stackPartScenario(scenario, part), workload))
+      nodes.set(STACK_PARTS[part].toGlobal(local), state)
   const add = (address: Address, more: object) => nodes.set(address, { ...(nodes.get(address) as object), ...more })
-  add(MAPREDUCE.toGlobal(MASTER), { slots: {}, slotsAsked: {} })
+  add(MAPREDUCE_PART.toGlobal(MAPREDUCE_MASTER), { slots: {}, slotsAsked: {} })
   add(NAMENODE, { lacking: [] })
-  for (const name of machinesOf(config))
-    add(QUORUM.toGlobal(name), { neighbours: neighboursOf(nodes.get(ringId(name)) as ChordState) })
-  return nodes.set(STORE, {
-    ...newClient(),
+  for (const name of stackMachineNames(config))
+    add(QUORUM_PART.toGlobal(name), { neighbours: ringNeighborsOf(nodes.get(stackRingId(name)) as ChordState) })
+  return nodes.set(STORE_CLIENT, {
+    ...createQuorumClientState(),
     copies: config.parts.quorum.n,
     errands: [],
     postponed: [],
     lookupTimer: null,
     entry: 0,
-  } satisfies StoreClient)
+  } satisfies StoreClientState)
 }
 
-export function* opening(scenario: Scenario, world: World<unknown>): Generator<KernelInstruction<unknown>> {
-  for (const part of PART_NAMES)
-    for (const one of PROTOCOLS[part].startupInstructions?.(
-      partScenario(scenario, part),
-      worldOfPart(PARTS[part], world),
+export function* stackStartInstructions(
+  scenario: Scenario,
+  world: World<unknown>,
+): Generator<KernelInstruction<unknown>> {
+  for (const part of STACK_PART_NAMES)
+    for (const one of STACK_PART_PROTOCOLS[part].startupInstructions?.(
+      stackPartScenario(scenario, part),
+      worldOfPart(STACK_PARTS[part], world),
     ) ?? [])
-      if (one.do === 'command') yield { ...one, node: PARTS[part].toGlobal(one.node) }
-  for (const name of machinesOf(scenario.config as StackConfig)) {
-    yield { do: 'command', node: MAPREDUCE.toGlobal(name), command: { do: 'beat' } }
-    yield { do: 'command', node: QUORUM.toGlobal(name), command: { do: 'round' } }
+      if (one.do === 'command') yield { ...one, node: STACK_PARTS[part].toGlobal(one.node) }
+  for (const name of stackMachineNames(scenario.config as StackConfig)) {
+    yield { do: 'command', node: MAPREDUCE_PART.toGlobal(name), command: { do: 'beat' } }
+    yield { do: 'command', node: QUORUM_PART.toGlobal(name), command: { do: 'round' } }
   }
 }

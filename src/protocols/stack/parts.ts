@@ -2,48 +2,58 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
-import { chord } from '../chord/protocol.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { idOfName } from '../dht/naming.ts'
-import { mapreduce } from '../mapreduce/protocol.ts'
-import { mesos } from '../mesos/protocol.ts'
-import { quorum } from '../quorum/protocol.ts'
+import { chordProtocol } from '../chord/protocol.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { hashNameToId } from '../dht/naming.ts'
+import { mapReduceProtocol } from '../mapreduce/protocol.ts'
+import { mesosProtocol } from '../mesos/protocol.ts'
+import { quorumProtocol } from '../quorum/protocol.ts'
 import type { StackConfig } from './config.ts'
-import { HADOOP, MAPREDUCE, MESOS, PART_NAMES, type PartName, QUORUM } from './names.ts'
+import {
+  HADOOP_FRAMEWORK,
+  MAPREDUCE_PART,
+  MESOS_PART,
+  QUORUM_PART,
+  STACK_PART_NAMES,
+  type StackPartName,
+} from './names.ts'
 
-export const PROTOCOLS = { mapreduce, mesos, chord, quorum } as unknown as Readonly<
-  Record<PartName, LabProtocol<unknown, unknown, unknown, unknown>>
->
+export const STACK_PART_PROTOCOLS = {
+  mapreduce: mapReduceProtocol,
+  mesos: mesosProtocol,
+  chord: chordProtocol,
+  quorum: quorumProtocol,
+} as unknown as Readonly<Record<StackPartName, LabProtocol<unknown, unknown, unknown, unknown>>>
 
-export const BITS = 8
+export const STACK_RING_BITS = 8
 
 /** Machines get fixed ring IDs, because so few hashed IDs would cluster on one side of the ring. */
-const known = new Map<string, Id>([20, 50, 80, 110, 140, 170, 200, 230].map((id, i) => [`w${i + 1}`, id]))
+const ringIds = new Map<string, DhtId>([20, 50, 80, 110, 140, 170, 200, 230].map((id, i) => [`w${i + 1}`, id]))
 
 /** Returns the ring ID of a machine or a word. The ID of a word is its hash. */
-export function ringId(name: string): Id {
-  const id = known.get(name) ?? idOfName(name, BITS)
-  known.set(name, id)
+export function stackRingId(name: string): DhtId {
+  const id = ringIds.get(name) ?? hashNameToId(name, STACK_RING_BITS)
+  ringIds.set(name, id)
   return id
 }
 
-export const machinesOf = ({ machines }: StackConfig): string[] =>
+export const stackMachineNames = ({ machines }: StackConfig): string[] =>
   Array.from({ length: machines.count }, (_, i) => `w${i + 1}`)
 
 /** Returns the addresses of the nodes on a machine, from the bottom layer to the top. */
-export const nodesOn = (machine: string): Address[] => [
-  QUORUM.toGlobal(machine),
-  ringId(machine),
-  MESOS.toGlobal(machine),
-  MAPREDUCE.toGlobal(machine),
+export const nodesOnMachine = (machine: string): Address[] => [
+  QUORUM_PART.toGlobal(machine),
+  stackRingId(machine),
+  MESOS_PART.toGlobal(machine),
+  MAPREDUCE_PART.toGlobal(machine),
 ]
 
-function configsOf(config: StackConfig): Record<PartName, object> {
+function configsOf(config: StackConfig): Record<StackPartName, object> {
   const {
     machines: { cpus, mem_gb },
     parts,
   } = config
-  const names = machinesOf(config)
+  const names = stackMachineNames(config)
   const { datanode_timeout_s: _, ...job } = parts.mapreduce
   const period_ms = 1000 * parts.chord.stabilize_s
   return {
@@ -51,11 +61,11 @@ function configsOf(config: StackConfig): Record<PartName, object> {
     mesos: {
       ...parts.mesos,
       agents: names.map((name) => ({ name, cpus, mem_gb })),
-      frameworks: [...parts.mesos.frameworks, { name: HADOOP, policy: 'delay', wait_s: 2, refuse_s: 1 }],
+      frameworks: [...parts.mesos.frameworks, { name: HADOOP_FRAMEWORK, policy: 'delay', wait_s: 2, refuse_s: 1 }],
     },
     chord: {
-      bits: BITS,
-      nodes: names.map(ringId),
+      bits: STACK_RING_BITS,
+      nodes: names.map(stackRingId),
       variant: 'paper',
       successors: Math.max(3, parts.quorum.n - 1),
       maintenance: { stabilize_ms: period_ms, checkPredecessor_ms: period_ms },
@@ -65,23 +75,23 @@ function configsOf(config: StackConfig): Record<PartName, object> {
 }
 
 /** Builds a standalone scenario for one part and validates it with that lab's format. */
-export function readPart(config: StackConfig, lab: PartName): ScenarioParseResult {
+export function parseStackPart(config: StackConfig, lab: StackPartName): ScenarioParseResult {
   return validateScenario(
     { schema: SCENARIO_SCHEMA_VERSION, lab, title: lab, config: configsOf(config)[lab], actions: [] },
-    { [lab]: PROTOCOLS[lab].format },
+    { [lab]: STACK_PART_PROTOCOLS[lab].format },
   )
 }
 
-const read = new WeakMap<object, Readonly<Record<PartName, Scenario>>>()
+const partScenarioCache = new WeakMap<object, Readonly<Record<StackPartName, Scenario>>>()
 
 /** Returns the standalone scenario of one part of an already validated stack scenario. The result has no actions. */
-export function partScenario({ config, network, seed, title }: Scenario, part: PartName): Scenario {
-  const own = config as StackConfig
+export function stackPartScenario({ config, network, seed, title }: Scenario, part: StackPartName): Scenario {
+  const stackConfig = config as StackConfig
   const all =
-    read.get(own) ??
+    partScenarioCache.get(stackConfig) ??
     (Object.fromEntries(
-      PART_NAMES.map((name) => [name, (readPart(own, name) as { scenario: Scenario }).scenario]),
-    ) as Record<PartName, Scenario>)
-  read.set(own, all)
+      STACK_PART_NAMES.map((name) => [name, (parseStackPart(stackConfig, name) as { scenario: Scenario }).scenario]),
+    ) as Record<StackPartName, Scenario>)
+  partScenarioCache.set(stackConfig, all)
   return { ...all[part], network, seed, title }
 }

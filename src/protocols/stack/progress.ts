@@ -4,45 +4,55 @@ import type { World } from '../../engine/kernel/world.ts'
 import { worldOfPart } from '../../engine/parts/part.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatFailureCode } from '../mapreduce/failureCodes.ts'
-import { countsOn, isUp, jobIn, LAYERS, machinesIn, storeIn, wordsLacking } from './layers.ts'
-import { PARTS, STORE } from './names.ts'
-import { PROTOCOLS } from './parts.ts'
-import { stackProperties, WHOLE } from './properties.ts'
+import {
+  isStackMachineUp,
+  layerConsidersAlive,
+  mapReduceClusterIn,
+  STACK_LAYERS,
+  stackMachinesIn,
+  storeClientIn,
+  underReplicatedWords,
+} from './layers.ts'
+import { STACK_PARTS, STORE_CLIENT } from './names.ts'
+import { STACK_PART_PROTOCOLS } from './parts.ts'
+import { LAYER_HEALTH_PROPERTIES, stackProperties } from './properties.ts'
 
-const LONGEST_us = fromSeconds(180)
+const MAX_REPAIR_WAIT_us = fromSeconds(180)
 
 /**
  * Returns whether the run should stop waiting, because a repair that cannot succeed would continue forever. The job
  * client and the store client have their own timeouts.
  */
-export const givesUp = (world: World<unknown>, waited_us: number): boolean =>
-  waited_us > LONGEST_us &&
-  !('patience' in jobIn(world).client) &&
-  storeIn(world).errands.length === 0 &&
-  world.messagesInFlight(STORE).length === 0
+export const shouldStopAwaitingRepairs = (world: World<unknown>, waited_us: number): boolean =>
+  waited_us > MAX_REPAIR_WAIT_us &&
+  !('patience' in mapReduceClusterIn(world).client) &&
+  storeClientIn(world).errands.length === 0 &&
+  world.messagesInFlight(STORE_CLIENT).length === 0
 
 /** Returns whether any layer still has work to finish, a failure to detect, or a repair to make. */
-export function unfinished(world: World<unknown>): boolean {
-  const live = machinesIn(world).filter((name) => isUp(world, name))
+export function stackHasPendingWork(world: World<unknown>): boolean {
+  const live = stackMachinesIn(world).filter((name) => isStackMachineUp(world, name))
   if (live.length === 0) return false
   return (
     (['mapreduce', 'mesos'] as const).some((part) =>
-      PROTOCOLS[part].hasUnfinishedWork?.(worldOfPart(PARTS[part], world)),
+      STACK_PART_PROTOCOLS[part].hasUnfinishedWork?.(worldOfPart(STACK_PARTS[part], world)),
     ) ||
-    live.some((name) => !countsOn(world, 'hdfs', name)) ||
-    !stackProperties.checkProperty(world, WHOLE.chord).holds ||
-    wordsLacking(world).length > 0
+    live.some((name) => !layerConsidersAlive(world, 'hdfs', name)) ||
+    !stackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES.chord).holds ||
+    underReplicatedWords(world).length > 0
   )
 }
 
-export function stuck(world: World<unknown>): StuckWork[] {
-  const { phase, why } = jobIn(world).client
+export function diagnoseStackStuck(world: World<unknown>): StuckWork[] {
+  const { phase, why } = mapReduceClusterIn(world).client
   if (phase === 'idle') return []
   if (phase === 'failed') return [{ says: say`The job has failed: ${formatFailureCode(why)}` }]
-  const broken = LAYERS.find((layer) => !stackProperties.checkProperty(world, WHOLE[layer]).holds)
-  const label = stackProperties.properties.find(({ name }) => broken && name === WHOLE[broken])?.label
+  const broken = STACK_LAYERS.find(
+    (layer) => !stackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
+  )
+  const label = stackProperties.properties.find(({ name }) => broken && name === LAYER_HEALTH_PROPERTIES[broken])?.label
   if (label === undefined) return []
-  const down = machinesIn(world).filter((name) => !isUp(world, name))
+  const down = stackMachinesIn(world).filter((name) => !isStackMachineUp(world, name))
   if (down.length === 0)
     return [
       {

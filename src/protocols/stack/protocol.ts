@@ -5,39 +5,53 @@ import { type PartEnvelope, toPartOperation, worldOfPart } from '../../engine/pa
 import { prefixListing } from '../../engine/parts/together.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { Answer, Question } from '../dht/answers.ts'
-import { ownerOf } from '../dht/identifiers.ts'
-import { CLIENT } from '../mapreduce/state.ts'
-import { judge as judgeOfQuorum } from '../quorum/judgement.ts'
-import type { Asked, GetResult } from '../quorum/messages.ts'
+import type { DhtLookupResult, DhtOperation } from '../dht/answers.ts'
+import { findKeyOwner } from '../dht/identifiers.ts'
+import { MAPREDUCE_CLIENT } from '../mapreduce/state.ts'
+import { checkQuorumOperation } from '../quorum/judgement.ts'
+import type { QuorumGetResult, QuorumRequest } from '../quorum/messages.ts'
 import type { StackConfig } from './config.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { stackFieldLabels } from './fieldLabels.ts'
 import { stackFormat } from './format.ts'
-import { type Handover, handoverLabel } from './handovers.ts'
-import { countsOn, isUp, LAYERS, liveRing, machinesIn } from './layers.ts'
-import { partListing } from './listing.ts'
-import { milestones } from './milestones.ts'
-import { MAPREDUCE, PART_NAMES, PARTS, type PartName, QUORUM, STORE } from './names.ts'
-import { behaviour, isUpkeep, opening, population } from './nodes.ts'
-import { nodesOn, PROTOCOLS, ringId } from './parts.ts'
-import { givesUp, stuck, unfinished } from './progress.ts'
+import { formatLayerRequest, type LayerRequest } from './handovers.ts'
+import {
+  isStackMachineUp,
+  layerConsidersAlive,
+  liveMachinesInRingOrder,
+  STACK_LAYERS,
+  stackMachinesIn,
+} from './layers.ts'
+import { stackPartListing } from './listing.ts'
+import { stackMilestones } from './milestones.ts'
+import {
+  MAPREDUCE_PART,
+  QUORUM_PART,
+  STACK_PART_NAMES,
+  STACK_PARTS,
+  STORE_CLIENT,
+  type StackPartName,
+} from './names.ts'
+import { createStackBehavior, createStackNodes, isMaintenanceRequest, stackStartInstructions } from './nodes.ts'
+import { nodesOnMachine, STACK_PART_PROTOCOLS, stackRingId } from './parts.ts'
+import { diagnoseStackStuck, shouldStopAwaitingRepairs, stackHasPendingWork } from './progress.ts'
 import { stackProperties } from './properties.ts'
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
-export const stack: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
+export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
   lab: 'stack',
   lessonStartsAt: 'inputWritten',
   format: stackFormat,
   suite: stackProperties,
   hasMachines: true,
   bookkeeping: [
-    ...PART_NAMES.flatMap((part) => PROTOCOLS[part].bookkeeping ?? []),
+    ...STACK_PART_NAMES.flatMap((part) => STACK_PART_PROTOCOLS[part].bookkeeping ?? []),
     'slotsAsked',
     'patience',
     'lookupTimer',
   ],
-  fieldLabels,
-  listing: (scenario) => PART_NAMES.flatMap((part) => prefixListing(PARTS[part], partListing(scenario, part))),
+  fieldLabels: stackFieldLabels,
+  listing: (scenario) =>
+    STACK_PART_NAMES.flatMap((part) => prefixListing(STACK_PARTS[part], stackPartListing(scenario, part))),
   parameters({ config }) {
     const {
       machines,
@@ -54,17 +68,17 @@ export const stack: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
       R: `R = ${r}`,
     }
   },
-  behavior: behaviour,
-  initialNodes: population,
-  startupInstructions: opening,
+  behavior: createStackBehavior,
+  initialNodes: createStackNodes,
+  startupInstructions: stackStartInstructions,
   instructions,
   checkPreconditions(action, world) {
     if (action.do === 'submit')
-      return PROTOCOLS.mapreduce.checkPreconditions?.(action, worldOfPart(MAPREDUCE, world)) ?? []
-    const isSo =
+      return STACK_PART_PROTOCOLS.mapreduce.checkPreconditions?.(action, worldOfPart(MAPREDUCE_PART, world)) ?? []
+    const isRedundant =
       ['crash', 'fail', 'recover'].includes(action.do) &&
-      isUp(world, action.node as string) === (action.do === 'recover')
-    return isSo
+      isStackMachineUp(world, action.node as string) === (action.do === 'recover')
+    return isRedundant
       ? [
           {
             path: '',
@@ -74,11 +88,13 @@ export const stack: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
       : []
   },
   skipsAction: (action, world) =>
-    action.do === 'submit' ? PROTOCOLS.mapreduce.skipsAction?.(action, worldOfPart(MAPREDUCE, world)) : undefined,
-  evaluateResult: judge,
-  hasUnfinishedWork: unfinished,
-  shouldStopWaiting: givesUp,
-  stuck,
+    action.do === 'submit'
+      ? STACK_PART_PROTOCOLS.mapreduce.skipsAction?.(action, worldOfPart(MAPREDUCE_PART, world))
+      : undefined,
+  evaluateResult: checkOperation,
+  hasUnfinishedWork: stackHasPendingWork,
+  shouldStopWaiting: shouldStopAwaitingRepairs,
+  stuck: diagnoseStackStuck,
   modelCheckSpec: () => ({
     allows: (action) => action.do !== 'crash',
     classifyTimer: (timer) => (['mapped', 'worked'].includes(Object(timer).kind) ? 'work' : 'periodic'),
@@ -87,32 +103,32 @@ export const stack: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
     ],
   }),
   label: ({ part, body, isHandover }) =>
-    isHandover ? handoverLabel(body as Handover) : PROTOCOLS[part as PartName].label(body),
+    isHandover ? formatLayerRequest(body as LayerRequest) : STACK_PART_PROTOCOLS[part as StackPartName].label(body),
   isLossRoutine: ({ kind, part, body, isHandover }) =>
     isHandover
-      ? isUpkeep(body)
+      ? isMaintenanceRequest(body)
       : kind === 'ping' ||
         (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
-        PROTOCOLS[part as PartName].isLossRoutine?.(body) === true,
+        STACK_PART_PROTOCOLS[part as StackPartName].isLossRoutine?.(body) === true,
   result,
 }
 
 function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
-  if (action.do === 'submit') return [{ do: 'command', node: CLIENT, command: { do: 'submit' } }]
-  if (action.do === 'get') return [{ do: 'command', node: STORE, command: { do: 'get', key: action.key } }]
+  if (action.do === 'submit') return [{ do: 'command', node: MAPREDUCE_CLIENT, command: { do: 'submit' } }]
+  if (action.do === 'get') return [{ do: 'command', node: STORE_CLIENT, command: { do: 'get', key: action.key } }]
   const machine = action.node as string
-  const nodes = nodesOn(machine)
+  const nodes = nodesOnMachine(machine)
   if (action.do === 'recover') return nodes.map((one) => ({ do: 'recover', node: one }))
-  const told = {
+  const crashNote = {
     says: say`${errorSegment(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
-    milestone: milestones.crashMachine(machine),
+    milestone: stackMilestones.crashMachine(machine),
   }
   return nodes.map((one) => ({
     do: 'crash',
     node: one,
     note:
       one === nodes.at(-1)
-        ? told
+        ? crashNote
         : {
             routine: true,
             says: say`The crash of machine ${machine} stops ${typeof one === 'number' ? 'Chord node ' : ''}${nodeSegment(one)}`,
@@ -120,38 +136,38 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
   }))
 }
 
-function judge(operation: UserOperation, world: LiveWorld<unknown>): unknown {
+function checkOperation(operation: UserOperation, world: LiveWorld<unknown>): unknown {
   // The quorum checker orders operations by their IDs, so `invoked` must count all operations of the kernel.
-  if (operation.node === STORE)
+  if (operation.node === STORE_CLIENT)
     return {
-      ...judgeOfQuorum(toPartOperation(QUORUM, operation), worldOfPart(QUORUM, world)),
+      ...checkQuorumOperation(toPartOperation(QUORUM_PART, operation), worldOfPart(QUORUM_PART, world)),
       invoked: world.operations.length,
     }
   if (typeof operation.node !== 'number') return undefined
   return {
     ok:
-      (operation.result as Answer).owner ===
-      ownerOf((operation.description as Question).key, liveRing(world).map(ringId)),
+      (operation.result as DhtLookupResult).owner ===
+      findKeyOwner((operation.description as DhtOperation).key, liveMachinesInRingOrder(world).map(stackRingId)),
   }
 }
 
 function result(world: World<unknown>): Record<string, unknown> {
   return {
-    machines: machinesIn(world).map((name) => ({
+    machines: stackMachinesIn(world).map((name) => ({
       name,
-      ringId: ringId(name),
-      alive: isUp(world, name),
-      countedOnBy: LAYERS.filter((layer) => countsOn(world, layer, name)),
+      ringId: stackRingId(name),
+      alive: isStackMachineUp(world, name),
+      countedOnBy: STACK_LAYERS.filter((layer) => layerConsidersAlive(world, layer, name)),
     })),
     gets: world.operations.flatMap(({ node: client, description, result: answer }) => {
-      const asked = description as Asked
-      const { status, copy } = (answer ?? {}) as Partial<GetResult>
-      return client === STORE && asked.do === 'get' && status === 'ok'
-        ? { key: asked.key, count: copy ? Number(copy.value) : null, replicas: asked.replicas }
+      const request = description as QuorumRequest
+      const { status, copy } = (answer ?? {}) as Partial<QuorumGetResult>
+      return client === STORE_CLIENT && request.do === 'get' && status === 'ok'
+        ? { key: request.key, count: copy ? Number(copy.value) : null, replicas: request.replicas }
         : []
     }),
     parts: Object.fromEntries(
-      PART_NAMES.map((part) => [part, PROTOCOLS[part].result(worldOfPart(PARTS[part], world))]),
+      STACK_PART_NAMES.map((part) => [part, STACK_PART_PROTOCOLS[part].result(worldOfPart(STACK_PARTS[part], world))]),
     ),
   }
 }

@@ -1,41 +1,43 @@
 import { keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import type { ChordState } from '../chord/messages.ts'
-import { successorsOf } from '../chord/state.ts'
-import type { Answer } from '../dht/answers.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { type AnyRole, around, type Neighbours, type StackContext, withoutMilestones } from './handovers.ts'
-import { CHORD, QUORUM, STORE } from './names.ts'
+import { successorListOf } from '../chord/state.ts'
+import type { DhtLookupResult } from '../dht/answers.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { type AnyRole, type RingNeighbors, type StackContext, withoutMilestones, wrapLayerRole } from './handovers.ts'
+import { CHORD_PART, QUORUM_PART, STORE_CLIENT } from './names.ts'
 
-export const neighboursOf = (n: ChordState): Neighbours =>
-  Object.freeze({ predecessor: n.predecessor, successors: successorsOf(n) })
+export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
+  Object.freeze({ predecessor: n.predecessor, successors: successorListOf(n) })
 
 /**
  * Creates the Chord role of the stack, which stores no data. It finds a key's owner, and the owner returns the key's
  * replicas: itself and its successors.
  */
-export function ringRole(lab: AnyRole, copies: number, machineOf: (id: Id) => string): AnyRole {
-  return around<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
-    if (request?.do === 'introduce') return introduce(n, request.key, copies, ctx)
-    const before = neighboursOf(n)
-    const sought: Id | undefined = request?.do === 'lookup' ? request.key : Object(input).query?.key
+export function createChordLayerRole(lab: AnyRole, replicaCount: number, machineOf: (id: DhtId) => string): AnyRole {
+  return wrapLayerRole<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
+    if (request?.do === 'introduce') return sendReplicaList(n, request.key, replicaCount, ctx)
+    const before = ringNeighborsOf(n)
+    const lookupKey: DhtId | undefined = request?.do === 'lookup' ? request.key : Object(input).query?.key
     runOriginal({
       ...withoutMilestones(ctx),
       reply(operation, answer) {
-        const { owner } = answer as Answer
+        const { owner } = answer as DhtLookupResult
         ctx.reply(operation, answer)
-        if (owner !== null && sought !== undefined) ctx.handOver(CHORD, owner, { do: 'introduce', key: sought })
+        if (owner !== null && lookupKey !== undefined)
+          ctx.handOver(CHORD_PART, owner, { do: 'introduce', key: lookupKey })
       },
     })
-    const after = neighboursOf(n)
-    if (!isSameData(before, after)) ctx.handOver(QUORUM, machineOf(ctx.self as Id), { do: 'neighbours', ...after })
-    else if (sought === undefined) ctx.announce?.({ routine: true })
+    const after = ringNeighborsOf(n)
+    if (!isSameData(before, after))
+      ctx.handOver(QUORUM_PART, machineOf(ctx.self as DhtId), { do: 'neighbours', ...after })
+    else if (lookupKey === undefined) ctx.announce?.({ routine: true })
   })
 }
 
-function introduce(n: ChordState, id: Id, copies: number, ctx: StackContext): void {
-  const nodes = [...new Set([ctx.self as Id, ...successorsOf(n)])].slice(0, copies)
-  ctx.handOver(QUORUM, STORE, { do: 'placed', key: id, nodes })
+function sendReplicaList(n: ChordState, id: DhtId, replicaCount: number, ctx: StackContext): void {
+  const nodes = [...new Set([ctx.self as DhtId, ...successorListOf(n)])].slice(0, replicaCount)
+  ctx.handOver(QUORUM_PART, STORE_CLIENT, { do: 'placed', key: id, nodes })
   ctx.explain?.({
     line: 'introduce.name',
     value: nodes.join(', '),

@@ -1,32 +1,32 @@
 import { callSegment, errorSegment, keySegment, say, type TimerId } from '../../engine/kernel/role.ts'
-import type { Id } from '../dht/identifiers.ts'
-import { clientOf } from '../quorum/client.ts'
-import type { ClientState, GetResult, PutResult } from '../quorum/messages.ts'
-import type { milestones as quorumMilestones } from '../quorum/milestones.ts'
-import type { Quorum } from '../quorum/quorum.ts'
-import { theClient } from '../quorum/words.ts'
-import { type AnyRole, around, type StackContext, withoutMilestones } from './handovers.ts'
-import { milestones } from './milestones.ts'
-import { CHORD } from './names.ts'
-import { ringId } from './parts.ts'
+import type { DhtId } from '../dht/identifiers.ts'
+import { createQuorumClientRole } from '../quorum/client.ts'
+import type { QuorumClientState, QuorumGetResult, QuorumPutResult } from '../quorum/messages.ts'
+import type { quorumMilestones } from '../quorum/milestones.ts'
+import type { QuorumSettings } from '../quorum/quorum.ts'
+import { mentionClientAtStart } from '../quorum/words.ts'
+import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './handovers.ts'
+import { stackMilestones } from './milestones.ts'
+import { CHORD_PART } from './names.ts'
+import { stackRingId } from './parts.ts'
 
 /** A put or a get that has not succeeded yet. A get has the value null. */
-interface Errand {
+interface StoreRequest {
   readonly word: string
   readonly value: string | null
   tries: number
 }
 
-export interface StoreClient extends ClientState {
+export interface StoreClientState extends QuorumClientState {
   /** The replication factor N. */
   readonly copies: number
   /**
    * The request queue. Only the first request is in progress, so the user can follow one word from its lookup to its
    * last acknowledgment.
    */
-  errands: Errand[]
+  errands: StoreRequest[]
   /** Puts that failed because too few replicas answered. They are retried when a replica recovers. */
-  postponed: Errand[]
+  postponed: StoreRequest[]
   /** The timeout of the current Chord lookup. Null if no lookup is in progress. */
   lookupTimer: TimerId | null
   /** Index of the machine at whose Chord node lookups start. */
@@ -44,101 +44,108 @@ const KEPT_MILESTONES: readonly (keyof typeof quorumMilestones)[] = [
 ]
 
 /** Enough attempts for the ring to repair itself at the slowest allowed stabilization interval. */
-const MOST_TRIES = 30
+const MAX_LOOKUP_ATTEMPTS = 30
 
 /**
  * Creates the store client. It looks up a word's replicas in the Chord ring, then runs the quorum lab's client against
  * those replicas.
  */
-export function storeClient(quorum: Quorum, machineOf: (id: Id) => string): AnyRole {
-  function lookUp(c: StoreClient, ctx: StackContext): void {
-    const [errand] = c.errands
-    if (errand === undefined) return
-    if (errand.tries++ === MOST_TRIES) {
+export function createStoreClientRole(quorum: QuorumSettings, machineOf: (id: DhtId) => string): AnyRole {
+  function lookUp(c: StoreClientState, ctx: StackContext): void {
+    const [request] = c.errands
+    if (request === undefined) return
+    if (request.tries++ === MAX_LOOKUP_ATTEMPTS) {
       c.postponed.push(...c.errands.filter(({ value }) => value !== null).map((put) => ({ ...put })))
       c.errands = c.errands.slice(1).filter(({ value }) => value === null)
       ctx.announce?.({
         sends: say`${errorSegment('abandons the request')}, because too few replicas respond`,
-        milestone: milestones.storeUnavailable(),
+        milestone: stackMilestones.storeUnavailable(),
       })
       return lookUp(c, ctx)
     }
-    const id = ringId(errand.word)
-    ctx.handOver(CHORD, ringId(quorum.nodes[c.entry] as string), { do: 'lookup', key: id })
+    const id = stackRingId(request.word)
+    ctx.handOver(CHORD_PART, stackRingId(quorum.nodes[c.entry] as string), { do: 'lookup', key: id })
     c.lookupTimer = ctx.setTimer({ do: 'noPlace' }, quorum.timeout_us, 'foreground')
     ctx.explain?.({
       line: 'place.lookup',
       value: String(id),
-      sends: say`starts ${callSegment(`lookup(${id})`)} for ${keySegment(errand.word)}`,
+      sends: say`starts ${callSegment(`lookup(${id})`)} for ${keySegment(request.word)}`,
     })
   }
 
-  function take(c: StoreClient, pairs: readonly (readonly [string, string | null])[], ctx: StackContext): void {
+  function enqueue(c: StoreClientState, pairs: readonly (readonly [string, string | null])[], ctx: StackContext): void {
     const isIdle = c.errands.length === 0
     c.errands.push(...pairs.map(([word, value]) => ({ word, value, tries: 0 })))
     if (isIdle) lookUp(c, ctx)
   }
 
-  function placed(c: StoreClient, id: Id, nodes: readonly Id[], ctx: StackContext): void {
-    const [errand] = c.errands
-    if (errand === undefined || c.lookupTimer === null || ringId(errand.word) !== id)
+  function onReplicasFound(c: StoreClientState, id: DhtId, nodes: readonly DhtId[], ctx: StackContext): void {
+    const [request] = c.errands
+    if (request === undefined || c.lookupTimer === null || stackRingId(request.word) !== id)
       return ctx.announce?.({
         routine: true,
-        says: say`${theClient(ctx.self)} ignores this late lookup result`,
+        says: say`${mentionClientAtStart(ctx.self)} ignores this late lookup result`,
       })
-    if (nodes.length < (errand.value === null ? quorum.r : quorum.w))
+    if (nodes.length < (request.value === null ? quorum.r : quorum.w))
       return ctx.explain?.({
-        says: say`${theClient(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
+        says: say`${mentionClientAtStart(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
       })
     ctx.cancelTimer(c.lookupTimer)
     c.lookupTimer = null
-    const { word, value } = errand
+    const { word, value } = request
     // This client is the only writer, so sequence numbers order its puts and no timestamp is needed.
     const command =
       value === null
         ? ({ do: 'get', key: word, from: [] } as const)
         : ({ do: 'put', key: word, value, now_us: 0 } as const)
-    clientOf({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(c, command, withoutMilestones(ctx))
+    createQuorumClientRole({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(
+      c,
+      command,
+      withoutMilestones(ctx),
+    )
   }
 
-  return around<StoreClient>(clientOf(quorum), (c, { kind, input, request, runOriginal }, ctx) => {
-    const asked: { do?: string; key: string } = Object(input)
-    if (request?.do === 'placed') return placed(c, request.key, request.nodes, ctx)
-    if (request?.do === 'results') {
-      ctx.explain?.({
-        says: say`${theClient(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
+  return wrapLayerRole<StoreClientState>(
+    createQuorumClientRole(quorum),
+    (c, { kind, input, request, runOriginal }, ctx) => {
+      const received: { do?: string; key: string } = Object(input)
+      if (request?.do === 'placed') return onReplicasFound(c, request.key, request.nodes, ctx)
+      if (request?.do === 'results') {
+        ctx.explain?.({
+          says: say`${mentionClientAtStart(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
+        })
+        return enqueue(c, request.pairs, ctx)
+      }
+      if (request?.do === 'back') {
+        const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
+        ctx.announce?.({
+          ...(pairs.length === 0 && { routine: true }),
+          says: say`${mentionClientAtStart(ctx.self)} learns that a replica has recovered`,
+        })
+        return enqueue(c, pairs, ctx)
+      }
+      if (received.do === 'get') {
+        ctx.explain?.({ says: say`${mentionClientAtStart(ctx.self)} receives a read request` })
+        return enqueue(c, [[received.key, null]], ctx)
+      }
+      if (received.do === 'noPlace') {
+        c.lookupTimer = null
+        c.entry = (c.entry + 1) % quorum.nodes.length
+        ctx.explain?.({
+          says: say`${mentionClientAtStart(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
+        })
+        return lookUp(c, ctx)
+      }
+      let shouldContinue = kind === 'recover'
+      runOriginal({
+        ...withoutMilestones(ctx, KEPT_MILESTONES),
+        reply(operation, result) {
+          ctx.reply(operation, result)
+          shouldContinue = true
+          if ((result as QuorumPutResult | QuorumGetResult).status === 'ok') c.errands.shift()
+        },
       })
-      return take(c, request.pairs, ctx)
-    }
-    if (request?.do === 'back') {
-      const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
-      ctx.announce?.({
-        ...(pairs.length === 0 && { routine: true }),
-        says: say`${theClient(ctx.self)} learns that a replica has recovered`,
-      })
-      return take(c, pairs, ctx)
-    }
-    if (asked.do === 'get') {
-      ctx.explain?.({ says: say`${theClient(ctx.self)} receives a read request` })
-      return take(c, [[asked.key, null]], ctx)
-    }
-    if (asked.do === 'noPlace') {
-      c.lookupTimer = null
-      c.entry = (c.entry + 1) % quorum.nodes.length
-      ctx.explain?.({
-        says: say`${theClient(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
-      })
-      return lookUp(c, ctx)
-    }
-    let goesOn = kind === 'recover'
-    runOriginal({
-      ...withoutMilestones(ctx, KEPT_MILESTONES),
-      reply(operation, result) {
-        ctx.reply(operation, result)
-        goesOn = true
-        if ((result as PutResult | GetResult).status === 'ok') c.errands.shift()
-      },
-    })
-    if (goesOn) lookUp(c, ctx)
-  })
+      if (shouldContinue) lookUp(c, ctx)
+    },
+  )
 }

@@ -1,78 +1,78 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { ProgramName, ThreadsConfig } from './config.ts'
-import type { Line, Own, Program, Routine, Shared } from './program.ts'
-import { barber } from './programs/barber.ts'
-import { barrier } from './programs/barrier.ts'
-import { buffer } from './programs/buffer.ts'
-import { condition } from './programs/condition.ts'
-import { counter } from './programs/counter.ts'
-import { master } from './programs/master.ts'
-import { philosophers } from './programs/philosophers.ts'
-import { queue } from './programs/queue.ts'
-import { semaphore } from './programs/semaphore.ts'
-import { smokers } from './programs/smokers.ts'
-import type { Access, Setup, Thread } from './state.ts'
+import type { ThreadProgramName, ThreadsConfig } from './config.ts'
+import type { ProgramLine, SharedObjectSpec, ThreadLocalContext, ThreadProgram, ThreadRoutine } from './program.ts'
+import { barberProgram } from './programs/barber.ts'
+import { barrierProgram } from './programs/barrier.ts'
+import { boundedBufferProgram } from './programs/buffer.ts'
+import { conditionVariableProgram } from './programs/condition.ts'
+import { sharedCounterProgram } from './programs/counter.ts'
+import { masterWorkerProgram } from './programs/master.ts'
+import { philosophersProgram } from './programs/philosophers.ts'
+import { workQueueProgram } from './programs/queue.ts'
+import { semaphoreProgram } from './programs/semaphore.ts'
+import { smokersProgram } from './programs/smokers.ts'
+import type { MemoryAccess, ThreadProgramSetup, ThreadState } from './state.ts'
 
-export const PROGRAMS: Readonly<Record<ProgramName, Program>> = {
-  counter,
-  semaphore,
-  condition,
-  barrier,
-  philosophers,
-  barber,
-  smokers,
-  buffer,
-  master,
-  queue,
+export const THREAD_PROGRAMS: Readonly<Record<ThreadProgramName, ThreadProgram>> = {
+  counter: sharedCounterProgram,
+  semaphore: semaphoreProgram,
+  condition: conditionVariableProgram,
+  barrier: barrierProgram,
+  philosophers: philosophersProgram,
+  barber: barberProgram,
+  smokers: smokersProgram,
+  buffer: boundedBufferProgram,
+  master: masterWorkerProgram,
+  queue: workQueueProgram,
 }
 
-export function setupOf({ config, without = [] }: Pick<Scenario, 'config' | 'without'>): Setup {
+export function programSetupOf({ config, without = [] }: Pick<Scenario, 'config' | 'without'>): ThreadProgramSetup {
   const { program, variant, threads, rounds } = config as ThreadsConfig
-  const own = PROGRAMS[program]
+  const definition = THREAD_PROGRAMS[program]
   return Object.freeze({
     program,
-    variant: variant ?? (Object.keys(own.variants)[0] as string),
-    threads: threads ?? own.threads.defaultCount,
+    variant: variant ?? (Object.keys(definition.variants)[0] as string),
+    threads: threads ?? definition.threads.defaultCount,
     rounds,
     without,
   })
 }
 
 /** Returns the name and definition of each line that a routine has in this variant. */
-export const linesOf = ({ lines }: Routine): [string, Line][] =>
-  Object.entries(lines).filter((entry): entry is [string, Line] => entry[1] !== false)
+export const routineLinesOf = ({ lines }: ThreadRoutine): [string, ProgramLine][] =>
+  Object.entries(lines).filter((entry): entry is [string, ProgramLine] => entry[1] !== false)
 
-const made = new WeakMap<Setup, Code>()
+const codeCache = new WeakMap<ThreadProgramSetup, ThreadProgramCode>()
 
 /** A program instantiated with a scenario's variant, thread count and disabled lines. */
-export class Code {
-  readonly program: Program
-  readonly shared: Readonly<Record<string, Shared>>
-  readonly routines: readonly Routine[]
+export class ThreadProgramCode {
+  readonly program: ThreadProgram
+  readonly shared: Readonly<Record<string, SharedObjectSpec>>
+  readonly routines: readonly ThreadRoutine[]
   readonly threads: readonly string[]
   /** The enabled lines, keyed by `routine.line`. */
-  readonly lines: ReadonlyMap<string, Line>
+  readonly lines: ReadonlyMap<string, ProgramLine>
 
-  static of(setup: Setup): Code {
-    const code = made.get(setup) ?? new Code(setup)
-    made.set(setup, code)
+  static of(setup: ThreadProgramSetup): ThreadProgramCode {
+    const code = codeCache.get(setup) ?? new ThreadProgramCode(setup)
+    codeCache.set(setup, code)
     return code
   }
 
-  private constructor(setup: Setup) {
-    this.program = PROGRAMS[setup.program]
+  private constructor(setup: ThreadProgramSetup) {
+    this.program = THREAD_PROGRAMS[setup.program]
     this.shared = this.program.shared(setup)
     this.routines = this.program.routines(setup)
     this.threads = this.routines.flatMap(({ threads }) => threads)
     this.lines = new Map(
       this.routines
-        .flatMap((routine) => linesOf(routine).map(([name, line]) => [`${routine.name}.${name}`, line] as const))
+        .flatMap((routine) => routineLinesOf(routine).map(([name, line]) => [`${routine.name}.${name}`, line] as const))
         .filter(([id]) => !setup.without.includes(id)),
     )
   }
 
-  routineOf(name: string): Routine {
-    return this.routines.find(({ threads }) => threads.includes(name)) as Routine
+  routineOf(name: string): ThreadRoutine {
+    return this.routines.find(({ threads }) => threads.includes(name)) as ThreadRoutine
   }
 
   /** Returns the IDs of a thread's lines, from top to bottom. */
@@ -81,16 +81,16 @@ export class Code {
     return [...this.lines.keys()].filter((id) => id.startsWith(prefix))
   }
 
-  lineAt({ line }: Thread): Line | undefined {
+  lineAt({ line }: ThreadState): ProgramLine | undefined {
     return line === null ? undefined : this.lines.get(line)
   }
 
-  localContextOf(name: string, { round, locals }: Thread): Own {
+  localContextOf(name: string, { round, locals }: ThreadState): ThreadLocalContext {
     return { i: this.routineOf(name).threads.indexOf(name) + 1, round, locals }
   }
 
   /** Returns a thread's next access to shared memory, skipping lines that only set local variables. */
-  nextAccessOf(name: string, thread: Thread): Access | undefined {
+  nextAccessOf(name: string, thread: ThreadState): MemoryAccess | undefined {
     const { access, sets } = this.lineAt(thread) ?? {}
     if (access || !sets) return this.accessOf(name, thread)
     const ids = this.lineIdsOf(name)
@@ -98,7 +98,7 @@ export class Code {
   }
 
   /** Returns the shared memory access of a thread's current line, if it has one. */
-  accessOf(name: string, thread: Thread): Access | undefined {
+  accessOf(name: string, thread: ThreadState): MemoryAccess | undefined {
     return this.lineAt(thread)?.access?.(this.localContextOf(name, thread))
   }
 }

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
 import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 
-export const PROGRAM_NAMES = [
+export const THREAD_PROGRAM_NAMES = [
   'counter',
   'semaphore',
   'condition',
@@ -14,14 +14,14 @@ export const PROGRAM_NAMES = [
   'master',
   'queue',
 ] as const
-export type ProgramName = (typeof PROGRAM_NAMES)[number]
+export type ThreadProgramName = (typeof THREAD_PROGRAM_NAMES)[number]
 
-export const MOST_ROUNDS = 5
+export const MAX_THREAD_ROUNDS = 5
 
 const name = v.pipe(v.string(), v.maxLength(40, 'at most 40 characters'))
 
 export const threadsConfigSchema = strictObjectSchema({
-  program: withDescription('The program that the threads run.', v.picklist(PROGRAM_NAMES)),
+  program: withDescription('The program that the threads run.', v.picklist(THREAD_PROGRAM_NAMES)),
   variant: v.optional(
     withDescription('The variant of the program. The default is the first variant, which has a concurrency bug.', name),
   ),
@@ -31,7 +31,10 @@ export const threadsConfigSchema = strictObjectSchema({
       integerSchema(1, 7),
     ),
   ),
-  rounds: v.optional(withDescription('How many times each thread repeats its work.', integerSchema(1, MOST_ROUNDS)), 1),
+  rounds: v.optional(
+    withDescription('How many times each thread repeats its work.', integerSchema(1, MAX_THREAD_ROUNDS)),
+    1,
+  ),
   scheduler: v.optional(
     withDescription(
       'How threads are scheduled after the last action: "chance" picks them at random, and "hand" waits for the user.',
@@ -54,7 +57,7 @@ export const threadsActionSchema = v.variant('do', [
 ])
 
 export interface ThreadsConfig {
-  readonly program: ProgramName
+  readonly program: ThreadProgramName
   readonly variant?: string
   readonly threads?: number
   readonly rounds: number

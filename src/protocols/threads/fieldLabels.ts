@@ -1,5 +1,5 @@
 /** Display names of the state fields of threads and shared memory. */
-export const fieldLabels: Readonly<Record<string, string>> = {
+export const threadsFieldLabels: Readonly<Record<string, string>> = {
   phase: 'status',
   line: 'next line',
   round: 'completed rounds',

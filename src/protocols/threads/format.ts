@@ -3,16 +3,22 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
-import { Code, PROGRAMS, setupOf } from './code.ts'
-import { MOST_ROUNDS, PROGRAM_NAMES, type ThreadsConfig, threadsActionSchema, threadsConfigSchema } from './config.ts'
-import type { Program } from './program.ts'
+import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
+import {
+  MAX_THREAD_ROUNDS,
+  THREAD_PROGRAM_NAMES,
+  type ThreadsConfig,
+  threadsActionSchema,
+  threadsConfigSchema,
+} from './config.ts'
+import type { ThreadProgram } from './program.ts'
 import { threadsProperties } from './properties.ts'
 
-const OPTIONAL_LINES = PROGRAM_NAMES.flatMap((program) =>
-  Object.keys(PROGRAMS[program].variants).flatMap((variant) =>
-    [...Code.of(setupOf({ config: { program, variant, rounds: MOST_ROUNDS } })).lines].flatMap(
-      ([id, { canDisable: canGo }]) => (canGo ? id : []),
-    ),
+const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
+  Object.keys(THREAD_PROGRAMS[program].variants).flatMap((variant) =>
+    [
+      ...ThreadProgramCode.of(programSetupOf({ config: { program, variant, rounds: MAX_THREAD_ROUNDS } })).lines,
+    ].flatMap(([id, { canDisable: canGo }]) => (canGo ? id : [])),
   ),
 )
 
@@ -21,19 +27,19 @@ export const threadsFormat: ScenarioFormat = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
   mutations: [...new Set(OPTIONAL_LINES)].map((line) => ({ line, canDisable: true })),
   properties: threadsProperties.properties.map(({ name }) => name),
-  check({ config, actions, network }, sound) {
-    if (!isObject(config) || !sound(['config'])) return []
-    const ofConfig = configFaults(config as unknown as ThreadsConfig)
-    if (ofConfig.length > 0) return ofConfig
-    const { threads } = Code.of(setupOf({ config }))
+  check({ config, actions, network }, isValidAt) {
+    if (!isObject(config) || !isValidAt(['config'])) return []
+    const configErrors = validateConfig(config as unknown as ThreadsConfig)
+    if (configErrors.length > 0) return configErrors
+    const { threads } = ThreadProgramCode.of(programSetupOf({ config }))
     return [
       ...['loss', 'duplication'].flatMap((field) =>
-        isObject(network) && sound(['network', field]) && network[field]
+        isObject(network) && isValidAt(['network', field]) && network[field]
           ? validationError(`network.${field}`, '0, because all threads run on one machine', network[field])
           : [],
       ),
       ...(Array.isArray(actions) ? (actions as ScenarioAction[]) : []).flatMap((one, i) =>
-        sound(['actions', i]) && one.node !== undefined && !threads.includes(one.node as string)
+        isValidAt(['actions', i]) && one.node !== undefined && !threads.includes(one.node as string)
           ? validationError(`actions[${i}].node`, `one of ${threads.join(', ')}`, one.node, threads)
           : [],
       ),
@@ -42,13 +48,13 @@ export const threadsFormat: ScenarioFormat = {
 }
 
 /** Formats the number of threads that a program accepts, for a validation error: `2 to 4 threads`. */
-export function formatThreadRange({ noun, min, max }: Program['threads']): string {
+export function formatThreadRange({ noun, min, max }: ThreadProgram['threads']): string {
   return `${min === max ? min : `${min} to ${max}`} ${noun}`
 }
 
-function configFaults(config: ThreadsConfig): ValidationError[] {
-  const { variant, threads } = setupOf({ config })
-  const { variants, threads: range } = PROGRAMS[config.program]
+function validateConfig(config: ThreadsConfig): ValidationError[] {
+  const { variant, threads } = programSetupOf({ config })
+  const { variants, threads: range } = THREAD_PROGRAMS[config.program]
   return [
     ...(Object.hasOwn(variants, variant)
       ? []

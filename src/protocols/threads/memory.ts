@@ -1,20 +1,31 @@
 import { callSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
-import type { Code } from './code.ts'
-import type { Access, Answer, Cell, Memory, ThreadsCommand, ThreadsMessage, ThreadsTimer } from './state.ts'
-import { label } from './words.ts'
+import type { ThreadProgramCode } from './code.ts'
+import type {
+  MemoryAccess,
+  MemoryAccessResult,
+  SharedMemoryState,
+  SharedObjectState,
+  ThreadsCommand,
+  ThreadsMessage,
+  ThreadsTimer,
+} from './state.ts'
+import { formatThreadsMessage } from './words.ts'
 
 /** Creates the role of shared memory. It performs one access at a time and keeps the queues of blocked threads. */
-export function memoryRole(code: Code): Role<Memory, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
+export function createSharedMemoryRole(
+  code: ThreadProgramCode,
+): Role<SharedMemoryState, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
   return {
     onMessage(memory, access, from, ctx) {
       if (access.kind !== 'access') return
-      const answer = serve(code, memory, access, from as string)
+      const answer = performAccess(code, memory, access, from as string)
       // Wake the other threads first, so that the line has had all its effects when the calling thread gets its answer.
-      for (const name of answer.woken) if (waitsAt(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
+      for (const name of answer.woken)
+        if (findBlockingObject(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
       ctx.announce?.({
         routine: true,
-        says: say`Shared memory performs ${callSegment(label(access))} for thread ${nodeSegment(from)}`,
+        says: say`Shared memory performs ${callSegment(formatThreadsMessage(access))} for thread ${nodeSegment(from)}`,
       })
     },
     onTimer() {},
@@ -30,8 +41,13 @@ export function memoryRole(code: Code): Role<Memory, ThreadsMessage, ThreadsTime
   }
 }
 
-function serve({ shared }: Code, memory: Memory, { op, on, value = 0 }: Access, thread: string): Answer {
-  const cell = memory.cells[on] as Cell
+function performAccess(
+  { shared }: ThreadProgramCode,
+  memory: SharedMemoryState,
+  { op, on, value = 0 }: MemoryAccess,
+  thread: string,
+): MemoryAccessResult {
+  const cell = memory.cells[on] as SharedObjectState
   const guard = memory.cells[shared[on]?.lock ?? '']
   const before = cell.value
   let woken: string[] = []
@@ -83,17 +99,17 @@ function serve({ shared }: Code, memory: Memory, { op, on, value = 0 }: Access, 
     waits: cell.queue.includes(thread),
     holder: cell.holder,
     woken: [...woken],
-    closesRing: isInRing(memory, thread),
+    closesRing: isInDeadlockCycle(memory, thread),
   }
 }
 
-function acquire(lock: Cell, thread: string): void {
+function acquire(lock: SharedObjectState, thread: string): void {
   if (lock.holder === null) lock.holder = thread
   else lock.queue.push(thread)
 }
 
 /** Releases a lock and passes it to the thread that has waited longest. Returns the woken threads. */
-function release(lock: Cell, thread: string): string[] {
+function release(lock: SharedObjectState, thread: string): string[] {
   if (lock.holder !== thread) return []
   const next = lock.queue.splice(0, 1)
   lock.holder = next[0] ?? null
@@ -101,7 +117,7 @@ function release(lock: Cell, thread: string): string[] {
 }
 
 /** Returns the name of the shared object on which a thread is blocked, if any. */
-export function waitsAt({ cells }: Memory, thread: string): string | undefined {
+export function findBlockingObject({ cells }: SharedMemoryState, thread: string): string | undefined {
   return Object.keys(cells).find((name) => cells[name]?.queue.includes(thread))
 }
 
@@ -109,12 +125,12 @@ export function waitsAt({ cells }: Memory, thread: string): string | undefined {
  * Returns whether a thread is on a cycle of the wait-for graph, where each edge leads from a blocked thread to the
  * holder of its lock.
  */
-export function isInRing(memory: Memory, thread: string): boolean {
-  const passed = new Set<string>()
-  let at: string | null | undefined = thread
-  while (at != null && !passed.has(at)) {
-    passed.add(at)
-    at = memory.cells[waitsAt(memory, at) ?? '']?.holder
+export function isInDeadlockCycle(memory: SharedMemoryState, thread: string): boolean {
+  const visited = new Set<string>()
+  let current: string | null | undefined = thread
+  while (current != null && !visited.has(current)) {
+    visited.add(current)
+    current = memory.cells[findBlockingObject(memory, current) ?? '']?.holder
   }
-  return at === thread
+  return current === thread
 }

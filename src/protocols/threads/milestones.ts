@@ -1,13 +1,14 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { OUTCOME_TEXTS } from './outcomeText.ts'
-import type { Violation } from './releasedCodes.ts'
-import { RELEASED_LABELS } from './releasedLabels.ts'
+import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
+import type { ThreadViolation } from './releasedCodes.ts'
+import { THREADS_RELEASED_LABELS } from './releasedLabels.ts'
 
-export const milestones = defineMilestones(
+export const threadsMilestones = defineMilestones(
   {
     block: (thread: Address) => `${thread} blocks`,
-    violation: (violation: Violation) => OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
+    violation: (violation: ThreadViolation) =>
+      THREADS_OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
   },
-  RELEASED_LABELS,
+  THREADS_RELEASED_LABELS,
 )

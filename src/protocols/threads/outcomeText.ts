@@ -1,6 +1,6 @@
-import { type FixedOutcome, parseOutcome } from './releasedCodes.ts'
+import { type FixedThreadsOutcome, parseThreadsOutcome } from './releasedCodes.ts'
 
-export const OUTCOME_TEXTS: Readonly<Record<FixedOutcome, string>> = {
+export const THREADS_OUTCOME_TEXTS: Readonly<Record<FixedThreadsOutcome, string>> = {
   lostUpdate: 'an update is lost',
   tooManyInside: 'too many threads are in the critical section',
   missingItem: 'there was no item to take',
@@ -25,14 +25,14 @@ export const OUTCOME_TEXTS: Readonly<Record<FixedOutcome, string>> = {
 }
 
 /** Returns the text that the page shows for an outcome code. */
-export function formatOutcome(code: string): string {
-  const outcome = parseOutcome(code)
+export function formatThreadsOutcome(code: string): string {
+  const outcome = parseThreadsOutcome(code)
   switch (outcome.kind) {
     case 'counter':
       return `counter is ${outcome.count}`
     case 'haircuts':
       return `${outcome.count} ${outcome.count === 1 ? 'haircut' : 'haircuts'}`
     default:
-      return OUTCOME_TEXTS[outcome.kind]
+      return THREADS_OUTCOME_TEXTS[outcome.kind]
   }
 }

@@ -1,10 +1,10 @@
 import type { Property } from '../../engine/explore/property.ts'
 import type { Sentence } from '../../engine/kernel/role.ts'
-import type { Violation } from './releasedCodes.ts'
-import type { Access, Cell, Setup, Thread } from './state.ts'
+import type { ThreadViolation } from './releasedCodes.ts'
+import type { MemoryAccess, SharedObjectState, ThreadProgramSetup, ThreadState } from './state.ts'
 
 /** The thread's own data that a line can read. */
-export interface Own {
+export interface ThreadLocalContext {
   /** The thread's 1-based index among the threads that run the same routine. */
   readonly i: number
   readonly round: number
@@ -12,29 +12,32 @@ export interface Own {
 }
 
 /** The result that a line gets from a shared memory access or from a message. */
-export interface Got {
+export interface ReceivedValue {
   readonly value: number
   readonly before: number
   readonly from?: string
 }
 
 /** A line of a program. Lines are atomic: other threads can run between two lines, but never during one. */
-export interface Line {
+export interface ProgramLine {
   /** The text in the listing. Two leading spaces indent the line. */
   readonly text: string
-  readonly access?: (own: Own) => Access
-  readonly send?: (own: Own) => { readonly to: string; readonly name: string; readonly value: number }
+  readonly access?: (local: ThreadLocalContext) => MemoryAccess
+  readonly send?: (local: ThreadLocalContext) => { readonly to: string; readonly name: string; readonly value: number }
   readonly receives?: true
   /** Returns the local variables that the line sets. */
-  readonly sets?: (own: Own, got: Got) => Record<string, number>
+  readonly sets?: (local: ThreadLocalContext, received: ReceivedValue) => Record<string, number>
   /** The line's condition, and the line to jump to if the condition is false. */
-  readonly test?: { readonly holds: (own: Own, got: Got) => boolean; readonly otherwise: string }
+  readonly test?: {
+    readonly holds: (local: ThreadLocalContext, received: ReceivedValue) => boolean
+    readonly otherwise: string
+  }
   /** The line to jump to, instead of the next one. `end` ends the round, and `exit` ends the thread. */
   readonly goto?: string
   /** Returns the safety violation that this line has just caused, if any. */
-  readonly violation?: (own: Own, got: Got) => Violation | false
+  readonly violation?: (local: ThreadLocalContext, received: ReceivedValue) => ThreadViolation | false
   /** Returns narration that replaces the default description of the access. It omits the thread's name. */
-  readonly says?: (own: Own, got: Got) => Sentence
+  readonly says?: (local: ThreadLocalContext, received: ReceivedValue) => Sentence
   /** Whether the user can disable the line. */
   readonly canDisable?: true
   /** Whether blocking here means that the thread has no work, so blocking forever is not a deadlock. */
@@ -42,17 +45,17 @@ export interface Line {
 }
 
 /** A piece of code and the threads that run it. */
-export interface Routine {
+export interface ThreadRoutine {
   readonly name: string
   readonly signature: string
   readonly threads: readonly string[]
   /** How many times each thread runs the routine. If omitted, the threads loop indefinitely. */
   readonly rounds?: number
   /** The lines by name. A value of `false` means that this variant omits the line. */
-  readonly lines: Readonly<Partial<Record<string, Line | false>>>
+  readonly lines: Readonly<Partial<Record<string, ProgramLine | false>>>
 }
 
-export interface Shared {
+export interface SharedObjectSpec {
   /**
    * A `tally` is a counter used only to observe the run. No thread's behavior depends on it, so it is excluded from
    * race detection.
@@ -67,7 +70,7 @@ export interface Shared {
 }
 
 /** A classic concurrency problem, with a buggy variant and one or more alternatives. */
-export interface Program {
+export interface ThreadProgram {
   readonly title: string
   /** A short title for each variant, by variant name. */
   readonly variants: Readonly<Record<string, string>>
@@ -84,28 +87,28 @@ export interface Program {
   readonly invariant?: Omit<Property, 'kind'>
   /** The word for a lock in this program's narration, such as "fork". */
   readonly lockNoun?: string
-  shared(setup: Setup): Readonly<Record<string, Shared>>
-  routines(setup: Setup): readonly Routine[]
+  shared(setup: ThreadProgramSetup): Readonly<Record<string, SharedObjectSpec>>
+  routines(setup: ThreadProgramSetup): readonly ThreadRoutine[]
   /** Returns an outcome code if work remains although no thread is waiting to do it. */
-  leftoverWork?(cells: Readonly<Record<string, Cell>>): string | false
+  leftoverWork?(cells: Readonly<Record<string, SharedObjectState>>): string | false
   /** Returns the outcome code of a run in which all threads finish. */
-  outcome(cells: Readonly<Record<string, Cell>>, wrong: Thread['wrong']): string
+  outcome(cells: Readonly<Record<string, SharedObjectState>>, wrong: ThreadState['wrong']): string
 }
 
 /** Returns a line that makes one call on a shared object, such as `lock(m)`. */
-export const calling = (op: Access['op'], on: string): Line => ({
+export const syncCallLine = (op: MemoryAccess['op'], on: string): ProgramLine => ({
   text: `${op}(${on})`,
   access: () => ({ op, on }),
   canDisable: true,
 })
 
-export const reading =
-  (on: string): Line['access'] & {} =>
+export const readAccess =
+  (on: string): ProgramLine['access'] & {} =>
   () => ({ op: 'read', on })
-export const adding =
-  (on: string, value: number): Line['access'] & {} =>
+export const addAccess =
+  (on: string, value: number): ProgramLine['access'] & {} =>
   () => ({ op: 'add', on, value })
 
-export const lettered = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)
-export const numbered = (letter: string, count: number): string[] =>
+export const letteredNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)
+export const numberedNames = (letter: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${letter}${i + 1}`)

@@ -1,19 +1,19 @@
 import { createPropertySuite, holdsUnless, VERDICT_NOT_APPLICABLE } from '../../engine/explore/property.ts'
-import { PROGRAMS } from './code.ts'
-import type { ProgramName } from './config.ts'
-import type { ThreadsState } from './state.ts'
-import { Survey } from './survey.ts'
+import { THREAD_PROGRAMS } from './code.ts'
+import type { ThreadProgramName } from './config.ts'
+import type { ThreadsNodeState } from './state.ts'
+import { ThreadsSnapshot } from './survey.ts'
 
-const PROMISES = Object.values(PROGRAMS).flatMap(({ invariant }) => invariant ?? [])
+const PROGRAM_INVARIANTS = Object.values(THREAD_PROGRAMS).flatMap(({ invariant }) => invariant ?? [])
 
-export const threadsProperties = createPropertySuite<ThreadsState, Survey>(
-  (world) => new Survey(world),
+export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSnapshot>(
+  (world) => new ThreadsSnapshot(world),
   [
-    ...PROMISES.map((promise) => ({
-      ...promise,
+    ...PROGRAM_INVARIANTS.map((invariant) => ({
+      ...invariant,
       kind: 'always' as const,
-      check: (survey: Survey) =>
-        survey.code.program.invariant === promise ? holdsUnless(survey.violators) : VERDICT_NOT_APPLICABLE,
+      check: (snapshot: ThreadsSnapshot) =>
+        snapshot.code.program.invariant === invariant ? holdsUnless(snapshot.violators) : VERDICT_NOT_APPLICABLE,
     })),
     {
       name: 'NoDeadlock',
@@ -49,5 +49,5 @@ export const threadsProperties = createPropertySuite<ThreadsState, Survey>(
 )
 
 /** Returns the names of the invariants that belong to other programs and do not apply to this one. */
-export const foreignProperties = (program: ProgramName): string[] =>
-  PROMISES.filter((promise) => promise !== PROGRAMS[program].invariant).map(({ name }) => name)
+export const invariantsOfOtherPrograms = (program: ThreadProgramName): string[] =>
+  PROGRAM_INVARIANTS.filter((invariant) => invariant !== THREAD_PROGRAMS[program].invariant).map(({ name }) => name)

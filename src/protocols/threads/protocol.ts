@@ -3,57 +3,57 @@ import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { procedure } from '../listing.ts'
-import { Code, linesOf, PROGRAMS, setupOf } from './code.ts'
+import { defineProcedure } from '../listing.ts'
+import { programSetupOf, routineLinesOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { threadsFieldLabels } from './fieldLabels.ts'
 import { threadsFormat } from './format.ts'
-import { memoryRole } from './memory.ts'
+import { createSharedMemoryRole } from './memory.ts'
 import { threadsProperties } from './properties.ts'
-import { skipsAction } from './skipsAction.ts'
+import { skipsThreadsAction } from './skipsAction.ts'
 import {
-  MEMORY,
-  type Memory,
+  SHARED_MEMORY_ADDRESS,
+  type SharedMemoryState,
+  THREAD_TURN_TIMER,
   type ThreadsCommand,
   type ThreadsMessage,
-  type ThreadsState,
+  type ThreadsNodeState,
   type ThreadsTimer,
-  TURN,
 } from './state.ts'
-import { stuck } from './stuck.ts'
-import { Survey } from './survey.ts'
-import { MEAN_TURN_us, threadRole } from './thread.ts'
-import { label } from './words.ts'
+import { diagnoseThreadsStuck } from './stuck.ts'
+import { ThreadsSnapshot } from './survey.ts'
+import { createThreadRole, MEAN_TURN_DELAY_us } from './thread.ts'
+import { formatThreadsMessage } from './words.ts'
 
 /**
  * Random scheduling stops at this time, because a livelock may never end. The longest program needs only a fraction of
  * it.
  */
-const LONGEST_us = 2000 * MEAN_TURN_us
+const MAX_RUN_TIME_us = 2000 * MEAN_TURN_DELAY_us
 
 /** The protocol definition for threads on one machine. `config.program` selects the program that they run. */
-export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, ThreadsCommand> = {
+export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, ThreadsTimer, ThreadsCommand> = {
   lab: 'threads',
   format: threadsFormat,
   suite: threadsProperties,
-  skipsAction,
+  skipsAction: skipsThreadsAction,
   bookkeeping: ['setup', 'gaveWay', 'scheduler', 'isTakenOver'],
-  fieldLabels,
+  fieldLabels: threadsFieldLabels,
   listing: (scenario) =>
-    Code.of(setupOf(scenario)).routines.map((routine) =>
-      procedure(
+    ThreadProgramCode.of(programSetupOf(scenario)).routines.map((routine) =>
+      defineProcedure(
         routine.name,
         routine.signature,
-        Object.fromEntries(linesOf(routine).map(([name, { text }]) => [name, text])),
+        Object.fromEntries(routineLinesOf(routine).map(([name, { text }]) => [name, text])),
       ),
     ),
   parameters(scenario) {
-    const { program, variant, threads: count, rounds } = setupOf(scenario)
+    const { program, variant, threads: count, rounds } = programSetupOf(scenario)
     const {
       title,
       variants,
       threads: { noun, singular = noun },
-    } = PROGRAMS[program]
+    } = THREAD_PROGRAMS[program]
     return {
       program: title,
       variant: variants[variant] as string,
@@ -62,53 +62,58 @@ export const threads: LabProtocol<ThreadsState, ThreadsMessage, ThreadsTimer, Th
     }
   },
   behavior(scenario) {
-    const code = Code.of(setupOf(scenario))
-    const [memory, thread] = [memoryRole(code), threadRole(code)]
+    const code = ThreadProgramCode.of(programSetupOf(scenario))
+    const [memory, thread] = [createSharedMemoryRole(code), createThreadRole(code)]
     return {
       role: (address) =>
-        (address === MEMORY ? memory : thread) as Role<ThreadsState, ThreadsMessage, ThreadsTimer, ThreadsCommand>,
+        (address === SHARED_MEMORY_ADDRESS ? memory : thread) as Role<
+          ThreadsNodeState,
+          ThreadsMessage,
+          ThreadsTimer,
+          ThreadsCommand
+        >,
       spawn: () => undefined,
       transit: () => 0,
     }
   },
   initialNodes: population,
   startupInstructions: (scenario) =>
-    Code.of(setupOf(scenario)).threads.map((name) => ({
+    ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) => ({
       do: 'command',
       node: name,
       command: { do: 'start' },
     })),
   instructions,
   checkPreconditions: ({ do: verb, node: name }, world) =>
-    verb === 'run' && !new Survey(world).ready.includes(name as string)
+    verb === 'run' && !new ThreadsSnapshot(world).ready.includes(name as string)
       ? [{ path: '', text: `Thread ${name} cannot run now.` }]
       : [],
   hasUnfinishedWork(world) {
-    const { memory, ready } = new Survey(world)
-    return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < LONGEST_us
+    const { memory, ready } = new ThreadsSnapshot(world)
+    return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < MAX_RUN_TIME_us
   },
-  stuck,
+  stuck: diagnoseThreadsStuck,
   modelCheckSpec: () => ({
     classifyTimer: () => 'work',
     settles: true,
     move: 'turn',
     arrivesImmediately: ({ kind }) => kind !== 'mail',
     isOrderingOnly: (action) => action.do === 'run' || action.do === 'chance',
-    allows: (action) => action.node !== MEMORY,
+    allows: (action) => action.node !== SHARED_MEMORY_ADDRESS,
     rules: [
       'The model checker ignores the order of threads in the scenario: any thread that is not blocked may run next.',
     ],
   }),
   explainCrash: (name) => say`Thread ${nodeSegment(name)} is killed. Any locks that it holds are never released`,
-  label,
+  label: formatThreadsMessage,
   describeEvent: ({ kind, node: name, from }) =>
-    kind === 'timer' || (kind === 'message' && from === MEMORY) ? `${name} runs a line` : undefined,
+    kind === 'timer' || (kind === 'message' && from === SHARED_MEMORY_ADDRESS) ? `${name} runs a line` : undefined,
   result,
 }
 
-function* population(scenario: Scenario): Generator<[string, ThreadsState]> {
-  const setup = setupOf(scenario)
-  const code = Code.of(setup)
+function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> {
+  const setup = programSetupOf(scenario)
+  const code = ThreadProgramCode.of(setup)
   for (const name of code.threads)
     yield [
       name,
@@ -125,43 +130,44 @@ function* population(scenario: Scenario): Generator<[string, ThreadsState]> {
   const cells = Object.entries(code.shared).map(([name, { value = 0 }]) => [name, { value, holder: null, queue: [] }])
   const { scheduler } = scenario.config as ThreadsConfig
   yield [
-    MEMORY,
+    SHARED_MEMORY_ADDRESS,
     { role: 'memory', setup, cells: Object.fromEntries(cells), gaveWay: [], scheduler, isTakenOver: false },
   ]
 }
 
 function* instructions(
   action: ScenarioAction,
-  world: World<ThreadsState>,
+  world: World<ThreadsNodeState>,
 ): Generator<KernelInstruction<ThreadsCommand>> {
-  const { scheduler, isTakenOver } = world.state(MEMORY) as Memory
-  const isByHand = action.at_step !== undefined
-  if (isTakenOver && !isByHand) return
-  if (action.do === 'chance') return yield { do: 'command', node: MEMORY, command: { do: 'schedule', by: 'chance' } }
-  if (isByHand && !(isTakenOver && scheduler === 'hand'))
-    yield { do: 'command', node: MEMORY, command: { do: 'schedule', by: 'hand' } }
-  yield { do: 'fire', node: action.node as string, timer: TURN }
+  const { scheduler, isTakenOver } = world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState
+  const isUserAction = action.at_step !== undefined
+  if (isTakenOver && !isUserAction) return
+  if (action.do === 'chance')
+    return yield { do: 'command', node: SHARED_MEMORY_ADDRESS, command: { do: 'schedule', by: 'chance' } }
+  if (isUserAction && !(isTakenOver && scheduler === 'hand'))
+    yield { do: 'command', node: SHARED_MEMORY_ADDRESS, command: { do: 'schedule', by: 'hand' } }
+  yield { do: 'fire', node: action.node as string, timer: THREAD_TURN_TIMER }
 }
 
-function result(world: World<ThreadsState>): Record<string, unknown> {
-  const survey = new Survey(world)
+function result(world: World<ThreadsNodeState>): Record<string, unknown> {
+  const snapshot = new ThreadsSnapshot(world)
   return {
-    threads: survey.threads.map((seen) => ({
-      name: seen.name,
-      phase: seen.phase,
-      line: seen.state.line,
-      locals: { ...seen.state.locals },
-      holds: seen.holds,
-      waitsAt: seen.waitsAt ?? null,
-      waitsFor: survey.waitsFor(seen),
+    threads: snapshot.threads.map((thread) => ({
+      name: thread.name,
+      phase: thread.phase,
+      line: thread.state.line,
+      locals: { ...thread.state.locals },
+      holds: thread.holds,
+      waitsAt: thread.waitsAt ?? null,
+      waitsFor: snapshot.waitsFor(thread),
     })),
-    shared: Object.entries(survey.memory.cells).map(([name, cell]) => ({
+    shared: Object.entries(snapshot.memory.cells).map(([name, cell]) => ({
       name,
-      kind: survey.code.shared[name]?.kind,
+      kind: snapshot.code.shared[name]?.kind,
       ...cell,
       queue: [...cell.queue],
     })),
-    deadlocked: survey.deadlocked,
-    outcome: survey.outcome?.code ?? null,
+    deadlocked: snapshot.deadlocked,
+    outcome: snapshot.outcome?.code ?? null,
   }
 }

@@ -3,7 +3,7 @@
 // `formatThreadsOutcome(code)` instead.
 
 /** The codes of the safety violations that a line can cause. */
-export const VIOLATION_CODES = {
+export const THREAD_VIOLATION_CODES = {
   lostUpdate: 'an update is lost',
   tooManyInside: 'too many are inside',
   missingItem: 'there was no item to take',
@@ -16,11 +16,11 @@ export const VIOLATION_CODES = {
   duplicateJob: 'a job is done twice',
 } as const
 
-export type Violation = keyof typeof VIOLATION_CODES
+export type ThreadViolation = keyof typeof THREAD_VIOLATION_CODES
 
 /** The codes of the outcomes that contain no number. */
-export const OUTCOME_CODES = {
-  ...VIOLATION_CODES,
+export const THREADS_OUTCOME_CODES = {
+  ...THREAD_VIOLATION_CODES,
   deadlock: 'deadlock',
   threadKilled: 'a thread was killed',
   unservedCustomer: 'a customer is never served',
@@ -34,19 +34,21 @@ export const OUTCOME_CODES = {
   eachJobOnce: 'each job is done once',
 } as const
 
-export type FixedOutcome = keyof typeof OUTCOME_CODES
+export type FixedThreadsOutcome = keyof typeof THREADS_OUTCOME_CODES
 
-export const counterCode = (count: number): string => `counter is ${count}`
+export const counterOutcomeCode = (count: number): string => `counter is ${count}`
 
-export const haircutsCode = (count: number): string => `${count} ${count === 1 ? 'haircut' : 'haircuts'}`
+export const haircutsOutcomeCode = (count: number): string => `${count} ${count === 1 ? 'haircut' : 'haircuts'}`
 
-export type Outcome =
-  | { readonly kind: FixedOutcome }
+export type ThreadsOutcome =
+  | { readonly kind: FixedThreadsOutcome }
   | { readonly kind: 'counter' | 'haircuts'; readonly count: number }
 
-export function parseOutcome(code: string): Outcome {
-  const kind = (Object.keys(OUTCOME_CODES) as FixedOutcome[]).find((one) => OUTCOME_CODES[one] === code)
+export function parseThreadsOutcome(code: string): ThreadsOutcome {
+  const kind = (Object.keys(THREADS_OUTCOME_CODES) as FixedThreadsOutcome[]).find(
+    (one) => THREADS_OUTCOME_CODES[one] === code,
+  )
   if (kind !== undefined) return { kind }
   const count = Number(/\d+/.exec(code)?.[0])
-  return { kind: code === counterCode(count) ? 'counter' : 'haircuts', count }
+  return { kind: code === counterOutcomeCode(count) ? 'counter' : 'haircuts', count }
 }

@@ -1,8 +1,8 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { VIOLATION_CODES, type Violation } from './releasedCodes.ts'
+import { THREAD_VIOLATION_CODES, type ThreadViolation } from './releasedCodes.ts'
 
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
-export const RELEASED_LABELS = {
+export const THREADS_RELEASED_LABELS = {
   block: (thread: Address) => `${thread} waits`,
-  violation: (violation: Violation): string => VIOLATION_CODES[violation],
+  violation: (violation: ThreadViolation): string => THREAD_VIOLATION_CODES[violation],
 }

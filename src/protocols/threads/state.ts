@@ -1,16 +1,16 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
 import type { ThreadsConfig } from './config.ts'
 
-export const MEMORY = 'memory'
+export const SHARED_MEMORY_ADDRESS = 'memory'
 
 /** The settings that determine which code the threads run. */
-export interface Setup extends Required<Omit<ThreadsConfig, 'scheduler'>> {
+export interface ThreadProgramSetup extends Required<Omit<ThreadsConfig, 'scheduler'>> {
   /** The IDs of the disabled lines. */
   readonly without: readonly string[]
 }
 
 /** One atomic operation on a shared object. */
-export interface Access {
+export interface MemoryAccess {
   readonly op:
     | 'read'
     | 'write'
@@ -29,7 +29,7 @@ export interface Access {
 }
 
 /** Shared memory's reply to an access. */
-export interface Answer {
+export interface MemoryAccessResult {
   readonly kind: 'answer'
   /**
    * The value of the variable or semaphore before the access. `value` is the value afterward, or 1 for a successful
@@ -46,13 +46,13 @@ export interface Answer {
 }
 
 export type ThreadsMessage =
-  | ({ readonly kind: 'access' } & Access)
-  | Answer
+  | ({ readonly kind: 'access' } & MemoryAccess)
+  | MemoryAccessResult
   | { readonly kind: 'wake' }
   | { readonly kind: 'mail'; readonly name: string; readonly value: number }
 
-export const TURN = { kind: 'turn' } as const
-export type ThreadsTimer = typeof TURN
+export const THREAD_TURN_TIMER = { kind: 'turn' } as const
+export type ThreadsTimer = typeof THREAD_TURN_TIMER
 
 export type ThreadsCommand =
   | { readonly do: 'start' }
@@ -60,12 +60,12 @@ export type ThreadsCommand =
 
 export type ThreadsContext = HandlerContext<ThreadsMessage, ThreadsTimer>
 
-export interface Letter {
+export interface ThreadInboxMessage {
   readonly from: string
   readonly value: number
 }
 
-export interface Thread {
+export interface ThreadState {
   readonly role: 'thread'
   /** `running` means that the thread is in the middle of a line. */
   phase: 'ready' | 'running' | 'waiting' | 'done'
@@ -74,13 +74,13 @@ export interface Thread {
   /** Number of completed rounds. */
   round: number
   locals: Record<string, number>
-  inbox: Letter[]
+  inbox: ThreadInboxMessage[]
   /** The code of the thread's latest safety violation, from `THREAD_VIOLATION_CODES`. Null if there was none. */
   wrong: string | null
 }
 
 /** The state of a shared variable, lock, semaphore, condition variable or barrier. */
-export interface Cell {
+export interface SharedObjectState {
   value: number
   holder: string | null
   /** The threads that are blocked on this object, in FIFO order. */
@@ -88,10 +88,10 @@ export interface Cell {
 }
 
 /** The state of the node that holds all shared objects and the scheduling mode. */
-export interface Memory {
+export interface SharedMemoryState {
   readonly role: 'memory'
-  readonly setup: Setup
-  cells: Record<string, Cell>
+  readonly setup: ThreadProgramSetup
+  cells: Record<string, SharedObjectState>
   /** The threads that have failed a `try` since any thread last made progress. Used to detect livelock. */
   gaveWay: string[]
   scheduler: ThreadsConfig['scheduler']
@@ -99,4 +99,4 @@ export interface Memory {
   isTakenOver: boolean
 }
 
-export type ThreadsState = Thread | Memory
+export type ThreadsNodeState = ThreadState | SharedMemoryState

@@ -1,14 +1,14 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { Code } from './code.ts'
-import { isInRing, waitsAt } from './memory.ts'
-import { OUTCOME_CODES } from './releasedCodes.ts'
-import { MEMORY, type Memory, type Thread, type ThreadsState } from './state.ts'
+import { ThreadProgramCode } from './code.ts'
+import { findBlockingObject, isInDeadlockCycle } from './memory.ts'
+import { THREADS_OUTCOME_CODES } from './releasedCodes.ts'
+import { SHARED_MEMORY_ADDRESS, type SharedMemoryState, type ThreadState, type ThreadsNodeState } from './state.ts'
 
 /** A thread's status, derived from its own state and from shared memory. */
-export interface Seen {
+export interface ThreadStatus {
   readonly name: string
-  readonly state: Thread
-  readonly phase: Thread['phase'] | 'killed'
+  readonly state: ThreadState
+  readonly phase: ThreadState['phase'] | 'killed'
   readonly holds: readonly string[]
   /** The shared object on which the thread is blocked. */
   readonly waitsAt: string | undefined
@@ -17,19 +17,19 @@ export interface Seen {
 }
 
 /** A global view of all threads and shared memory, used to detect deadlocks, livelocks and data races. */
-export class Survey {
-  readonly memory: Memory
-  readonly code: Code
-  readonly threads: readonly Seen[]
-  readonly #world: World<ThreadsState>
+export class ThreadsSnapshot {
+  readonly memory: SharedMemoryState
+  readonly code: ThreadProgramCode
+  readonly threads: readonly ThreadStatus[]
+  readonly #world: World<ThreadsNodeState>
 
-  constructor(world: World<ThreadsState>) {
-    const memory = world.state(MEMORY) as Memory
+  constructor(world: World<ThreadsNodeState>) {
+    const memory = world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState
     this.#world = world
     this.memory = memory
-    this.code = Code.of(memory.setup)
+    this.code = ThreadProgramCode.of(memory.setup)
     this.threads = this.code.threads.map((name) => {
-      const state = world.state(name) as Thread
+      const state = world.state(name) as ThreadState
       const phase = world.status(name) === 'up' ? state.phase : 'killed'
       const isIdle = phase === 'waiting' && this.code.lineAt(state)?.isIdle === true
       return {
@@ -37,14 +37,14 @@ export class Survey {
         state,
         phase,
         holds: Object.keys(memory.cells).filter((cell) => memory.cells[cell]?.holder === name),
-        waitsAt: waitsAt(memory, name),
+        waitsAt: findBlockingObject(memory, name),
         isBusy: phase !== 'done' && phase !== 'killed' && !isIdle,
       }
     })
   }
 
-  #names(isMeant: (thread: Seen) => boolean): string[] {
-    return this.threads.filter(isMeant).map(({ name }) => name)
+  #names(matches: (thread: ThreadStatus) => boolean): string[] {
+    return this.threads.filter(matches).map(({ name }) => name)
   }
 
   get ready(): string[] {
@@ -68,16 +68,16 @@ export class Survey {
    * Returns a thread's edges in the wait-for graph: the holder of its lock, or else every thread that could still
    * unblock it.
    */
-  waitsFor({ name, phase, waitsAt: at }: Seen): string[] {
+  waitsFor({ name, phase, waitsAt: at }: ThreadStatus): string[] {
     if (phase !== 'waiting') return []
     const holder = this.memory.cells[at ?? '']?.holder
     if (holder != null) return [holder]
     const { code } = this
-    const couldGive = (other: Seen) =>
+    const couldUnblock = (other: ThreadStatus) =>
       at === undefined
         ? code.routineOf(other.name) !== code.routineOf(name)
         : code.routineOf(other.name).name === code.shared[at]?.signaledBy && other.waitsAt !== at
-    return this.#names((other) => other.phase !== 'done' && couldGive(other))
+    return this.#names((other) => other.phase !== 'done' && couldUnblock(other))
   }
 
   /**
@@ -85,14 +85,14 @@ export class Survey {
    * blocked.
    */
   get deadlockCycle(): string[] {
-    const ring = this.threads.filter(({ name }) => isInRing(this.memory, name))
-    return ring.some(({ phase }) => phase === 'running') ? [] : ring.map(({ name }) => name)
+    const cycle = this.threads.filter(({ name }) => isInDeadlockCycle(this.memory, name))
+    return cycle.some(({ phase }) => phase === 'running') ? [] : cycle.map(({ name }) => name)
   }
 
   /** The threads that are blocked forever, either in a cycle or because no thread can run. */
   get deadlocked(): string[] {
-    const isStill = this.ready.length === 0 && this.#world.messagesInFlight().length === 0
-    return isStill && this.busy.length > 0
+    const isQuiescent = this.ready.length === 0 && this.#world.messagesInFlight().length === 0
+    return isQuiescent && this.busy.length > 0
       ? this.#names(({ phase }) => phase === 'waiting' || phase === 'running')
       : this.deadlockCycle
   }
@@ -115,13 +115,13 @@ export class Survey {
 
   /** The outcome of the run. Undefined while the run is still in progress. */
   get outcome(): { readonly code: string; readonly isWrong: boolean } | undefined {
-    if (this.deadlocked.length > 0) return { code: OUTCOME_CODES.deadlock, isWrong: true }
+    if (this.deadlocked.length > 0) return { code: THREADS_OUTCOME_CODES.deadlock, isWrong: true }
     if (this.busy.length > 0) return undefined
     if (this.threads.some(({ phase, state }) => phase === 'killed' && state.phase !== 'done'))
-      return { code: OUTCOME_CODES.threadKilled, isWrong: true }
+      return { code: THREADS_OUTCOME_CODES.threadKilled, isWrong: true }
     const { program } = this.code
     const code = program.outcome(this.memory.cells, this.violationCode)
-    const undone = program.leftoverWork?.(this.memory.cells)
-    return undone ? { code: undone, isWrong: true } : { code, isWrong: this.violationCode !== null }
+    const leftoverWork = program.leftoverWork?.(this.memory.cells)
+    return leftoverWork ? { code: leftoverWork, isWrong: true } : { code, isWrong: this.violationCode !== null }
   }
 }

@@ -1,8 +1,8 @@
 import { changeSegment, errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { Code } from './code.ts'
-import type { Access, Answer, ThreadsMessage } from './state.ts'
+import type { ThreadProgramCode } from './code.ts'
+import type { MemoryAccess, MemoryAccessResult, ThreadsMessage } from './state.ts'
 
-export function label(message: ThreadsMessage): string {
+export function formatThreadsMessage(message: ThreadsMessage): string {
   switch (message.kind) {
     case 'access':
       return `${message.op}(${message.on}${message.value === undefined ? '' : `, ${message.value}`})`
@@ -16,18 +16,24 @@ export function label(message: ThreadsMessage): string {
 }
 
 /** Lists thread names as "A, B and C". */
-export function threadsInWords(names: readonly string[]): Sentence {
+export function formatThreadList(names: readonly string[]): Sentence {
   return names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeSegment(name)])
 }
 
-const ringWords = ({ program }: Code): string => `each thread waits for another’s ${program.lockNoun ?? 'lock'}`
+const describeDeadlockCycle = ({ program }: ThreadProgramCode): string =>
+  `each thread waits for another’s ${program.lockNoun ?? 'lock'}`
 
 /** Describes a thread's access to shared memory. The sentence omits its subject, the thread's name. */
-export function accessWords(code: Code, thread: string, { op, on }: Access, answer: Answer): Sentence {
+export function describeMemoryAccess(
+  code: ThreadProgramCode,
+  thread: string,
+  { op, on }: MemoryAccess,
+  answer: MemoryAccessResult,
+): Sentence {
   const { before, value, waits, holder, woken } = answer
   const lock = code.program.lockNoun === undefined ? `lock ${on}` : on
   const guard = code.shared[on]?.lock
-  const others = threadsInWords(woken)
+  const others = formatThreadList(woken)
   switch (op) {
     case 'read':
       return say`reads ${changeSegment(String(value))} from the shared variable “${on}”`
@@ -39,7 +45,7 @@ export function accessWords(code: Code, thread: string, { op, on }: Access, answ
       if (!waits) return say`${changeSegment(`acquires ${lock}`)}`
       if (holder === thread)
         return say`requests ${lock}, which it already holds, so ${errorSegment('it blocks forever')}`
-      return say`requests ${lock} and blocks, because ${nodeSegment(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${errorSegment(ringWords(code))}` : ''}`
+      return say`requests ${lock} and blocks, because ${nodeSegment(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${errorSegment(describeDeadlockCycle(code))}` : ''}`
     case 'try':
       return value === 1
         ? say`tries to acquire ${lock} and ${changeSegment('succeeds')}`

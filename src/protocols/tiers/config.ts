@@ -2,34 +2,34 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { strictObjectSchema, withDescription } from '../../engine/scenario/shapes.ts'
 
-export const MOST = { shards: 2000, replicas: 3, keys: 200 } as const
-export const USERS = ['u1', 'u2', 'u3'] as const
+export const TIERS_LIMITS = { shards: 2000, replicas: 3, keys: 200 } as const
+export const TIERS_USERS = ['u1', 'u2', 'u3'] as const
 
 export const tiersConfigSchema = strictObjectSchema({
-  shards: v.optional(withDescription('The number of cache shards.', integerSchema(1, MOST.shards)), 8),
+  shards: v.optional(withDescription('The number of cache shards.', integerSchema(1, TIERS_LIMITS.shards)), 8),
   replicas: v.optional(
     withDescription(
       'The number of replicas of each shard. The replicas of shard 1 are named 1a, 1b and 1c.',
-      integerSchema(1, MOST.replicas),
+      integerSchema(1, TIERS_LIMITS.replicas),
     ),
     2,
   ),
   fanOut: v.optional(
     withDescription(
       'The fan-out k: each page has k parts, stored on k different shards. k cannot exceed the number of shards.',
-      integerSchema(1, MOST.shards),
+      integerSchema(1, TIERS_LIMITS.shards),
     ),
     1,
   ),
   keys: v.optional(
     withDescription(
       'The number of pages. Pages are numbered from 1, and page 1 is the most popular.',
-      integerSchema(1, MOST.keys),
+      integerSchema(1, TIERS_LIMITS.keys),
     ),
     100,
   ),
   cacheSize: v.optional(
-    withDescription('The number of keys that each replica can cache.', integerSchema(0, MOST.keys)),
+    withDescription('The number of keys that each replica can cache.', integerSchema(0, TIERS_LIMITS.keys)),
     100,
   ),
   warm: v.optional(
@@ -64,15 +64,15 @@ export const tiersConfigSchema = strictObjectSchema({
 })
 
 const name = v.pipe(v.string('the name of a node'), v.maxLength(8, 'the name of a node'))
-const asking = {
-  user: v.optional(withDescription('The user who sends the request.', v.picklist(USERS)), 'u2'),
-  key: withDescription('The number of the page.', integerSchema(1, MOST.keys)),
+const requestFields = {
+  user: v.optional(withDescription('The user who sends the request.', v.picklist(TIERS_USERS)), 'u2'),
+  key: withDescription('The number of the page.', integerSchema(1, TIERS_LIMITS.keys)),
 }
 const node = withDescription('A replica of a shard, such as "3a".', name)
 
 const ownActions = [
-  defineActionSchema('request', 'A user requests a page.', asking),
-  defineActionSchema('update', 'A user writes the next version of a page.', asking),
+  defineActionSchema('request', 'A user requests a page.', requestFields),
+  defineActionSchema('update', 'A user writes the next version of a page.', requestFields),
   defineActionSchema('stall', 'Makes the next reply of a replica slow.', { node }),
   defineActionSchema('clear', 'Empties the cache of a replica.', { node }),
   defineActionSchema('rebuild', 'A background job rebuilds the index from the database.', {}),
@@ -84,4 +84,4 @@ export type TiersConfig = v.InferOutput<typeof tiersConfigSchema>
 export type TiersAction = v.InferOutput<(typeof ownActions)[number]>
 
 /** Returns a configuration with the given values and defaults for the rest. */
-export const configWith = (values: Partial<TiersConfig>): TiersConfig => v.parse(tiersConfigSchema, values)
+export const createTiersConfig = (values: Partial<TiersConfig>): TiersConfig => v.parse(tiersConfigSchema, values)

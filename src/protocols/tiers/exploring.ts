@@ -5,7 +5,7 @@ import type { TiersMessage, TiersState, TiersTimer } from './messages.ts'
  * For the model checker, the hedge timer races with the replies. Statistics counters are ignored, because they do not
  * affect a page.
  */
-export const exploring: ModelCheckSpec<TiersState, TiersMessage, TiersTimer> = {
+export const tiersModelCheckSpec: ModelCheckSpec<TiersState, TiersMessage, TiersTimer> = {
   classifyTimer: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
   canonicalState(state) {
     if (state.role === 'copy') return { ...state, hits: 0, misses: 0 }

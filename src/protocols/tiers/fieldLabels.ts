@@ -1,5 +1,5 @@
 /** Display names of the fields in the states of the cloud's nodes. */
-export const fieldLabels: Readonly<Record<string, string>> = {
+export const tiersFieldLabels: Readonly<Record<string, string>> = {
   turn: 'request number',
   open: 'pending requests',
   do: 'type',

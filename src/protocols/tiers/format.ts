@@ -3,50 +3,51 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/shapes.ts'
-import { groupFaults } from '../groupFaults.ts'
-import { bends } from './bends.ts'
-import { configWith, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
-import { allCopies, allNodes } from './names.ts'
+import { validatePartitionGroups } from '../groupFaults.ts'
+import { tiersMutations } from './bends.ts'
+import { createTiersConfig, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
+import { getAllCacheReplicas, getAllTiersNodes } from './names.ts'
 import { tiersProperties } from './properties.ts'
 
 export const tiersFormat: ScenarioFormat = {
   schema: scenarioSchema('tiers', tiersConfigSchema, tiersActionSchema),
-  mutations: bends,
+  mutations: tiersMutations,
   properties: tiersProperties.properties.map(({ name }) => name),
-  check(document, sound) {
+  check(document, isValidAt) {
     if (
       !isObject(document.config) ||
-      !['shards', 'replicas', 'fanOut', 'keys'].every((name) => sound(['config', name]))
+      !['shards', 'replicas', 'fanOut', 'keys'].every((name) => isValidAt(['config', name]))
     )
       return []
     // A document with a schema error elsewhere arrives without its defaults.
     const { shards, replicas, fanOut, keys } = document.config as TiersConfig
-    const config = configWith({ shards, replicas, fanOut, keys })
-    const nodes = new Set<unknown>(allNodes(config))
-    const copies = new Set<unknown>(allCopies(config))
-    const aCopy = `a replica from 1a to ${allCopies(config).at(-1)}`
-    const aNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${aCopy}`
-    const faultsIn = (list: string) =>
+    const config = createTiersConfig({ shards, replicas, fanOut, keys })
+    const nodes = new Set<unknown>(getAllTiersNodes(config))
+    const replicaNames = new Set<unknown>(getAllCacheReplicas(config))
+    const expectedReplica = `a replica from 1a to ${getAllCacheReplicas(config).at(-1)}`
+    const expectedNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${expectedReplica}`
+    const validateActions = (list: string) =>
       (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((action, i) => {
-        if (!sound([list, i])) return []
+        if (!isValidAt([list, i])) return []
         const { do: verb, node, key, groups } = action
         if (verb === 'partition')
-          return groupFaults(
+          return validatePartitionGroups(
             groups as string[][],
             [list, i, 'groups'],
-            (name) => (nodes.has(name) ? undefined : aNode),
+            (name) => (nodes.has(name) ? undefined : expectedNode),
             nodes,
           )
         if (Number(key) > config.keys)
           return validationError(`${list}[${i}].key`, `a key from 1 to ${config.keys}`, key)
-        const [known, words] = verb === 'stall' || verb === 'clear' ? [copies, aCopy] : [nodes, aNode]
-        return node === undefined || known.has(node) ? [] : validationError(`${list}[${i}].node`, words, node, known)
+        const [known, expected] =
+          verb === 'stall' || verb === 'clear' ? [replicaNames, expectedReplica] : [nodes, expectedNode]
+        return node === undefined || known.has(node) ? [] : validationError(`${list}[${i}].node`, expected, node, known)
       })
     return [
       ...(config.fanOut > config.shards
         ? [validationError('config.fanOut', `at most ${config.shards}, the number of shards`, config.fanOut)]
         : []),
-      ...['actions', 'may', 'solution'].flatMap(faultsIn),
+      ...['actions', 'may', 'solution'].flatMap(validateActions),
     ]
   },
 }

@@ -1,9 +1,9 @@
 import type { ListingProcedure } from '../../engine/run/protocol.ts'
-import { procedure } from '../listing.ts'
+import { defineProcedure } from '../listing.ts'
 import type { TiersConfig } from './config.ts'
 
-export const listing = ({ hedge_ms, replicas, updates }: TiersConfig): ListingProcedure[] => [
-  procedure('answer', 'web.request(key)', {
+export const createTiersListing = ({ hedge_ms, replicas, updates }: TiersConfig): ListingProcedure[] => [
+  defineProcedure('answer', 'web.request(key)', {
     ask: 'send get(key) to each of k shards',
     wait: 'wait for all k parts',
     ...(hedge_ms > 0 && replicas > 1 && { hedge: `  after ${hedge_ms} ms: send hedged request` }),
@@ -11,41 +11,41 @@ export const listing = ({ hedge_ms, replicas, updates }: TiersConfig): ListingPr
     index: '  no replica left: index.find(key)',
     reply: 'assemble the page and reply',
   }),
-  procedure('update', 'web.update(key)', {
+  defineProcedure('update', 'web.update(key)', {
     write: 'v = db.write(key)',
     put: 'send put(key, v) to every replica',
     ...(updates === 'wait' && { wait: 'wait for all acknowledgments' }),
     reply: 'reply ok',
   }),
-  procedure('ask', 'replica.get(key)', {
+  defineProcedure('ask', 'replica.get(key)', {
     if: 'if key is not in the cache',
     find: '  v = index.find(key)',
     keep: '  store(key, v)',
     return: 'return this shard’s part of the page',
   }),
-  procedure('put', 'replica.put(key, v)', { keep: 'store(key, v)', return: 'return ack' }),
-  procedure('keep', 'replica.store(key, v)', {
+  defineProcedure('put', 'replica.put(key, v)', { keep: 'store(key, v)', return: 'return ack' }),
+  defineProcedure('keep', 'replica.store(key, v)', {
     if: 'if cache[key] is newer: return',
     store: 'cache[key] = v',
     evict: 'when full: evict least recently used',
   }),
-  procedure('find', 'index.find(key)', {
+  defineProcedure('find', 'index.find(key)', {
     line: 'wait in the queue (drop when full)',
     place: 'row = db.read(location of key)',
     return: 'return row',
   }),
-  procedure('db', 'database', {
+  defineProcedure('db', 'database', {
     read: 'read: fetch the row from disk',
     write: 'write: append a new version',
     scan: 'scan: return all rows',
   }),
-  procedure('rebuild', 'jobs.rebuild()', {
+  defineProcedure('rebuild', 'jobs.rebuild()', {
     scan: 'rows = db.scan()',
     work: 'record the location of each row',
     publish: 'replace the index',
   }),
-  procedure('user', 'user', { send: 'send a request to the load balancer', wait: 'wait for the reply' }),
-  procedure('balance', 'load balancer', {
+  defineProcedure('user', 'user', { send: 'send a request to the load balancer', wait: 'wait for the reply' }),
+  defineProcedure('balance', 'load balancer', {
     pass: 'forward to the next web server',
     back: 'forward the reply to the user',
   }),

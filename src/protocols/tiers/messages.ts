@@ -1,24 +1,24 @@
 import type { Address, HandlerContext, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
 
-export interface Asked {
+export interface TiersRequest {
   readonly do: 'request' | 'update'
   readonly key: number
 }
 
-export interface Answer {
+export interface TiersResponse {
   /** For a page, the version of its oldest part. Null if no reply arrived. */
   readonly version: number | null
   /** The number of parts or acks that never arrived. */
   readonly missing: number
 }
 
-export interface About {
+export interface TiersRequestRef {
   readonly op: OperationId
   readonly key: number
 }
 
 /** A cache miss that travels through the second tier and back. */
-export interface Miss extends About {
+export interface CacheMiss extends TiersRequestRef {
   readonly shard: number
   readonly web: Address
   /** The node that gets the row: a replica or the web server itself. */
@@ -26,26 +26,26 @@ export interface Miss extends About {
 }
 
 /** The version of each key. A key that was never updated has version 0. */
-export type Versions = Record<number, number>
+export type PageVersions = Record<number, number>
 
 export type TiersMessage = Readonly<
-  | (About & { kind: 'request' | 'update'; user: Address; turn: number })
-  | (About & Answer & { kind: 'page' | 'ok'; user: Address })
-  | (About & { kind: 'ask' | 'write' })
-  | (About & { kind: 'put' | 'written'; version: number })
-  | (About & { kind: 'part' | 'ack'; shard: number; version: number; isStalled: boolean })
-  | (Miss & { kind: 'find' })
-  | (Miss & { kind: 'read'; indexed: number })
-  | (Miss & { kind: 'row'; version: number; seeks: number })
+  | (TiersRequestRef & { kind: 'request' | 'update'; user: Address; turn: number })
+  | (TiersRequestRef & TiersResponse & { kind: 'page' | 'ok'; user: Address })
+  | (TiersRequestRef & { kind: 'ask' | 'write' })
+  | (TiersRequestRef & { kind: 'put' | 'written'; version: number })
+  | (TiersRequestRef & { kind: 'part' | 'ack'; shard: number; version: number; isStalled: boolean })
+  | (CacheMiss & { kind: 'find' })
+  | (CacheMiss & { kind: 'read'; indexed: number })
+  | (CacheMiss & { kind: 'row'; version: number; seeks: number })
   | { kind: 'scan' }
-  | { kind: 'table' | 'publish'; versions: Versions }
+  | { kind: 'table' | 'publish'; versions: PageVersions }
 >
 
 export type TiersTimer = Readonly<{ do: 'hedge' | 'timeout'; op: OperationId } | { do: 'work' }>
-export type TiersCommand = Asked | { readonly do: 'stall' | 'clear' | 'rebuild' }
+export type TiersCommand = TiersRequest | { readonly do: 'stall' | 'clear' | 'rebuild' }
 
 /** A request that a web server has received and not answered yet. */
-export interface Open extends Asked, About {
+export interface PendingWebRequest extends TiersRequest, TiersRequestRef {
   readonly user: Address
   /** The request's sequence number at the load balancer. It determines which replica is asked first. */
   readonly turn: number
@@ -56,31 +56,38 @@ export interface Open extends Asked, About {
   timers: TimerId[]
 }
 
-export type UserState = { readonly role: 'user' }
-export type BalancerState = { readonly role: 'balancer'; turn: number }
-export type WebState = { readonly role: 'web'; open: Open[] }
-export interface CopyState {
+export type TiersUserState = { readonly role: 'user' }
+export type LoadBalancerState = { readonly role: 'balancer'; turn: number }
+export type WebServerState = { readonly role: 'web'; open: PendingWebRequest[] }
+export interface CacheReplicaState {
   readonly role: 'copy'
   readonly shard: number
   /** The cached keys, least recently used first. */
   cache: number[]
-  versions: Versions
+  versions: PageVersions
   hits: number
   misses: number
   isStalled: boolean
 }
-export type IndexState = { readonly role: 'index'; line: Miss[]; versions: Versions; refused: number }
-export type DatabaseState = { readonly role: 'database'; versions: Versions; reads: number }
-export type JobsState = { readonly role: 'jobs'; input: Versions | null }
-export type TiersState = UserState | BalancerState | WebState | CopyState | IndexState | DatabaseState | JobsState
+export type IndexServerState = { readonly role: 'index'; line: CacheMiss[]; versions: PageVersions; refused: number }
+export type TiersDatabaseState = { readonly role: 'database'; versions: PageVersions; reads: number }
+export type BackgroundJobsState = { readonly role: 'jobs'; input: PageVersions | null }
+export type TiersState =
+  | TiersUserState
+  | LoadBalancerState
+  | WebServerState
+  | CacheReplicaState
+  | IndexServerState
+  | TiersDatabaseState
+  | BackgroundJobsState
 
 export type TiersContext = HandlerContext<TiersMessage, TiersTimer>
 export type TiersRole<S> = Role<S, TiersMessage, TiersTimer, TiersCommand>
 
 /** Default handlers for roles that have no timers or take no commands. */
-export const PASSIVE = { onTimer(): void {}, onCommand(): void {} }
+export const NO_OP_TIERS_HANDLERS = { onTimer(): void {}, onCommand(): void {} }
 
-export function label(message: TiersMessage): string {
+export function formatTiersMessage(message: TiersMessage): string {
   if (!('key' in message)) return message.kind
   if (message.kind === 'ok' && message.missing > 0) return `failed(${message.key})`
   const version = 'version' in message && message.version ? `, v${message.version}` : ''

@@ -1,8 +1,8 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { RELEASED_LABELS } from './releasedLabels.ts'
+import { RELEASED_TIERS_LABELS } from './releasedLabels.ts'
 
-export const milestones = defineMilestones(
+export const tiersMilestones = defineMilestones(
   {
     askShard: (web: Address, shard: Address) => `${web} queries shard ${shard}`,
     fanOut: (web: Address, shards: number) => `${web} queries ${shards} shards`,
@@ -21,5 +21,5 @@ export const milestones = defineMilestones(
     startRebuild: () => 'Batch job starts',
     publishIndex: () => 'Index rebuilt',
   },
-  RELEASED_LABELS,
+  RELEASED_TIERS_LABELS,
 )

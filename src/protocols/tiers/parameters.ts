@@ -2,10 +2,10 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { TiersConfig } from './config.ts'
 
 /** Formats a probability as `1 in 100`. */
-export const oddsText = (share: number): string =>
+export const formatOneInN = (share: number): string =>
   share === 0 ? 'none' : `1 in ${(1 / share).toLocaleString('en', { maximumFractionDigits: 1 })}`
 
-export function parameters({ config }: Scenario): Record<string, string> {
+export function describeTiersParameters({ config }: Scenario): Record<string, string> {
   const { shards, replicas, fanOut, cacheSize, warm, skew, slow, hedge_ms, updates } = config as TiersConfig
   return {
     shards: shards === 1 ? '1 shard' : `${shards} shards`,
@@ -14,7 +14,7 @@ export function parameters({ config }: Scenario): Record<string, string> {
     cacheSize: `a cache size of ${cacheSize}`,
     warm: warm ? 'warm caches' : 'cold caches',
     skew: `a popularity skew of ${skew}`,
-    slow: slow === 0 ? 'no slow replies' : `slow replies (${oddsText(slow)})`,
+    slow: slow === 0 ? 'no slow replies' : `slow replies (${formatOneInN(slow)})`,
     hedge: hedge_ms > 0 ? `hedging after ${hedge_ms} ms` : 'no hedging',
     updates: updates === 'wait' ? 'updates that wait for all replicas' : 'background updates',
   }

@@ -1,15 +1,24 @@
-import { type TiersConfig, USERS } from './config.ts'
+import { TIERS_USERS, type TiersConfig } from './config.ts'
 import type { TiersState } from './messages.ts'
-import { BALANCER, copiesOf, DATABASE, hasPart, INDEX, JOBS, upTo, WEBS } from './names.ts'
+import {
+  DATABASE_NODE,
+  getShardReplicas,
+  INDEX_NODE,
+  JOBS_NODE,
+  LOAD_BALANCER_NODE,
+  rangeFromOne,
+  shardHasPagePart,
+  WEB_SERVER_NODES,
+} from './names.ts'
 
-export function* population(config: TiersConfig): Generator<[string, TiersState]> {
-  for (const name of USERS) yield [name, { role: 'user' }]
-  yield [BALANCER, { role: 'balancer', turn: 0 }]
-  for (const name of WEBS) yield [name, { role: 'web', open: [] }]
-  const keys = config.warm ? upTo(config.keys) : []
-  for (const shard of upTo(config.shards)) {
-    const popular = keys.filter((key) => hasPart(shard, key, config)).slice(0, config.cacheSize)
-    for (const name of copiesOf(shard, config))
+export function* createInitialTiersNodes(config: TiersConfig): Generator<[string, TiersState]> {
+  for (const name of TIERS_USERS) yield [name, { role: 'user' }]
+  yield [LOAD_BALANCER_NODE, { role: 'balancer', turn: 0 }]
+  for (const name of WEB_SERVER_NODES) yield [name, { role: 'web', open: [] }]
+  const keys = config.warm ? rangeFromOne(config.keys) : []
+  for (const shard of rangeFromOne(config.shards)) {
+    const popular = keys.filter((key) => shardHasPagePart(shard, key, config)).slice(0, config.cacheSize)
+    for (const name of getShardReplicas(shard, config))
       yield [
         name,
         {
@@ -23,7 +32,7 @@ export function* population(config: TiersConfig): Generator<[string, TiersState]
         },
       ]
   }
-  yield [INDEX, { role: 'index', line: [], versions: {}, refused: 0 }]
-  yield [DATABASE, { role: 'database', versions: {}, reads: 0 }]
-  yield [JOBS, { role: 'jobs', input: null }]
+  yield [INDEX_NODE, { role: 'index', line: [], versions: {}, refused: 0 }]
+  yield [DATABASE_NODE, { role: 'database', versions: {}, reads: 0 }]
+  yield [JOBS_NODE, { role: 'jobs', input: null }]
 }

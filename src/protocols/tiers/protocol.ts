@@ -4,77 +4,81 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/bends.ts'
 import { validationError } from '../../engine/scenario/fault.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { type TiersAction, type TiersConfig, USERS } from './config.ts'
-import { copyOf } from './copy.ts'
-import { exploring } from './exploring.ts'
-import { fieldLabels } from './fieldLabels.ts'
+import { TIERS_USERS, type TiersAction, type TiersConfig } from './config.ts'
+import { createCacheReplicaRole } from './copy.ts'
+import { tiersModelCheckSpec } from './exploring.ts'
+import { tiersFieldLabels } from './fieldLabels.ts'
 import { tiersFormat } from './format.ts'
-import { balancer, user } from './front.ts'
-import { listing } from './listing.ts'
+import { loadBalancerRole, tiersUserRole } from './front.ts'
+import { createTiersListing } from './listing.ts'
 import {
-  label,
+  formatTiersMessage,
   type TiersCommand,
   type TiersMessage,
   type TiersRole,
   type TiersState,
   type TiersTimer,
 } from './messages.ts'
-import { BALANCER, DATABASE, INDEX, JOBS, WEBS } from './names.ts'
-import { parameters } from './parameters.ts'
-import { population } from './population.ts'
-import { isStale, judgeStale, tiersProperties } from './properties.ts'
-import { latencyOf, result } from './result.ts'
-import { database, index, jobs } from './secondTier.ts'
-import { stuck } from './stuck.ts'
-import { transitOf } from './times.ts'
-import { webOf } from './web.ts'
+import { DATABASE_NODE, INDEX_NODE, JOBS_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
+import { describeTiersParameters } from './parameters.ts'
+import { createInitialTiersNodes } from './population.ts'
+import { checkPageIsStale, isStalePage, tiersProperties } from './properties.ts'
+import { buildTiersResult, getTiersLatency } from './result.ts'
+import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
+import { findTiersStuckWork } from './stuck.ts'
+import { createTiersMessageDelay } from './times.ts'
+import { createWebServerRole } from './web.ts'
 
 /** The protocol definition of the cloud tiers lab. */
-export const tiers: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersCommand> = {
+export const tiersProtocol: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersCommand> = {
   lab: 'tiers',
   format: tiersFormat,
   suite: tiersProperties,
-  fieldLabels,
-  listing: ({ config }) => listing(config as TiersConfig),
-  parameters,
-  behavior: behaviour,
-  initialNodes: ({ config }) => population(config as TiersConfig),
+  fieldLabels: tiersFieldLabels,
+  listing: ({ config }) => createTiersListing(config as TiersConfig),
+  parameters: describeTiersParameters,
+  behavior: createTiersBehavior,
+  initialNodes: ({ config }) => createInitialTiersNodes(config as TiersConfig),
   instructions: (action) => instructions(action as TiersAction),
   checkPreconditions(action, world) {
-    const who = action.do === 'rebuild' ? JOBS : ((action.user as Address | undefined) ?? action.node)
+    const target = action.do === 'rebuild' ? JOBS_NODE : ((action.user as Address | undefined) ?? action.node)
     const needed = action.do === 'recover' ? 'crashed' : 'up'
-    return who === undefined || world.status(who) === needed
+    return target === undefined || world.status(target) === needed
       ? []
-      : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', who)]
+      : [validationError('node', needed === 'up' ? 'a node that is running' : 'a node that has crashed', target)]
   },
-  evaluateResult: judgeStale,
+  evaluateResult: checkPageIsStale,
   remark: (one) =>
-    say` after ${Math.round(latencyOf(one) ?? 0)} ms${isStale(one) ? say`. This is ${errorSegment('a stale read')}: a newer version was confirmed before the request` : ''}`,
-  modelCheckSpec: () => exploring,
-  stuck,
-  label,
-  result,
+    say` after ${Math.round(getTiersLatency(one) ?? 0)} ms${isStalePage(one) ? say`. This is ${errorSegment('a stale read')}: a newer version was confirmed before the request` : ''}`,
+  modelCheckSpec: () => tiersModelCheckSpec,
+  stuck: findTiersStuckWork,
+  label: formatTiersMessage,
+  result: buildTiersResult,
 }
 
-export function behaviour(
+export function createTiersBehavior(
   scenario: Pick<Scenario, 'config' | 'without'>,
 ): Behavior<TiersState, TiersMessage, TiersTimer, TiersCommand> {
   const config = scenario.config as TiersConfig
   const code = codeVariantOf(scenario)
-  const [web, copy] = [webOf(config, code), copyOf(config, code)]
+  const [web, replica] = [createWebServerRole(config, code), createCacheReplicaRole(config, code)]
   const roles = new Map<Address, TiersRole<TiersState>>([
-    ...USERS.map((name) => [name, user] as const),
-    ...WEBS.map((name) => [name, web] as const),
-    [BALANCER, balancer],
-    [INDEX, index],
-    [DATABASE, database],
-    [JOBS, jobs],
+    ...TIERS_USERS.map((name) => [name, tiersUserRole] as const),
+    ...WEB_SERVER_NODES.map((name) => [name, web] as const),
+    [LOAD_BALANCER_NODE, loadBalancerRole],
+    [INDEX_NODE, indexServerRole],
+    [DATABASE_NODE, tiersDatabaseRole],
+    [JOBS_NODE, backgroundJobsRole],
   ])
-  return { role: (address) => roles.get(address) ?? copy, spawn: () => undefined, transit: transitOf(config) }
+  return {
+    role: (address) => roles.get(address) ?? replica,
+    spawn: () => undefined,
+    transit: createTiersMessageDelay(config),
+  }
 }
 
 function instructions(action: TiersAction): KernelInstruction<TiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
     return [{ do: 'command', node: action.user, command: { do: action.do, key: action.key } }]
-  return [{ do: 'command', node: action.do === 'rebuild' ? JOBS : action.node, command: { do: action.do } }]
+  return [{ do: 'command', node: action.do === 'rebuild' ? JOBS_NODE : action.node, command: { do: action.do } }]
 }

@@ -1,13 +1,13 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import type { CopyState, DatabaseState, IndexState, TiersState } from './messages.ts'
-import { DATABASE, INDEX } from './names.ts'
-import { answerOf, askedOf, isStale } from './properties.ts'
+import type { CacheReplicaState, IndexServerState, TiersDatabaseState, TiersState } from './messages.ts'
+import { DATABASE_NODE, INDEX_NODE } from './names.ts'
+import { getTiersRequest, getTiersResponse, isStalePage } from './properties.ts'
 
-export function latencyOf({ invoked_us, returned_us }: UserOperation): number | null {
+export function getTiersLatency({ invoked_us, returned_us }: UserOperation): number | null {
   return returned_us === undefined ? null : (returned_us - invoked_us) / 1000
 }
 
-export interface Counts {
+export interface TiersCacheStats {
   readonly hits: number
   readonly misses: number
   /** The number of requests to each shard, summed over its replicas. Shard 1 comes first. */
@@ -16,31 +16,31 @@ export interface Counts {
   readonly refused: number
 }
 
-export function countsOf(world: World<TiersState>): Counts {
+export function getTiersCacheStats(world: World<TiersState>): TiersCacheStats {
   const counts = { hits: 0, misses: 0, load: [] as number[] }
-  for (const { shard, hits, misses } of copiesIn(world)) {
+  for (const { shard, hits, misses } of listReplicas(world)) {
     counts.hits += hits
     counts.misses += misses
     counts.load[shard - 1] = (counts.load[shard - 1] ?? 0) + hits + misses
   }
   return {
     ...counts,
-    databaseReads: (world.state(DATABASE) as DatabaseState).reads,
-    refused: (world.state(INDEX) as IndexState).refused,
+    databaseReads: (world.state(DATABASE_NODE) as TiersDatabaseState).reads,
+    refused: (world.state(INDEX_NODE) as IndexServerState).refused,
   }
 }
 
-function copiesIn(world: World<TiersState>): (CopyState & { name: string })[] {
+function listReplicas(world: World<TiersState>): (CacheReplicaState & { name: string })[] {
   return world.addresses.flatMap((name) => {
     const state = world.state(name)
     return state?.role === 'copy' ? { ...state, name: String(name) } : []
   })
 }
 
-export function result(world: World<TiersState>): Record<string, unknown> {
+export function buildTiersResult(world: World<TiersState>): Record<string, unknown> {
   return {
-    ...countsOf(world),
-    copies: copiesIn(world).map(({ name, cache, versions, hits, misses }) => ({
+    ...getTiersCacheStats(world),
+    copies: listReplicas(world).map(({ name, cache, versions, hits, misses }) => ({
       name,
       status: world.status(name),
       cached: cache.length,
@@ -49,13 +49,13 @@ export function result(world: World<TiersState>): Record<string, unknown> {
       misses,
     })),
     operations: world.operations.map((one) => ({
-      ...askedOf(one),
+      ...getTiersRequest(one),
       user: one.node,
       version: null,
       missing: null,
-      ...answerOf(one),
-      latency_ms: latencyOf(one),
-      stale: isStale(one),
+      ...getTiersResponse(one),
+      latency_ms: getTiersLatency(one),
+      stale: isStalePage(one),
     })),
   }
 }

@@ -2,11 +2,11 @@ import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { TiersState } from './messages.ts'
-import { askedOf } from './properties.ts'
+import { getTiersRequest } from './properties.ts'
 
 /** Returns the requests that got no reply, except those that the user repeated later. */
-export function stuck(world: World<TiersState>): StuckWork[] {
-  const mending = [
+export function findTiersStuckWork(world: World<TiersState>): StuckWork[] {
+  const repairActions = [
     ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
     ...world.addresses
       .filter((name) => world.status(name) === 'crashed')
@@ -16,10 +16,10 @@ export function stuck(world: World<TiersState>): StuckWork[] {
   return [...latest.values()]
     .filter((one) => one.returned_us === undefined)
     .map((one) => ({
-      says: say`User ${nodeSegment(one.node)} has received no reply to ${callSegment(`${askedOf(one).do}(${askedOf(one).key})`)}`,
+      says: say`User ${nodeSegment(one.node)} has received no reply to ${callSegment(`${getTiersRequest(one).do}(${getTiersRequest(one).key})`)}`,
       remedy: {
-        label: mending.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
-        actions: [...mending, { ...askedOf(one), user: one.node }],
+        label: repairActions.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
+        actions: [...repairActions, { ...getTiersRequest(one), user: one.node }],
       },
     }))
 }

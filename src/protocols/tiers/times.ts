@@ -5,24 +5,26 @@ import type { TiersConfig } from './config.ts'
 import type { TiersMessage } from './messages.ts'
 
 /** The minimum duration of a slow reply. A request that takes at least this long counts as slow. */
-export const SLOW_ms = 80
-export const TIMEOUT_ms = 200
-export const LOOKUP_ms = 2
-export const JOB_ms = 2000
+export const SLOW_REPLY_ms = 80
+export const WEB_SERVER_TIMEOUT_ms = 200
+export const INDEX_LOOKUP_ms = 2
+export const INDEX_REBUILD_ms = 2000
 const SEEK_ms = 65
 
 const fast = (random: RandomStream) => fromMilliseconds(8 + 25 * random.float() * random.float())
-const stalled = (random: RandomStream) => fromMilliseconds(SLOW_ms + 30 * random.float())
+const stalled = (random: RandomStream) => fromMilliseconds(SLOW_REPLY_ms + 30 * random.float())
 
 /**
  * Processing time is modeled as part of a reply's network delay. All randomness is then in the delays, so the model
  * checker covers it by trying every delivery order.
  */
-export function transitOf({ slow }: TiersConfig): (message: TiersMessage, network: TransitDelays) => Microseconds {
-  const either = (random: RandomStream) => (random.float() < slow ? stalled(random) : fast(random))
+export function createTiersMessageDelay({
+  slow,
+}: TiersConfig): (message: TiersMessage, network: TransitDelays) => Microseconds {
+  const replyTime = (random: RandomStream) => (random.float() < slow ? stalled(random) : fast(random))
   return (message, network) => {
     if (message.kind === 'part' || message.kind === 'ack')
-      return network.delay() + network.draw(message.isStalled ? stalled : either)
+      return network.delay() + network.draw(message.isStalled ? stalled : replyTime)
     return network.delay() + (message.kind === 'row' ? fromMilliseconds(message.seeks * SEEK_ms) : 0)
   }
 }

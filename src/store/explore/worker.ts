@@ -1,5 +1,5 @@
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { protocolOf } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { type Asked, type Found, Search } from './search.ts'
 
 /** A message to the model checker's worker: first a request, then commands to stop or continue the search. */
@@ -46,7 +46,7 @@ async function obey(order: Order): Promise<void> {
     if (last?.outcome === 'bounded') search?.raiseBounds()
   } else {
     await prepareScenario(order.scenario)
-    search = new Search(protocolOf(order.scenario.lab), order)
+    search = new Search(getLoadedProtocol(order.scenario.lab), order)
   }
   if (search !== undefined) await look(search)
 }

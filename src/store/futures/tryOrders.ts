@@ -1,7 +1,7 @@
 import { type DeliveryOrderOutcome, DeliveryOrderSearch, type ReorderedMessage } from '../../engine/explore/futures.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { protocolOf } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 
 /**
  * The step after which messages are reordered. The scenario must include the contents of the files that it refers to.
@@ -32,7 +32,7 @@ const QUIET_ms = 100
 export async function tryOrders({ scenario, step }: Moment, report: (report: TryingReport) => void): Promise<void> {
   try {
     await prepareScenario(scenario)
-    const futures = new DeliveryOrderSearch(protocolOf(scenario.lab), scenario, step)
+    const futures = new DeliveryOrderSearch(getLoadedProtocol(scenario.lab), scenario, step)
     const { messages, others, total } = futures
     report({ kind: 'begun', tried: { travellers: messages, others, total } })
     let found: DeliveryOrderOutcome[] = []

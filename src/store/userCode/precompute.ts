@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { protocolOf } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 
 /**
  * Runs the slow user functions of a prepared scenario in a worker, so that the page finds their results in its cache and
@@ -7,7 +7,7 @@ import { protocolOf } from '../../protocols/registry.ts'
  * caller or by the user, the scenario must not be run.
  */
 export function precompute(scenario: Scenario, controller: AbortController): Promise<void> | undefined {
-  const { userCode } = protocolOf(scenario.lab).format
+  const { userCode } = getLoadedProtocol(scenario.lab).format
   if (userCode === undefined || userCode.isReady(scenario)) return undefined
   return import('./runInWorker.ts')
     .then(({ runInWorker }) => runInWorker(scenario, controller))

@@ -1,11 +1,11 @@
 import { simulate } from '../../engine/run/simulation.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
-import { protocolOf } from '../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../protocols/registry.ts'
 
 async function precompute(scenario: Scenario): Promise<unknown> {
   await prepareScenario(scenario, { now: () => performance.now() })
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   // A disabled or mutated line can pass other inputs to the functions, which only the run itself reveals.
   const isMutated = (scenario.without?.length ?? 0) + Object.keys(scenario.instead ?? {}).length > 0
   if (isMutated) simulate(protocol, scenario)

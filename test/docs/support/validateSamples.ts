@@ -4,7 +4,7 @@ import * as v from 'valibot'
 import { transformWithOxc } from 'vite'
 import { errorsFromSchemaIssues, formatErrorLines } from '../../../src/engine/scenario/fault.ts'
 import { isObject } from '../../../src/engine/scenario/shapes.ts'
-import { formats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { publicText, refusal } from '../../support/scenarios.ts'
 import { parseJsonValues } from './output.ts'
 import { codeOf, type Page, ROOT, type Sample, samplesOf } from './pages.ts'
@@ -26,7 +26,7 @@ export const formatSample = ({ language, text }: Sample): string =>
 /** Checks a fragment against the schema alone, because the nodes that it names may be defined elsewhere. */
 function checkFragment(field: 'config' | 'actions', lab: string, text: string): string[] {
   const isHdfs = lab === 'hdfs'
-  const format = formats[isHdfs ? 'mapreduce' : lab]
+  const format = scenarioFormats[isHdfs ? 'mapreduce' : lab]
   if (format === undefined) return [`no such lab: ${lab}`]
   const base = JSON.parse(publicText(isHdfs ? 'mapreduce-hdfs-write' : `${lab}-new`))
   const parsed: unknown = JSON.parse(text)

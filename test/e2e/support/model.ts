@@ -5,7 +5,7 @@ import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
-import { type AnyProtocol, loadProtocol, protocolOf } from '../../../src/protocols/registry.ts'
+import { type AnyProtocol, getLoadedProtocol, loadProtocol } from '../../../src/protocols/registry.ts'
 import { placeBeats, plainClaim } from '../../../src/scene/beats.ts'
 import { captionOf, openingOf } from '../../../src/scene/caption.ts'
 import { milestonesIn } from '../../../src/scene/milestones.ts'
@@ -19,7 +19,7 @@ export class RunModel {
 
   constructor(scenario: Scenario) {
     this.scenario = scenario
-    this.protocol = protocolOf(scenario.lab)
+    this.protocol = getLoadedProtocol(scenario.lab)
     this.recording = recorded(this.protocol, scenario)
   }
 
@@ -83,7 +83,7 @@ export async function modelOf(name: string): Promise<RunModel> {
 export async function hashOf(name: string): Promise<string> {
   await loadProtocol(name.split('-')[0])
   const scenario = publicScenario(name)
-  return simulate(protocolOf(scenario.lab), scenario).hash
+  return simulate(getLoadedProtocol(scenario.lab), scenario).hash
 }
 
 /** Returns the label of an invariant, given its name in scenario files. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { labs } from '../../../src/labs/registry.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { markOf, stepWithMark } from '../../../src/store/eventMark.ts'
 import { parseLink } from '../../../src/store/link.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -20,7 +20,7 @@ async function expectEventExists(hash: string) {
   const { scenarios } = await labs.find(({ id }) => id === link.lab).loadContents()
   expect(scenarios.map(({ name }) => name)).toContain(link.scenario.name)
 
-  const recorder = new Recorder(protocolOf(link.lab), publicScenario(link.scenario.name))
+  const recorder = new Recorder(getLoadedProtocol(link.lab), publicScenario(link.scenario.name))
   const { recording } = recorder
   recorder.advance(link.cursor)
   // Like the page, search the rest of the run only if the event has moved.

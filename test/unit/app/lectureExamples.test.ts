@@ -6,7 +6,7 @@ import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { keyMoves, moveSentence } from '../../../src/labs/chord/hands/nodeMove.ts'
 import { groundOf } from '../../../src/labs/chord/picture/ground.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { focusOf } from '../../../src/scene/focus.ts'
 import { reasonOf } from '../../../src/scene/predict/results.ts'
 import { questionOf } from '../../../src/scene/predict/series.ts'
@@ -19,7 +19,7 @@ import { publicScenario, recorded } from '../../support/scenarios.ts'
 function traceOf(name: string, ...actions) {
   const original = publicScenario(name)
   const scenario = { ...original, actions: [...original.actions, ...actions] }
-  const names = protocolOf(scenario.lab)
+  const names = getLoadedProtocol(scenario.lab)
   const recording = recorded(names, scenario)
   const causes = new CauseAnalyzer(recording, names.behavior(scenario))
   return { recording, names, causes, listing: names.listing(scenario), config: scenario.config }
@@ -57,7 +57,7 @@ test('each action on notify(50) is the next step, and has its own narration', ()
     traceOf('chord-join-50', { ...action, message: id, at_step: 10 }).recording.step(11),
   )
   expect(steps.map(({ kind }) => kind)).toEqual(['drop', 'duplicate', 'delay', 'message'])
-  expect(steps.map((step) => narrateStepAsText(step, protocolOf('chord')))).toMatchInlineSnapshot(`
+  expect(steps.map((step) => narrateStepAsText(step, getLoadedProtocol('chord')))).toMatchInlineSnapshot(`
     [
       "The message notify(50) from node 50 is dropped, so it never arrives.",
       "The message notify(50) from node 50 is duplicated, so it will arrive twice.",
@@ -130,7 +130,7 @@ test('a stale get is explained by the write that has not arrived', () => {
 
 test('the shortest counterexamples have 3 steps without notify, and 12 steps for two gets', () => {
   const check = (scenario, name: string, step: number) => {
-    const protocol = protocolOf(scenario.lab)
+    const protocol = getLoadedProtocol(scenario.lab)
     const found = new Search(protocol, { scenario, step, property: name, bounds: {} }).runFor(Infinity)
     const property = protocol.suite.properties.find((one) => one.name === name)
     return { length: found.way?.steps.length, answer: answerTo(found, property) }

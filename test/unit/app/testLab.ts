@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { Lab, LabContents, LabViews } from '../../../src/labs/lab.ts'
-import { formats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import type { Opened } from '../../../src/store/opened.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -41,7 +41,7 @@ export function scenarioText(name: string): string {
 }
 
 export function scenarioOf(name: string): Scenario {
-  const parsed = parseScenario(scenarioText(name), formats)
+  const parsed = parseScenario(scenarioText(name), scenarioFormats)
   if (!parsed.ok) throw new Error(parsed.faults[0]?.text)
   return parsed.scenario
 }

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, inject, test } from 'vitest'
 import { findListingLine } from '../../../src/engine/record/narrate.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { chord } from '../../../src/protocols/chord/protocol.ts'
+import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { chordDocument, publicFile, publicScenario, publicText } from '../../support/scenarios.ts'
 
@@ -33,7 +33,9 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
   test('run FILE prints one JSON object, the result of the simulation, and exits with 0', () => {
     const { status, stdout, stderr, lines } = cli(['run', join50])
     expect([status, stderr, lines.length]).toEqual([0, '', 1])
-    expect(JSON.parse(stdout)).toEqual(JSON.parse(JSON.stringify(simulate(chord, publicScenario('chord-join-50')))))
+    expect(JSON.parse(stdout)).toEqual(
+      JSON.parse(JSON.stringify(simulate(chordProtocol, publicScenario('chord-join-50')))),
+    )
   })
 
   test.each([['while (true) {}'], ['fetch("/")']])(
@@ -90,7 +92,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     expect([status, stderr]).toEqual([0, ''])
     const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>)
     const result = objects.pop()
-    expect(result).toEqual(JSON.parse(JSON.stringify(simulate(chord, publicScenario('chord-lost-notify')))))
+    expect(result).toEqual(JSON.parse(JSON.stringify(simulate(chordProtocol, publicScenario('chord-lost-notify')))))
     expect(objects.map(({ index }) => index)).toEqual(Array.from({ length: result?.steps as number }, (_, i) => i + 1))
     for (const step of objects) {
       expect(Object.keys(step)).toEqual([
@@ -113,13 +115,13 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ])
     }
     const lostNotify = publicScenario('chord-lost-notify')
-    const lineText = (id: string) => findListingLine(chord.listing(lostNotify), id).line.text
+    const lineText = (id: string) => findListingLine(chordProtocol.listing(lostNotify), id).line.text
     expect(objects[10]).toMatchObject({
       index: 11,
       kind: 'drop',
       node: null,
       from: 50,
-      message: { id: 9, label: chord.label({ kind: 'notify', node: 50 }), kind: 'notify', node: 50 },
+      message: { id: 9, label: chordProtocol.label({ kind: 'notify', node: 50 }), kind: 'notify', node: 50 },
       causedBy: 10,
       mark: lostNotify.actions.find((action) => action.do === 'drop').mark,
     })

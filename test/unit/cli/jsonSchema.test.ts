@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../src/cli/json-schema.ts'
-import { formats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { accepts, type JsonSchema } from '../../support/jsonSchema.ts'
 import { chordDocument, type Document, publicNames, publicText } from '../../support/scenarios.ts'
@@ -24,7 +24,7 @@ describe('public/scenario.schema.json', () => {
 
   test('is a draft 2020-12 schema with one branch per lab', () => {
     expect(schema.$schema).toBe('https://json-schema.org/draft/2020-12/schema')
-    expect(schema.oneOf?.map((branch) => branch.properties?.lab?.const)).toEqual(Object.keys(formats))
+    expect(schema.oneOf?.map((branch) => branch.properties?.lab?.const)).toEqual(Object.keys(scenarioFormats))
     expect(schema.oneOf?.every((branch) => branch.title !== undefined && !('$schema' in branch))).toBe(true)
   })
 

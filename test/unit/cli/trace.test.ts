@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { stepTeller } from '../../../src/cli/traceStep.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { chordScenario, publicScenario, read, shortNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
 /** Returns the steps of a run as `trace` prints them, and the run's result. */
 function traced(scenario, isFull = false) {
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const tell = stepTeller(protocol, scenario, isFull)
   const stream = new StepStream(protocol, scenario)
   const steps = []
@@ -20,7 +20,7 @@ function traced(scenario, isFull = false) {
 
 /** Returns the same data as `traced`, but from a recording and with complete fields. */
 function recorded(scenario) {
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const tell = stepTeller(protocol, scenario, true)
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)

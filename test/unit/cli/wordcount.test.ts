@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import { describe, expect, inject, test } from 'vitest'
-import { countHere, countPieces } from '../../../src/protocols/mapreduce/countPieces.ts'
-import { splitCount } from '../../../src/protocols/mapreduce/splits.ts'
-import type { WordTable } from '../../../src/protocols/mapreduce/wordTable.ts'
+import { countWordsInChunks, createInlineWordCounter } from '../../../src/protocols/mapreduce/countPieces.ts'
+import { countInputSplits } from '../../../src/protocols/mapreduce/splits.ts'
+import type { WordCountTable } from '../../../src/protocols/mapreduce/wordTable.ts'
 import { countWords } from '../../support/labCount.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -128,11 +128,11 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
         reducers,
         fc.nat(20),
         async (data, pieceBytes, splitBytes, reducers, top) => {
-          const splits = splitCount(data.length, splitBytes)
+          const splits = countInputSplits(data.length, splitBytes)
           const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
           const source = { size: data.length, isText: true, read }
-          const here = countHere({ splitBytes, splits, words })
-          const table = (await countPieces(source, [here], undefined, pieceBytes)) as WordTable
+          const here = createInlineWordCounter({ splitBytes, splits, words })
+          const table = (await countWordsInChunks(source, [here], undefined, pieceBytes)) as WordCountTable
           expect({
             bytes: data.length,
             splits,

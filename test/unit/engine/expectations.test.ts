@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { publicText, read } from '../../support/scenarios.ts'
 
 function expectation(name, property, outcome, change = {}) {
   const scenario = read({ ...JSON.parse(publicText(name)), ...change, expect: [{ property, outcome }] })
-  return simulate(protocolOf(scenario.lab), scenario).expect[0]
+  return simulate(getLoadedProtocol(scenario.lab), scenario).expect[0]
 }
 
 test.each([

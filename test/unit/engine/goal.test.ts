@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { evaluateChallengeGoal } from '../../../src/engine/run/goal.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { actionsLeft } from '../../../src/store/challenge/allowed.ts'
 import { waysToGoal } from '../../support/deeds.ts'
 import { chordDocument, publicNames, publicScenario, read } from '../../support/scenarios.ts'
@@ -11,7 +11,7 @@ import { rejectedPaths } from './rejectedPaths.ts'
 const challenges = publicNames.filter((name) => name.includes('-challenge-'))
 
 const after = (scenario: Scenario, deeds = scenario.solution ?? []) =>
-  evaluateChallengeGoal(protocolOf(scenario.lab), { ...scenario, actions: [...scenario.actions, ...deeds] })
+  evaluateChallengeGoal(getLoadedProtocol(scenario.lab), { ...scenario, actions: [...scenario.actions, ...deeds] })
 
 describe('the built-in challenges', () => {
   test('include at least nine challenges in five labs', () => {
@@ -64,7 +64,7 @@ describe('a challenge goal', () => {
         { says: 'has kept', met: true },
       ],
     }
-    expect(simulate(protocolOf('chord'), scenario).goal).toEqual(goal)
+    expect(simulate(getLoadedProtocol('chord'), scenario).goal).toEqual(goal)
   })
 
   test('invalid goals, allowed actions and hints are rejected with their paths', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { brokenLinks, connectedComponents, partitionSeparates } from '../../../src/engine/network/partition.ts'
 import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
-import { formats, protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
 import { relay, relayScenario } from '../../support/relay.ts'
 import { publicScenario, publicText, read, recorded } from '../../support/scenarios.ts'
 
@@ -31,12 +31,12 @@ test('the narration names the link that goes down', () => {
 })
 
 // The threads and stack labs have no partition action.
-const labsWithPartitions = Object.keys(formats).filter((lab) => lab !== 'threads' && lab !== 'stack')
+const labsWithPartitions = Object.keys(scenarioFormats).filter((lab) => lab !== 'threads' && lab !== 'stack')
 
 test.each(labsWithPartitions)('%s accepts and applies overlapping groups', (lab) => {
   const name =
     { chord: 'chord-join-50', overlays: 'overlays-can-lookup', mesos: 'mesos-two-frameworks' }[lab] ?? `${lab}-new`
-  const [a, b, c] = new ScenarioRun(protocolOf(lab), publicScenario(name)).kernel.addresses
+  const [a, b, c] = new ScenarioRun(getLoadedProtocol(lab), publicScenario(name)).kernel.addresses
   const actions = [
     {
       do: 'partition',
@@ -46,7 +46,10 @@ test.each(labsWithPartitions)('%s accepts and applies overlapping groups', (lab)
       ],
     },
   ]
-  const run = new ScenarioRun(protocolOf(lab), read({ ...JSON.parse(publicText(name)), actions, beats: undefined }))
+  const run = new ScenarioRun(
+    getLoadedProtocol(lab),
+    read({ ...JSON.parse(publicText(name)), actions, beats: undefined }),
+  )
   while (run.kernel.networkPartition === undefined && run.step());
   expect([...brokenLinks(run.kernel.networkPartition)]).toEqual([[a, c]])
 })
@@ -69,7 +72,7 @@ test('Raft: with one link down, the server that is connected to both sides moves
     ],
     until_ms: 3000,
   })
-  const recording = recorded(protocolOf('raft'), scenario)
+  const recording = recorded(getLoadedProtocol('raft'), scenario)
   const linksOf = (messages) => new Set(messages.map(({ from, to }) => [String(from), String(to)].sort().join()))
   expect(linksOf(recording.messages.filter(({ lost }) => lost === 'partition'))).toEqual(new Set(['Ash,Oak']))
   expect(recording.frame(recording.length).state('Elm').currentTerm).toBeGreaterThan(1)

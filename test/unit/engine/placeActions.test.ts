@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { eventName, eventNames, messageName, messageNames } from '../../../src/engine/run/eventNames.ts'
 import { traceScenario } from '../../../src/engine/run/outline.ts'
 import { realignUserActions, withEventNames } from '../../../src/engine/run/placeActions.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { chordScenario, publicScenario } from '../../support/scenarios.ts'
 
-const chord = protocolOf('chord')
+const chord = getLoadedProtocol('chord')
 
 describe('event names', () => {
   test('are unique, and are the same whether computed one at a time or all together', () => {

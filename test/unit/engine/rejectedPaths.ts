@@ -1,11 +1,11 @@
 import { expect } from 'vitest'
 import { formatErrorLines } from '../../../src/engine/scenario/fault.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
-import { formats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/protocols/registry.ts'
 
 /** Returns the paths of a document's validation errors, and compares the messages with a wording snapshot. */
 export function rejectedPaths(document: unknown): string[] {
-  const result = parseScenario(typeof document === 'string' ? document : JSON.stringify(document), formats)
+  const result = parseScenario(typeof document === 'string' ? document : JSON.stringify(document), scenarioFormats)
   if (result.ok) return []
   expect(formatErrorLines(result.faults)).toMatchSnapshot()
   return result.faults.map(({ path }) => path)

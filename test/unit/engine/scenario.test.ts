@@ -13,8 +13,8 @@ import {
   validateScenario,
 } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
-import { chord } from '../../../src/protocols/chord/protocol.ts'
-import { formats, protocolOf } from '../../../src/protocols/registry.ts'
+import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
 import {
   chordDocument,
   type Document,
@@ -231,7 +231,7 @@ describe('all validation errors are reported at once, with their paths', () => {
   })
 
   test('a rejected document yields no scenario', () => {
-    expect(parseScenario(JSON.stringify(withConfig({ bits: 99 })), formats)).not.toHaveProperty('scenario')
+    expect(parseScenario(JSON.stringify(withConfig({ bits: 99 })), scenarioFormats)).not.toHaveProperty('scenario')
   })
 
   test('parsing does not modify the document', () => {
@@ -316,7 +316,7 @@ describe('ring membership is tracked from action to action', () => {
     const everyId = Array.from({ length: 64 }, (_, id) => id)
     for (const seed of [1, 2]) {
       const members = everyId.filter((id) => refusal(drawn(seed, id)).length === 0)
-      const ring = new ScenarioRun(chord, read(chordDocument([], { seed, config: { nodes: { count: 8 } } })))
+      const ring = new ScenarioRun(chordProtocol, read(chordDocument([], { seed, config: { nodes: { count: 8 } } })))
       expect(members).toEqual(ring.kernel.addresses)
     }
   })
@@ -434,14 +434,14 @@ describe('hostile documents', () => {
 describe('serialization and error formatting', () => {
   test.each(publicNames)('%s: parse → serialize → parse is the identity', (name) => {
     const scenario = publicScenario(name)
-    const again = parseScenario(serializeScenario(scenario), formats)
+    const again = parseScenario(serializeScenario(scenario), scenarioFormats)
     expect(again).toEqual({ ok: true, scenario: toScenarioDocument(scenario) })
   })
 
   test('a serialized scenario ends with a line break, and a parsed scenario passes validation unchanged', () => {
     const scenario = publicScenario('chord-join-50')
     expect(serializeScenario(scenario).endsWith('}\n')).toBe(true)
-    expect(validateScenario(scenario, formats)).toEqual({ ok: true, scenario })
+    expect(validateScenario(scenario, scenarioFormats)).toEqual({ ok: true, scenario })
   })
 
   test('a validation error is formatted as a line that starts with its path, if it has one', () => {
@@ -454,8 +454,8 @@ describe('serialization and error formatting', () => {
   })
 
   test('the properties allowed in expect are the properties of the protocol', () => {
-    for (const [lab, { properties }] of Object.entries(formats)) {
-      expect(properties).toEqual(protocolOf(lab).suite.properties.map(({ name }) => name))
+    for (const [lab, { properties }] of Object.entries(scenarioFormats)) {
+      expect(properties).toEqual(getLoadedProtocol(lab).suite.properties.map(({ name }) => name))
     }
   })
 })

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { formatSkippedActions } from '../../../src/engine/run/skippedActions.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { chordScenario, publicScenario, publicText, read, shortNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
 function skippedIn(scenario) {
-  const run = new ScenarioRun(protocolOf(scenario.lab), scenario)
+  const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
   return run.skippedActions(run.toEnd())
 }
 

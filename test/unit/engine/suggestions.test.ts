@@ -3,11 +3,11 @@ import { readHistory } from '../../../src/engine/check/readHistory.ts'
 import { formatErrorLines, formatErrorSentences } from '../../../src/engine/scenario/fault.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { labs } from '../../../src/labs/registry.ts'
-import { formats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { chordDocument, publicText } from '../../support/scenarios.ts'
 
 function errorsOf(document) {
-  const result = validateScenario(document, formats)
+  const result = validateScenario(document, scenarioFormats)
   return result.ok ? [] : result.faults
 }
 const suggestionsOf = (document) => errorsOf(document).map(({ suggestions }) => suggestions)
@@ -38,7 +38,7 @@ test('a misspelled field and enum value each get a suggestion', () => {
   `)
 })
 
-describe.each(Object.keys(formats))('in %s', (lab) => {
+describe.each(Object.keys(scenarioFormats))('in %s', (lab) => {
   test('every unknown field gets a suggestion', () => {
     expect(suggestionsOf({ ...firstScenario(lab), sead: 1, network: { los: 0, latency: 1 } })).toEqual([
       ['loss'],
@@ -48,7 +48,7 @@ describe.each(Object.keys(formats))('in %s', (lab) => {
   })
 
   test('the lab, an action and a property get a suggestion', () => {
-    const [property] = formats[lab].properties
+    const [property] = scenarioFormats[lab].properties
     expect(suggestionsOf({ ...firstScenario(lab), lab: lab.toUpperCase() })).toEqual([[lab]])
     expect(suggestionsOf({ ...firstScenario(lab), actions: [{ do: 'recovr' }] })).toEqual([['recover']])
     expect(

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { overlayScenario } from '../../support/overlays.ts'
 import { chordScenario, publicScenario, read, recorded } from '../../support/scenarios.ts'
 
 /**
  * Returns the violations of a scenario, after checking that the simulation, the trace and the recording agree on them.
  */
-function violationsOf(scenario, options = {}, protocol = protocolOf(scenario.lab)) {
+function violationsOf(scenario, options = {}, protocol = getLoadedProtocol(scenario.lab)) {
   const stream = new StepStream(protocol, scenario, options)
   while (stream.next() !== undefined);
   const recorder = new Recorder(protocol, scenario)
@@ -32,7 +32,7 @@ const quorum = (config, actions) =>
 describe('violations', () => {
   test('a livelock is listed although it is over at the end', () => {
     const scenario = publicScenario('threads-livelock')
-    const protocol = protocolOf('threads')
+    const protocol = getLoadedProtocol('threads')
     const index = protocol.suite.properties.findIndex(({ name }) => name === 'NoLivelock')
     const first = recorded(protocol, scenario).steps.find(({ verdicts }) => !verdicts[index].holds)
     expect(simulate(protocol, scenario).properties.NoLivelock).toBe('holds')
@@ -63,7 +63,7 @@ describe('violations', () => {
   test('a wiped replica is a violation even if a later put restores the key', () => {
     const put = (value) => ({ do: 'put', client: 'c', key: 'x', value })
     const scenario = quorum({ w: 3, r: 1 }, [put('1'), { do: 'wipe', node: 'N1' }, put('2')])
-    expect(simulate(protocolOf('quorum'), scenario).properties.EveryPutOnWReplicas).toBe('holds')
+    expect(simulate(getLoadedProtocol('quorum'), scenario).properties.EveryPutOnWReplicas).toBe('holds')
     expect(violationsOf(scenario)).toEqual([{ property: 'EveryPutOnWReplicas', step: 8 }])
   })
 
@@ -90,7 +90,7 @@ describe('violations', () => {
 
   /** Returns the lab's protocol with an injected bug: `corrupt` runs after every message handler. */
   function withFault(lab, corrupt) {
-    const protocol = protocolOf(lab)
+    const protocol = getLoadedProtocol(lab)
     const behaviour = (scenario) => {
       const correct = protocol.behavior(scenario)
       const role = (address) => ({

@@ -3,7 +3,11 @@ import { SERIES } from '../../../src/experiments/chord/seriesNames.ts'
 import { Cancelled, type Control, type Values } from '../../../src/experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { valuesOf } from '../../../src/experiments/values.ts'
-import { moduloNode, movedByHashing, movedByModulo } from '../../../src/protocols/chord/directory.ts'
+import {
+  keysMovedByConsistentHashing,
+  keysMovedByModuloHashing,
+  nodeByModuloHashing,
+} from '../../../src/protocols/chord/directory.ts'
 import { experimentFaults } from '../../support/experiments.ts'
 import { makeEveryRestDue } from '../../support/makeEveryRestDue.ts'
 import { LECTURE_NODES } from '../../support/scenarios.ts'
@@ -25,19 +29,19 @@ describe('D1 and D2 (CS162 slides 8 and 9): which keys move', () => {
   const keys = Array.from({ length: 64 }, (_, key) => key)
 
   test('key mod M + 1 puts the keys on nodes 1 .. M', () => {
-    expect([0, 1, 7, 8, 14].map((key) => moduloNode(key, 8))).toEqual([1, 2, 8, 1, 7])
+    expect([0, 1, 7, 8, 14].map((key) => nodeByModuloHashing(key, 8))).toEqual([1, 2, 8, 1, 7])
   })
 
   test('when M becomes M + 1 or M - 1, most of the 64 keys move', () => {
     // A key stays only if its remainder is unchanged: keys 0 to 7 of every 72, and keys 0 to 6 of every 56.
-    expect([movedByModulo(keys, 8, 9).length, movedByModulo(keys, 8, 7).length]).toEqual([56, 50])
+    expect([keysMovedByModuloHashing(keys, 8, 9).length, keysMovedByModuloHashing(keys, 8, 7).length]).toEqual([56, 50])
   })
 
   test('with consistent hashing, only the keys of the joining or leaving node move', () => {
     const with50 = [...LECTURE_NODES, 50].sort((a, b) => a - b)
-    expect(movedByHashing(keys, LECTURE_NODES, with50)).toEqual([45, 46, 47, 48, 49, 50])
+    expect(keysMovedByConsistentHashing(keys, LECTURE_NODES, with50)).toEqual([45, 46, 47, 48, 49, 50])
     const without15 = LECTURE_NODES.filter((id) => id !== 15)
-    expect(movedByHashing(keys, LECTURE_NODES, without15)).toEqual([9, 10, 11, 12, 13, 14, 15])
+    expect(keysMovedByConsistentHashing(keys, LECTURE_NODES, without15)).toEqual([9, 10, 11, 12, 13, 14, 15])
   })
 
   test("chord/keys-moved: nearly all keys move with modulo hashing, and about one node's share with consistent hashing", async () => {

@@ -6,8 +6,8 @@ import { withNodes, withValues } from '../../../src/labs/overlays/edits.ts'
 import { withConfig, withQuorums, withReplicas } from '../../../src/labs/quorum/sizes.ts'
 import { withServers } from '../../../src/labs/raft/edits.ts'
 import { withMachines, withPart } from '../../../src/labs/stack/edits.ts'
-import { agentSpecs } from '../../../src/protocols/mesos/specs.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { toAgentSpecs } from '../../../src/protocols/mesos/specs.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { openingOf } from '../../../src/scene/caption.ts'
 import { changesBetween, inWords, runsAs } from '../../../src/store/editedWords.ts'
 import { publicNames, publicScenario, read, refusal } from '../../support/scenarios.ts'
@@ -93,7 +93,7 @@ const VALUES = {
   bits: ({ config }) => config.bits,
   seed: ({ seed }) => seed,
   successors: ({ config }) => config.successors,
-  agents: ({ config }) => agentSpecs(config.agents).length,
+  agents: ({ config }) => toAgentSpecs(config.agents).length,
   frameworks: ({ config }) => config.frameworks.length,
   reducers: ({ config }) => config.reducers,
   threads: ({ config }) => config.threads,
@@ -105,7 +105,7 @@ const settings = ({ seed, network, config }) => JSON.stringify([seed, network, c
 describe('the title and summary of a built-in scenario after any edit', () => {
   testScenarios(publicNames, '%s', (name) => {
     const original = publicScenario(name)
-    const protocol = protocolOf(original.lab)
+    const protocol = getLoadedProtocol(original.lab)
     const seeds = [{ ...original, seed: original.seed + 1 }]
     const changed = [...CHANGES[original.lab](original), ...seeds].filter(
       (one) => refusal(toScenarioDocument(one)).length === 0,
@@ -140,7 +140,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
 test('the summary lists changed values first, then disabled lines', () => {
   const original = publicScenario('chord-join-50')
   const edited = { ...original, seed: 77, without: ['stabilize.notify'] }
-  const { title, summary } = inWords(protocolOf('chord'), edited, original)
+  const { title, summary } = inWords(getLoadedProtocol('chord'), edited, original)
   expect(summary).toMatch(/77.*succ\.notify\(n\)/)
   expect([title, summary]).toMatchInlineSnapshot(`
     [

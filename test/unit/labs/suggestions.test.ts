@@ -3,7 +3,7 @@ import { lessons as raft } from '../../../src/labs/raft/lessons.ts'
 import { lessons as stack } from '../../../src/labs/stack/lessons.ts'
 import { lessons as threads } from '../../../src/labs/threads/lessons.ts'
 import { lessons as tiers } from '../../../src/labs/tiers/lessons.ts'
-import { counterCode } from '../../../src/protocols/threads/releasedCodes.ts'
+import { counterOutcomeCode } from '../../../src/protocols/threads/releasedCodes.ts'
 import { factsAfterSuggestion } from '../../support/lessons.ts'
 
 const LESSONS = { raft, threads, tiers, stack }
@@ -22,8 +22,8 @@ const ANSWERS: Record<string, Record<string, unknown>> = {
   'raft-snapshot': { 'servers.S3.snapshotIndex': 0, 'servers.S3.terms.length': 4 },
   'raft-pre-vote': { 'servers.S1.term': expect.toSatisfy((term: number) => term > 1) },
   'raft-read-index': { 'operations.2.value': '1', 'properties.Linearizable': 'violated' },
-  'threads-counter': { outcome: counterCode(2) },
-  'threads-counter-lock': { outcome: counterCode(3) },
+  'threads-counter': { outcome: counterOutcomeCode(2) },
+  'threads-counter-lock': { outcome: counterOutcomeCode(3) },
   'threads-semaphore': { 'properties.AtMostTwoInside': 'violated' },
   'threads-condition': { 'properties.TakesWhatIsThere': 'holds', 'properties.AllFinish': 'holds' },
   'threads-barrier': { 'properties.SameRound': 'violated' },

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { labs } from '../../../src/labs/registry.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { MAX_SHORT_RUN } from '../../../src/store/beats.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 function isLong(name: string): boolean {
   const scenario = publicScenario(name)
-  const run = new ScenarioRun(protocolOf(scenario.lab), scenario)
+  const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
   run.toEnd(MAX_SHORT_RUN + 1)
   return run.kernel.steps > MAX_SHORT_RUN
 }

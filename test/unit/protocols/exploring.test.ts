@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { runModelCheck } from '../../../src/engine/explore/check.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { chord } from '../../../src/protocols/chord/protocol.ts'
-import { mapreduce } from '../../../src/protocols/mapreduce/protocol.ts'
-import { mesos } from '../../../src/protocols/mesos/protocol.ts'
-import { quorum } from '../../../src/protocols/quorum/protocol.ts'
+import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
+import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
+import { mesosProtocol } from '../../../src/protocols/mesos/protocol.ts'
+import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
 import { chordScenario, publicScenario, read } from '../../support/scenarios.ts'
 
 /**
@@ -33,7 +33,7 @@ describe('Chord with r = 2 and atomic operations, where a node fails only if all
   const ask = { settles: true, bounds: { depth: 12, crashes: 2 } }
 
   test('Zave 2012, figure "AtMostOneRing": the ideal ring 25, 60 splits into two rings in 6 operations (the paper needs 8)', () => {
-    const two = found(chord, ring('paper', [25, 60], [31, 19]), { ...ask, property: 'AtMostOneRing' })
+    const two = found(chordProtocol, ring('paper', [25, 60], [31, 19]), { ...ask, property: 'AtMostOneRing' })
     expect(two).toMatchObject({ outcome: 'violated', depth: 6 })
     expect(two.deeds.slice(-2)).toEqual([
       ['crash', 31],
@@ -42,14 +42,14 @@ describe('Chord with r = 2 and atomic operations, where a node fails only if all
   })
 
   test('Zave 2012, figure "AtLeastOneRing": no ring is left after 3 operations', () => {
-    const none = found(chord, ring('paper', [3, 14, 26], []), { ...ask, property: 'AtLeastOneRing' })
+    const none = found(chordProtocol, ring('paper', [3, 14, 26], []), { ...ask, property: 'AtLeastOneRing' })
     expect(none).toMatchObject({ outcome: 'violated', depth: 3 })
   })
 
   test.each(['AtMostOneRing', 'AtLeastOneRing'])(
     'Zave 2017: in the corrected protocol, %s holds for every interleaving of 12 operations',
     (property) => {
-      const { outcome, states } = found(chord, ring('corrected', [14, 25, 60], [31]), { ...ask, property })
+      const { outcome, states } = found(chordProtocol, ring('corrected', [14, 25, 60], [31]), { ...ask, property })
       expect([outcome, states > 300]).toEqual(['holds', true])
     },
   )
@@ -64,7 +64,7 @@ test.each([2, 3, 4])(
       { config: { nodes } },
     )
     // Each node has four events (start, request, reply and notify), and therefore five phases.
-    expect(found(chord, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
+    expect(found(chordProtocol, scenario, { property: 'AtLeastOneRing' })).toMatchObject({
       outcome: 'holds',
       states: 5 ** count,
       depth: 4 * count,
@@ -88,11 +88,11 @@ describe('a put and two gets by three clients, with N = 3 and W = R = 2', () => 
   const ask = { property: 'Linearizable' }
 
   test('without write-back, the second get can return the older value after 12 events (Attiya, Bar-Noy and Dolev 1995)', () => {
-    expect(found(quorum, scenario('none'), ask)).toMatchObject({ outcome: 'violated', depth: 12 })
+    expect(found(quorumProtocol, scenario('none'), ask)).toMatchObject({ outcome: 'violated', depth: 12 })
   })
 
   test('with write-back, every interleaving is linearizable', { tags: ['slow'] }, () => {
-    expect(found(quorum, scenario('writeBack'), ask).outcome).toBe('holds')
+    expect(found(quorumProtocol, scenario('writeBack'), ask).outcome).toBe('holds')
   })
 })
 
@@ -119,9 +119,9 @@ test('Mesos: no agent is over-allocated in any interleaving of two tasks, three 
     actions: frameworks.map((framework) => ({ do: 'submit', framework, task })),
   })
   // All nodes have registered, and no task has been submitted yet.
-  const run = runUntil(mesos, scenario, ({ isSettled }) => isSettled)
+  const run = runUntil(mesosProtocol, scenario, ({ isSettled }) => isSettled)
   const ask = { run, property: 'NoAgentOverCapacity', bounds: { rounds: 3, crashes: 1, depth: 1000 } }
-  const { outcome, states, waitsForTimers } = found(mesos, scenario, ask)
+  const { outcome, states, waitsForTimers } = found(mesosProtocol, scenario, ask)
   // The search is exhaustive. It ends waiting for timers, because a framework that needs the lost agent's resources is
   // offered the remainder forever.
   expect([outcome, waitsForTimers, states > 50_000]).toEqual(['holds', true, true])
@@ -140,9 +140,9 @@ test('MapReduce: the output equals the direct count in every interleaving of two
     actions: [{ do: 'submit' }],
   })
   // The input is in HDFS, and the first tasks have been assigned.
-  const run = runUntil(mapreduce, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
+  const run = runUntil(mapReduceProtocol, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
   const ask = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
-  const { outcome, states } = found(mapreduce, scenario, ask)
+  const { outcome, states } = found(mapReduceProtocol, scenario, ask)
   expect([outcome, states > 400_000]).toEqual(['holds', true])
 })
 
@@ -158,11 +158,11 @@ test('a message that is lost in a crash is not delivered after recovery, so N1 m
       { do: 'recover', node: 'N1' },
     ],
   })
-  expect(found(quorum, scenario, { property: 'ReplicasAgree' })).toMatchObject({ outcome: 'violated' })
+  expect(found(quorumProtocol, scenario, { property: 'ReplicasAgree' })).toMatchObject({ outcome: 'violated' })
 })
 
 test('a scripted action waits for its precondition, so no node joins through a node that does not exist yet', () => {
   const scenario = publicScenario('chord-broken-no-ring-corrected')
   const ask = { property: 'AtLeastOneRing', settles: true }
-  expect(found(chord, scenario, ask).outcome).toBe('holds')
+  expect(found(chordProtocol, scenario, ask).outcome).toBe('holds')
 })

@@ -3,9 +3,9 @@ import { runModelCheck } from '../../../src/engine/explore/check.ts'
 import { createModelCheckQuery } from '../../../src/engine/explore/questionAt.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { quorum } from '../../../src/protocols/quorum/protocol.ts'
-import { witnessing } from '../../../src/protocols/raft/past.ts'
-import { raft } from '../../../src/protocols/raft/protocol.ts'
+import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
+import { runAndRecordHistory } from '../../../src/protocols/raft/past.ts'
+import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/branches.ts'
 import { Search } from '../../../src/store/explore/search.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
@@ -18,15 +18,15 @@ const builtIn = (name, without = [], config = {}) => {
   const scenario = publicScenario(`raft-${name}`)
   return { ...scenario, without, config: { ...scenario.config, ...config } }
 }
-const ended = (...parts) => simulate(raft, raftScenario(...parts))
+const ended = (...parts) => simulate(raftProtocol, raftScenario(...parts))
 
 test('Raft, figure 7: all six follower logs end up equal to the leader’s log', () => {
-  expect(logsOf(simulate(raft, builtIn('figure-7')))).toBe(Array(7).fill('11144556668').join(' '))
+  expect(logsOf(simulate(raftProtocol, builtIn('figure-7')))).toBe(Array(7).fill('11144556668').join(' '))
 })
 
 test('Raft, figure 7 and §5.4.1: without the leader, a, c and d can be elected, and b, e and f cannot', () => {
   const wins = (node) =>
-    simulate(raft, {
+    simulate(raftProtocol, {
       ...builtIn('figure-7', [], { held: true }),
       actions: [
         { do: 'crash', node: 'L' },
@@ -38,13 +38,13 @@ test('Raft, figure 7 and §5.4.1: without the leader, a, c and d can be elected,
 
 describe('Raft, figure 8', () => {
   test('the runs pass through the five states in the figure', () => {
-    const recording = recorded(raft, builtIn('figure-8'))
+    const recording = recorded(raftProtocol, builtIn('figure-8'))
     const before = (mark) => recording.steps.find((step) => step.milestone?.id === mark).index - 1
     const pictures = [...['(b)', '(c)', '(d)'].map(before), recording.length].map((step) =>
-      logsOf(raft.result(recording.frame(step))),
+      logsOf(raftProtocol.result(recording.frame(step))),
     )
     expect(pictures).toEqual(['12 12 1 1 1', '12 12 1 1 13', '124 12 12 1 13', '13 13 13 13 13'])
-    expect(logsOf(simulate(raft, builtIn('figure-8-kept')))).toBe('124 124 124 1 13')
+    expect(logsOf(simulate(raftProtocol, builtIn('figure-8-kept')))).toBe('124 124 124 1 13')
   })
 
   test('three servers never lose a committed entry in four terms with the current-term commit rule, but can lose one without it', {
@@ -52,7 +52,7 @@ describe('Raft, figure 8', () => {
   }, () => {
     const outcome = (without) =>
       runModelCheck(
-        createModelCheckQuery(raft, raftScenario({ servers: THREE }, [], { without }), 0, {
+        createModelCheckQuery(raftProtocol, raftScenario({ servers: THREE }, [], { without }), 0, {
           property: 'LeaderCompleteness',
         }),
       ).outcome
@@ -64,18 +64,19 @@ test.each([0, 7, 17])(
   'a counterexample found at step %i, while timers are running, reproduces the violation as a branch',
   (step) => {
     const scenario = builtIn('request', ['vote.once'])
-    const { way } = new Search(raft, { scenario, step, property: 'ElectionSafety', bounds: {} }).runFor(
+    const { way } = new Search(raftProtocol, { scenario, step, property: 'ElectionSafety', bounds: {} }).runFor(
       Number.POSITIVE_INFINITY,
     )
-    const branch = BranchTree.of(raft, scenario)
+    const branch = BranchTree.of(raftProtocol, scenario)
       .addBranch({ parent: 0, ...way.origin })
       .branch(1)
-    expect(simulate(raft, branch.scenario).properties.ElectionSafety).toBe('violated')
+    expect(simulate(raftProtocol, branch.scenario).properties.ElectionSafety).toBe('violated')
   },
 )
 
 test('Raft, figure 10: a direct membership change elects two leaders, but joint consensus and single-server changes do not', () => {
-  const safety = (membership) => simulate(raft, builtIn('two-leaders', [], { membership })).properties.ElectionSafety
+  const safety = (membership) =>
+    simulate(raftProtocol, builtIn('two-leaders', [], { membership })).properties.ElectionSafety
   expect(['direct', 'joint', 'single'].map(safety)).toEqual(['violated', 'holds', 'holds'])
 })
 
@@ -96,20 +97,19 @@ test.each(['joint', 'single'])('Raft, §6: all members can be replaced, includin
 test('K5: with the same script, the quorum lab’s leader loses the put and Raft keeps it', () => {
   const [loses, keeps] = [publicScenario('quorum-leader-lost'), builtIn('leader-kept')]
   expect(loses.actions).toMatchObject(keeps.actions)
-  expect([simulate(quorum, loses), simulate(raft, keeps)].map(({ properties }) => properties.Linearizable)).toEqual([
-    'violated',
-    'holds',
-  ])
+  expect(
+    [simulate(quorumProtocol, loses), simulate(raftProtocol, keeps)].map(({ properties }) => properties.Linearizable),
+  ).toEqual(['violated', 'holds'])
 })
 
 test('Raft, §8: sequence numbers make a request take effect once, even if it is in the log twice', () => {
-  const x = (without) => simulate(raft, builtIn('retry', without)).operations[3].value
+  const x = (without) => simulate(raftProtocol, builtIn('retry', without)).operations[3].value
   expect([x([]), x(['serve.known']), x(['serve.known', 'commit.once'])]).toEqual(['2', '2', '1'])
 })
 
 test('Ongaro’s dissertation, §9.6: a partitioned server disrupts the current term only without pre-vote', () => {
   expect(
-    [true, false].map((preVote) => simulate(raft, builtIn('pre-vote', [], { preVote })).servers[0].term > 1),
+    [true, false].map((preVote) => simulate(raftProtocol, builtIn('pre-vote', [], { preVote })).servers[0].term > 1),
   ).toEqual([false, true])
 })
 
@@ -123,10 +123,10 @@ test('a paused leader is still the leader when it resumes, but a crashed leader 
 })
 
 test('LeaderAppendOnly detects a leader that truncates its log', () => {
-  const { kernel } = new ScenarioRun(raft, builtIn('figure-7'))
+  const { kernel } = new ScenarioRun(raftProtocol, builtIn('figure-7'))
   const leader = kernel.state('L')
-  witnessing(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
-  expect(raft.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
+  runAndRecordHistory(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
+  expect(raftProtocol.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
 })
 
 test('a single server serves requests alone, and with endless split votes the run ends and the client gives up', () => {

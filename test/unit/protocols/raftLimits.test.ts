@@ -3,7 +3,7 @@ import { runModelCheck } from '../../../src/engine/explore/check.ts'
 import { createModelCheckQuery } from '../../../src/engine/explore/questionAt.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { raft } from '../../../src/protocols/raft/protocol.ts'
+import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/branches.ts'
 import { Search } from '../../../src/store/explore/search.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
@@ -13,14 +13,14 @@ import { scenarioErrors } from './quorum/rejections.ts'
 const LED = { servers: ['S1', 'S2', 'S3'], leader: 'S1' }
 const PUT = { do: 'put', key: 'x', value: '1' }
 const on = (node, verb, more = {}) => ({ do: verb, node, ...more })
-const ended = (...parts) => simulate(raft, raftScenario(...parts))
+const ended = (...parts) => simulate(raftProtocol, raftScenario(...parts))
 
 test.each([[{ disk_ms: 400 }], [{ timeout_ms: 10, spread_ms: 5 }]])(
   'a run in which no vote arrives in time still executes its script and ends: %o',
   (config) => {
-    const run = new ScenarioRun(raft, raftScenario(config, [PUT, PUT]))
+    const run = new ScenarioRun(raftProtocol, raftScenario(config, [PUT, PUT]))
     expect(run.toEnd(50_000)).toBe(true)
-    expect(raft.result(run.kernel).operations.map(({ status }) => status)).toEqual(['unknown', 'unknown'])
+    expect(raftProtocol.result(run.kernel).operations.map(({ status }) => status)).toEqual(['unknown', 'unknown'])
   },
 )
 
@@ -56,7 +56,7 @@ test.each([
 
 test('Raft, §8: without sequence numbers, a retried request violates linearizability', () => {
   const scenario = { ...publicScenario('raft-retry'), without: ['serve.known', 'commit.once'] }
-  expect(simulate(raft, scenario).properties.Linearizable).toBe('violated')
+  expect(simulate(raftProtocol, scenario).properties.Linearizable).toBe('violated')
 })
 
 test.each([
@@ -67,17 +67,18 @@ test.each([
 ])('a counterexample that is found %s can be replayed both as a file and as a branch', (_, step, more) => {
   const scenario = raftScenario(LED, [PUT], { without: ['vote.once'], ...more })
   const asked = { property: 'ElectionSafety', bounds: {} }
-  const file = read(runModelCheck(createModelCheckQuery(raft, scenario, step, asked)).counterexample)
-  const { way } = new Search(raft, { scenario, step, ...asked }).runFor(Number.POSITIVE_INFINITY)
-  const branch = BranchTree.of(raft, scenario)
+  const file = read(runModelCheck(createModelCheckQuery(raftProtocol, scenario, step, asked)).counterexample)
+  const { way } = new Search(raftProtocol, { scenario, step, ...asked }).runFor(Number.POSITIVE_INFINITY)
+  const branch = BranchTree.of(raftProtocol, scenario)
     .addBranch({ parent: 0, ...way.origin })
     .branch(1)
-  for (const one of [file, branch.scenario]) expect(simulate(raft, one).properties.ElectionSafety).toBe('violated')
+  for (const one of [file, branch.scenario])
+    expect(simulate(raftProtocol, one).properties.ElectionSafety).toBe('violated')
 })
 
 test('the model checker reports a bound, not a violation of HasLeader, while timers are stopped', () => {
   const scenario = raftScenario({ servers: ['S1', 'S2'] }, [on('S2', 'crash')])
-  expect(runModelCheck(createModelCheckQuery(raft, scenario, 3, { property: 'HasLeader' }))).toMatchObject({
+  expect(runModelCheck(createModelCheckQuery(raftProtocol, scenario, 3, { property: 'HasLeader' }))).toMatchObject({
     outcome: 'bounded',
     limit: 'timers',
     waitsForTimers: true,

@@ -7,11 +7,16 @@ import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { orders } from '../../../src/experiments/threads/orders.ts'
-import { PROGRAMS } from '../../../src/protocols/threads/code.ts'
-import { ordersOf } from '../../../src/protocols/threads/orders.ts'
-import { formatOutcome } from '../../../src/protocols/threads/outcomeText.ts'
-import { threads } from '../../../src/protocols/threads/protocol.ts'
-import { counterCode, haircutsCode, OUTCOME_CODES, parseOutcome } from '../../../src/protocols/threads/releasedCodes.ts'
+import { THREAD_PROGRAMS } from '../../../src/protocols/threads/code.ts'
+import { threadInterleavingsOf } from '../../../src/protocols/threads/orders.ts'
+import { formatThreadsOutcome } from '../../../src/protocols/threads/outcomeText.ts'
+import { threadsProtocol } from '../../../src/protocols/threads/protocol.ts'
+import {
+  counterOutcomeCode,
+  haircutsOutcomeCode,
+  parseThreadsOutcome,
+  THREADS_OUTCOME_CODES,
+} from '../../../src/protocols/threads/releasedCodes.ts'
 import { publicScenario, read, recorded, refusal } from '../../support/scenarios.ts'
 
 const documentOf = (config, more = {}) => ({
@@ -24,9 +29,10 @@ const documentOf = (config, more = {}) => ({
 })
 const scenarioOf = (config, more) => read(documentOf(config, more))
 const running = (order) => ({ actions: [...order].map((node) => ({ do: 'run', node })) })
-const explored = (scenario, property) => runModelCheck(createModelCheckQuery(threads, scenario, 0, { property }))
+const explored = (scenario, property) =>
+  runModelCheck(createModelCheckQuery(threadsProtocol, scenario, 0, { property }))
 function allOf(config) {
-  const search = ordersOf(scenarioOf(config))
+  const search = threadInterleavingsOf(scenarioOf(config))
   search.search()
   return search.all(24)
 }
@@ -68,7 +74,7 @@ describe('K8: a shared counter', () => {
     )
     expect(new Map(listed).size).toBe(20)
     for (const [order, words] of listed)
-      expect(simulate(threads, scenarioOf({ program: 'counter' }, running(order))).outcome).toBe(words)
+      expect(simulate(threadsProtocol, scenarioOf({ program: 'counter' }, running(order))).outcome).toBe(words)
   })
 
   test('a random scheduler loses an update as often as predicted, 3 times in 4', async () => {
@@ -78,9 +84,10 @@ describe('K8: a shared counter', () => {
     )
     expect(summary).toMatchObject({ orders: 20, wrongOrders: 18, wrongByChance: 0.75 })
     const scenario = scenarioOf({ program: 'counter' })
-    const lost = Array.from({ length: 600 }, (_, seed) => simulate(threads, { ...scenario, seed }).outcome).filter(
-      (one) => one === 'counter is 1',
-    )
+    const lost = Array.from(
+      { length: 600 },
+      (_, seed) => simulate(threadsProtocol, { ...scenario, seed }).outcome,
+    ).filter((one) => one === 'counter is 1')
     expect(lost.length / 600).toBeCloseTo(0.75, 1)
   })
 })
@@ -90,16 +97,16 @@ describe('K8: dining philosophers', () => {
     const found = explored(publicScenario('threads-philosophers'), 'NoDeadlock')
     expect(found).toMatchObject({ outcome: 'violated', depth: 10 })
     const way = read(found.counterexample)
-    expect(simulate(threads, way).threads.map(({ waitsFor }) => waitsFor)).toEqual([
+    expect(simulate(threadsProtocol, way).threads.map(({ waitsFor }) => waitsFor)).toEqual([
       ['P2'],
       ['P3'],
       ['P4'],
       ['P5'],
       ['P1'],
     ])
-    const last = recorded(threads, way).steps.at(-1)
+    const last = recorded(threadsProtocol, way).steps.at(-1)
     expect(last.input.closesRing).toBe(true)
-    expect(narrateStepAsText(last, threads)).toMatchInlineSnapshot(
+    expect(narrateStepAsText(last, threadsProtocol)).toMatchInlineSnapshot(
       `"Thread P5 requests fork 1 and blocks, because P1 holds it. Deadlock: each thread waits for another’s fork."`,
     )
   })
@@ -133,7 +140,7 @@ test.each(PAIRS)(
   'K8, %s: the variant %s violates %s, and the variant %s is correct in every interleaving',
   (...[program, wrong, property, right, count]) => {
     const { counterexample } = explored(scenarioOf({ program, variant: wrong, threads: count }), property)
-    expect(simulate(threads, read(counterexample)).properties[property]).toBe('violated')
+    expect(simulate(threadsProtocol, read(counterexample)).properties[property]).toBe('violated')
     expect(explored(scenarioOf({ program, variant: right, threads: count })).outcome).toBe('holds')
   },
 )
@@ -145,9 +152,9 @@ test('the correct variants satisfy every property, for any size and any seed', (
     fc.integer({ min: 1, max: 5 }),
     fc.nat(),
     ([program, , , variant], more, rounds, seed) => {
-      const { min, max } = PROGRAMS[program].threads
+      const { min, max } = THREAD_PROGRAMS[program].threads
       const { properties } = simulate(
-        threads,
+        threadsProtocol,
         scenarioOf({ program, variant, rounds, threads: Math.min(max, min + more) }, { seed }),
       )
       expect(new Set(Object.values(properties))).toEqual(new Set(['holds']))
@@ -157,24 +164,24 @@ test('the correct variants satisfy every property, for any size and any seed', (
 })
 
 test('a run terminates, whichever line is disabled', () => {
-  for (const [program, { variants }] of Object.entries(PROGRAMS))
+  for (const [program, { variants }] of Object.entries(THREAD_PROGRAMS))
     for (const variant of Object.keys(variants)) {
-      const scenario = scenarioOf({ program, variant, threads: PROGRAMS[program].threads.min })
-      const lines = threads.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
-      for (const { line } of threads.format.mutations.filter((bend) => lines.includes(bend.line)))
-        expect(new ScenarioRun(threads, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(true)
+      const scenario = scenarioOf({ program, variant, threads: THREAD_PROGRAMS[program].threads.min })
+      const lines = threadsProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id))
+      for (const { line } of threadsProtocol.format.mutations.filter((bend) => lines.includes(bend.line)))
+        expect(new ScenarioRun(threadsProtocol, { ...scenario, without: [line] }).toEnd(20_000), line).toBe(true)
     }
 })
 
 test('a manual choice overrides the scripted schedule, and the run pauses until random scheduling resumes', () => {
   const scenario = publicScenario('threads-counter')
   const chosen = [...scenario.actions, { do: 'run', node: 'B', at_step: 2 }]
-  expect(simulate(threads, { ...scenario, actions: chosen }).threads.map(({ line }) => line)).toEqual([
+  expect(simulate(threadsProtocol, { ...scenario, actions: chosen }).threads.map(({ line }) => line)).toEqual([
     'add.read',
     'add.add',
   ])
   expect(
-    simulate(threads, { ...scenario, actions: [...chosen, { do: 'chance', at_step: 6 }] }).properties.AllFinish,
+    simulate(threadsProtocol, { ...scenario, actions: [...chosen, { do: 'chance', at_step: 6 }] }).properties.AllFinish,
   ).toBe('holds')
 })
 
@@ -188,16 +195,16 @@ test('a thread that is killed keeps its lock', () => {
       ],
     },
   )
-  const run = new ScenarioRun(threads, scenario)
+  const run = new ScenarioRun(threadsProtocol, scenario)
   run.toEnd()
-  expect(simulate(threads, scenario)).toMatchObject({
+  expect(simulate(threadsProtocol, scenario)).toMatchObject({
     deadlocked: ['B'],
     threads: [
       { phase: 'killed', holds: ['m'] },
       { waitsAt: 'm', waitsFor: ['A'] },
     ],
   })
-  expect(sentenceToText(threads.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
+  expect(sentenceToText(threadsProtocol.stuck(run.kernel, scenario)[0].says)).toMatchInlineSnapshot(
     `"Deadlock: B waits for m (held by A)"`,
   )
 })
@@ -216,37 +223,37 @@ test.each([
 test('a philosopher who yielded to a neighbor is not in a livelock if that neighbor has eaten since', () => {
   const order = 'P3 P3 P3 P3 P3 P2 P2 P1 P1 P2 P2 P2'.split(' ')
   const config = { program: 'philosophers', variant: 'polite', threads: 3, scheduler: 'hand' }
-  expect(simulate(threads, scenarioOf(config, running(order))).properties.NoLivelock).toBe('holds')
+  expect(simulate(threadsProtocol, scenarioOf(config, running(order))).properties.NoLivelock).toBe('holds')
 })
 
 test('K8: every interleaving that loses an update contains a race', () => {
-  const race = threads.suite.properties.findIndex(({ name }) => name === 'NoRace')
+  const race = threadsProtocol.suite.properties.findIndex(({ name }) => name === 'NoRace')
   for (const order of allOf({ program: 'counter' }).results[1].orders)
     expect(
-      recorded(threads, scenarioOf({ program: 'counter' }, running(order))).steps.some(
+      recorded(threadsProtocol, scenarioOf({ program: 'counter' }, running(order))).steps.some(
         ({ verdicts }) => !verdicts[race].holds,
       ),
     ).toBe(true)
 })
 
 test('the line that loses an update is a milestone, and the narration names the violation', () => {
-  const { steps } = recorded(threads, scenarioOf({ program: 'counter' }, running('BAAABB')))
+  const { steps } = recorded(threadsProtocol, scenarioOf({ program: 'counter' }, running('BAAABB')))
   const step = steps.find(({ milestone }) => milestone?.id === 'violation(lostUpdate)')
   expect(step).toMatchObject({ node: 'B', after: { wrong: 'an update is lost' } })
-  expect(narrateStepAsText(step, threads)).toMatchInlineSnapshot(
+  expect(narrateStepAsText(step, threadsProtocol)).toMatchInlineSnapshot(
     `"Thread B writes 1 to the shared variable “counter”, which was 1. Error: an update is lost."`,
   )
 })
 
 test('every outcome code can be parsed and formatted', () => {
-  for (const [kind, code] of Object.entries(OUTCOME_CODES)) expect(parseOutcome(code)).toEqual({ kind })
-  const counted = [counterCode(12), haircutsCode(1), haircutsCode(3)]
-  expect(counted.map(parseOutcome)).toEqual([
+  for (const [kind, code] of Object.entries(THREADS_OUTCOME_CODES)) expect(parseThreadsOutcome(code)).toEqual({ kind })
+  const counted = [counterOutcomeCode(12), haircutsOutcomeCode(1), haircutsOutcomeCode(3)]
+  expect(counted.map(parseThreadsOutcome)).toEqual([
     { kind: 'counter', count: 12 },
     { kind: 'haircuts', count: 1 },
     { kind: 'haircuts', count: 3 },
   ])
-  expect([OUTCOME_CODES.deadlock, ...counted].map(formatOutcome)).toMatchInlineSnapshot(`
+  expect([THREADS_OUTCOME_CODES.deadlock, ...counted].map(formatThreadsOutcome)).toMatchInlineSnapshot(`
     [
       "deadlock",
       "counter is 12",

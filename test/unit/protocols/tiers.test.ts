@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { DATA_CENTRE, startCrowd } from '../../../src/experiments/tiers/crowd.ts'
-import { configWith } from '../../../src/protocols/tiers/config.ts'
-import { tiers } from '../../../src/protocols/tiers/protocol.ts'
+import { createTiersConfig } from '../../../src/protocols/tiers/config.ts'
+import { tiersProtocol } from '../../../src/protocols/tiers/protocol.ts'
 import { runExperiment } from '../../support/experiments.ts'
 import { refusal } from '../../support/scenarios.ts'
 import { tiersDocument, tiersScenario } from '../../support/tiers.ts'
 
-const run = (...parts) => simulate(tiers, tiersScenario(...parts))
+const run = (...parts) => simulate(tiersProtocol, tiersScenario(...parts))
 const request = (key = 1) => ({ do: 'request', key })
 const update = (user = 'u1') => ({ do: 'update', key: 1, user })
 const crash = (node) => ({ do: 'crash', node })
@@ -17,7 +17,7 @@ const measured = async (values) => (await runExperiment('tiers/requests', { requ
 describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
   function expectSlowShare(fanOut, slow, share, requests) {
     const crowd = startCrowd({
-      config: configWith({ fanOut, shards: fanOut, slow, keys: 1 }),
+      config: createTiersConfig({ fanOut, shards: fanOut, slow, keys: 1 }),
       network: DATA_CENTRE,
       seed: 1,
       requests,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { claimChecksPass, factsOfFrame, valueAtResultPath } from '../../../src/engine/run/claim.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { claimSentence, placeBeats, shortClaim } from '../../../src/scene/beats.ts'
 import { publicNames, publicScenario, recorded, recordedChord } from '../../support/scenarios.ts'
 
@@ -11,14 +11,14 @@ describe('the key steps of a scenario', () => {
   const expectTrueKeySteps = (name: string) => {
     const scenario = publicScenario(name)
     const beats = scenario.beats ?? []
-    const recording = recorded(protocolOf(scenario.lab), scenario)
+    const recording = recorded(getLoadedProtocol(scenario.lab), scenario)
     const placed = placeBeats(recording, beats, true)
     // This run stops at its first offer and waits for the user.
     expect(beats.length).toBeGreaterThanOrEqual(name === 'mesos-place-tasks' ? 1 : 5)
     expect(beats.length).toBeLessThanOrEqual(9)
     expect(placed.map(({ beat }) => beat.at)).toEqual(beats.map(({ at }) => at))
     expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)
-    const protocol = protocolOf(scenario.lab)
+    const protocol = getLoadedProtocol(scenario.lab)
     const wrong = placed.filter(
       ({ step, beat }) => !claimChecksPass(beat, factsOfFrame(protocol, recording.frame(step) as never)),
     )

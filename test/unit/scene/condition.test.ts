@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { parseCondition } from '../../../src/scene/predict/condition.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { publicNames, publicScenario } from '../../support/scenarios.ts'
@@ -16,7 +16,7 @@ test.each([
 test('the lines of the listings keep the keywords that quiz questions depend on', () => {
   const found = {}
   for (const scenario of publicNames.map(publicScenario)) {
-    const listing = protocolOf(scenario.lab).listing(scenario)
+    const listing = getLoadedProtocol(scenario.lab).listing(scenario)
     for (const { id, text } of listing.flatMap(({ lines }) => lines)) {
       const keyword = parseCondition(removeAccents(text))?.keyword
       if (keyword === undefined) continue

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { AnyProtocol } from '../../../src/protocols/registry.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { captionOf } from '../../../src/scene/caption.ts'
 import { shownMessages } from '../../../src/scene/messages.ts'
 import { publicScenario, recorded, shortNames } from '../../support/scenarios.ts'
@@ -15,7 +15,7 @@ interface Recorded {
 
 function recordingOf(name: string): Recorded {
   const scenario = publicScenario(name)
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   return { protocol, recording: recorded(protocol, scenario) }
 }
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { routeOf } from '../../../src/scene/route.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 function routes(name: string): string[] {
   const scenario = publicScenario(name)
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const recorder = new Recorder(protocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder

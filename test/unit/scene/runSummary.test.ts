@@ -3,7 +3,7 @@ import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { hiddenProperties } from '../../../src/labs/chord/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { summarizeRun } from '../../../src/scene/runSummary.ts'
 import { causeOf, directCause } from '../../../src/scene/why/directCause.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
@@ -11,7 +11,7 @@ import { publicScenario, recorded } from '../../support/scenarios.ts'
 function runOf(name: string, extraActions: readonly { do: string }[] = [], changes = {}) {
   const original = publicScenario(name)
   const scenario = { ...original, ...changes, actions: [...original.actions, ...extraActions] }
-  const names = protocolOf(scenario.lab)
+  const names = getLoadedProtocol(scenario.lab)
   const recording = recorded(names, scenario)
   return {
     names,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import { lanes as dhtLanes } from '../../../src/labs/dht/lanes.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { foldLanes } from '../../../src/scene/laneFolding.ts'
 import { plotRows } from '../../../src/scene/plotRows.ts'
 import {
@@ -24,7 +24,7 @@ const MEMBERS = { laneState: () => 'member' as const }
 /** Records a built-in scenario to its end, with extra actions. */
 function record(name: string, ...actions: Document[]): Recording<unknown> {
   const document = JSON.parse(publicText(name)) as { actions: Document[] }
-  return recorded(protocolOf('chord'), read({ ...document, actions: [...document.actions, ...actions] }))
+  return recorded(getLoadedProtocol('chord'), read({ ...document, actions: [...document.actions, ...actions] }))
 }
 
 function layOut(recording: Recording<unknown>, first = 0, last = recording.length, lanes = LANES) {
@@ -244,7 +244,7 @@ describe('the marker under the pointer', () => {
 
 test('an invariant is marked at the steps where it is violated', () => {
   const recording = record('chord-join-50', { do: 'crash', node: 35 })
-  const { properties } = protocolOf('chord').suite
+  const { properties } = getLoadedProtocol('chord').suite
   const crash = recording.steps.find(({ kind }) => kind === 'crash')?.index ?? 0
   expect(violationsIn(join, properties, { first: 0, last: join.length }, {})).toEqual([])
   expect(violationsIn(recording, properties, { first: 0, last: recording.length }, {})).toEqual([

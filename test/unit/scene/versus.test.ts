@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Side } from '../../../src/app/versus/useSide.ts'
 import { summaryOf } from '../../../src/app/versus/words.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { twigsOf } from '../../../src/scene/branchDrawing.ts'
 import { differencesOf } from '../../../src/scene/versus/differences.ts'
 import { both, type ComparedRun, pair } from '../../../src/scene/versus/pairing.ts'
@@ -12,7 +12,7 @@ import { publicScenario, recorded } from '../../support/scenarios.ts'
 function run(name: string, change = (actions: readonly ScenarioAction[]) => actions): ComparedRun {
   const original = publicScenario(name)
   const scenario = { ...original, actions: change(original.actions) }
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   return { protocol, scenario, recording: recorded(protocol, scenario) }
 }
 
@@ -116,6 +116,6 @@ test('in the branch tree, a branch that forks before its parent starts is attach
 })
 
 test('an invariant that only one of two labs has is not reported as a difference', () => {
-  const { label } = protocolOf('raft').suite.properties.find(({ name }) => name === 'Linearizable')
+  const { label } = getLoadedProtocol('raft').suite.properties.find(({ name }) => name === 'Linearizable')
   expect(atEnd(run('quorum-leader-lost'), run('raft-leader-kept')).checks).toMatchObject([{ label }])
 })

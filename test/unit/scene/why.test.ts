@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { isRoutineStep, type Step } from '../../../src/engine/record/step.ts'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { withTerms } from '../../../src/scene/terms.ts'
 import { causesOf } from '../../../src/scene/why/story.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function asking(name: string, horizon?: number) {
   const scenario = publicScenario(name)
-  const names = protocolOf(scenario.lab)
+  const names = getLoadedProtocol(scenario.lab)
   const recording = recorded(names, scenario)
   const causes = new CauseAnalyzer(recording, names.behavior(scenario))
   const run = { causes, recording, names, listing: names.listing(scenario), horizon }

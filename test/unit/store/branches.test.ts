@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { BranchTree } from '../../../src/store/branches.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
-const trunk = () => BranchTree.of(protocolOf('chord'), publicScenario('chord-join-50'))
+const trunk = () => BranchTree.of(getLoadedProtocol('chord'), publicScenario('chord-join-50'))
 const byHand = (tree: BranchTree, id: number) =>
   tree.branch(id).scenario.actions.filter(({ at_step }) => at_step !== undefined)
 

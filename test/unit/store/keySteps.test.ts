@@ -4,7 +4,7 @@ import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { lessons as mesosLessons } from '../../../src/labs/mesos/lessons.ts'
 import { editSizes } from '../../../src/labs/quorum/editSizes.ts'
-import { formats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { placeBeats } from '../../../src/scene/beats.ts'
 import { keyStepAxis } from '../../../src/scene/keyStepAxis.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
@@ -177,7 +177,7 @@ describe('an edited built-in scenario', () => {
     await openBuiltIn('mapreduce-word-count')
     editScenario('reducers', (old) => configured(old, { reducers: 1 }))
     await recorded()
-    const { beats } = validateScenario(toScenarioDocument(withShownKeySteps(opened())), formats).scenario
+    const { beats } = validateScenario(toScenarioDocument(withShownKeySteps(opened())), scenarioFormats).scenario
     const placed = placeBeats(opened().recording, beats, true)
     expect(placed.map(({ step, beat }) => [step, beat.claim])).toEqual(
       beatsOf(opened()).map(({ step, beat }) => [step, beat.claim]),

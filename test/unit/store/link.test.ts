@@ -6,7 +6,7 @@ import { eventName } from '../../../src/engine/run/eventNames.ts'
 import { traceScenario } from '../../../src/engine/run/outline.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
-import { formats, protocolOf } from '../../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
 import { type BranchOrigin, BranchTree } from '../../../src/store/branches.ts'
 import { eventMark } from '../../../src/store/eventMark.ts'
 import { formatLink, type LinkProblem, parseLink } from '../../../src/store/link.ts'
@@ -21,13 +21,13 @@ const crash = (node: number, at_step: number): BranchOrigin => ({
 })
 
 function load(name: string): Scenario {
-  const parsed = parseScenario(readFileSync(`public/scenarios/${name}.json`, 'utf8'), formats)
+  const parsed = parseScenario(readFileSync(`public/scenarios/${name}.json`, 'utf8'), scenarioFormats)
   if (!parsed.ok) throw new Error(parsed.faults[0]?.text)
   return parsed.scenario
 }
 
 function treeOf(scenario: Scenario, origins: readonly BranchOrigin[]): BranchTree {
-  return origins.reduce((tree, origin) => tree.addBranch(origin), BranchTree.of(protocolOf('chord'), scenario))
+  return origins.reduce((tree, origin) => tree.addBranch(origin), BranchTree.of(getLoadedProtocol('chord'), scenario))
 }
 
 function linkOf(scenario: Scenario, origins: readonly BranchOrigin[] = [], branch = 0, cursor = 3): string {
@@ -282,7 +282,7 @@ describe('the branches of a link', () => {
       return placeOf(result.link, { ...join50, actions }, undefined)
     }
     // The event was step 5 when the link was created, and is step 1 in the current run.
-    const event = eventName(traceScenario(protocolOf('chord'), join50, 1), 1) as string
+    const event = eventName(traceScenario(getLoadedProtocol('chord'), join50, 1), 1) as string
     const moved = await withDeed(5, event)
     if ('kind' in moved) throw new Error(moved.title)
     expect(moved.scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 1, at_event: event })
@@ -293,7 +293,7 @@ describe('the branches of a link', () => {
 
   test('from the first release keep their event and message in a user’s job, although each map task now takes one more step', async () => {
     const own = load('mapreduce-word-count')
-    const run = traceScenario(protocolOf('mapreduce'), own, 1000)
+    const run = traceScenario(getLoadedProtocol('mapreduce'), own, 1000)
     const later = run.steps.flatMap(({ input }, i) => (input?.kind === 'mapped' ? [i + 1] : []))
     const rose = run.messages.find(({ message }) => message.piece?.data === 'rose\t3\n')
     expect(later).toHaveLength(4)

@@ -3,7 +3,7 @@ import { DeliveryOrderSearch } from '../../../src/engine/explore/futures.ts'
 import { withEventNames } from '../../../src/engine/run/placeActions.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
-import { chord } from '../../../src/protocols/chord/protocol.ts'
+import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { edit } from '../../../src/store/byHand.ts'
 import { originOf } from '../../../src/store/futures/originOf.ts'
 import { useNotices } from '../../../src/store/notices.ts'
@@ -87,7 +87,7 @@ describe('a user action opens a branch', () => {
     const { actions } = opened().tree.branch(1).scenario
     expect(actions.slice(-3).map(({ do: verb }) => verb)).toEqual(['join', 'stabilize', 'stabilize'])
     for (const count of [actions.length - 2, actions.length - 1]) {
-      const before = new ScenarioRun(chord, { ...scenario, actions: actions.slice(0, count) })
+      const before = new ScenarioRun(chordProtocol, { ...scenario, actions: actions.slice(0, count) })
       before.toEnd((actions[count - 1]?.at_step ?? 0) + 1)
       while (!before.isSettled && before.step());
       expect(actions[count]?.at_step).toBe(before.kernel.steps)
@@ -215,7 +215,7 @@ test('editing a scenario keeps the contents of its files', async () => {
 test('a ring that is too large for the page is rejected before it is built, and the open run stays', async () => {
   await session().open(scenario, own)
   const huge = chordScenario([], { config: { bits: 32, nodes: { count: 400_000, placement: 'hash' } } })
-  const population = vi.spyOn(chord, 'population')
+  const population = vi.spyOn(chordProtocol, 'population')
   onTestFinished(() => population.mockRestore())
   const opening = session().open(huge, own)
   await expect(opening).rejects.toThrow(/400,000.*100,000/)

@@ -3,7 +3,7 @@ import { act, fireEvent, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
-import { formats } from '../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import type { LaneSource } from '../../../src/scene/spaceTime.ts'
 import { usePlayer } from '../../../src/store/player.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -32,7 +32,7 @@ beforeEach(async () => {
     removeEventListener() {},
   }))
   const name = 'chord-join-50'
-  const parsed = parseScenario(readFileSync(`public/scenarios/${name}.json`, 'utf8'), formats)
+  const parsed = parseScenario(readFileSync(`public/scenarios/${name}.json`, 'utf8'), scenarioFormats)
   if (!parsed.ok) throw new Error(`${name} is refused`)
   await useSession.getState().open(parsed.scenario, { builtIn: name }, { cursor: 8 })
   useView.setState({ hoveredMessage: undefined })

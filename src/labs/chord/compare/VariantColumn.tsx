@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { captionOf } from '../../../scene/caption.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { Source } from '../../../store/opened.ts'
@@ -125,7 +125,7 @@ export function VariantColumn({
 /** Returns a function that gives the color of a node's chip in the narration. */
 function tonesIn(frame: Frame<unknown>) {
   return (address: Address) => {
-    const standing = nodeStandings(frame, [address as Id]).get(address as Id)
+    const standing = nodeStandings(frame, [address as DhtId]).get(address as DhtId)
     return standing === undefined || frame.status(address) === undefined ? 'plain' : toneOfStanding(standing)
   }
 }

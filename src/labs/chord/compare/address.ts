@@ -1,7 +1,7 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { loadProtocol } from '../../../protocols/registry.ts'
-import { releasedNames } from '../../../protocols/releasedNames.ts'
+import { loadFirstReleaseNames } from '../../../protocols/releasedNames.ts'
 import { loadBuiltIn } from '../../../store/builtIn.ts'
 import { eventMark } from '../../../store/eventMark.ts'
 import { formatLink, parseLink } from '../../../store/link.ts'
@@ -47,7 +47,7 @@ export async function readAddress(rest: string): Promise<Read> {
   const name = scenario.kind === 'builtIn' ? scenario.name : (CHOICES[0]?.name ?? '')
   const opened = await openChoice(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
-  const event = (await releasedNames(name))?.variantComparisonEvent(cursor)
+  const event = (await loadFirstReleaseNames(name))?.variantComparisonEvent(cursor)
   return { ...opened, event: event && eventMark(event) }
 }
 

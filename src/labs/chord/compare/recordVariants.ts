@@ -2,7 +2,7 @@ import { Recorder } from '../../../engine/record/recorder.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { Variant } from '../../../protocols/chord/settings.ts'
+import type { ChordVariant } from '../../../protocols/chord/settings.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
 import { type Parts, partsOf } from '../../../scene/alignment.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
@@ -21,7 +21,7 @@ const MAX_CARRIED = 20
 
 /** The run of a scenario under one protocol variant. */
 export interface VariantRun {
-  readonly variant: Variant
+  readonly variant: ChordVariant
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
   readonly parts: Parts
@@ -32,7 +32,7 @@ export interface VariantRun {
 /** Receives the progress and result of recording the three runs. */
 export interface VariantsListener {
   /** Reports how many steps of a variant's run are recorded. */
-  progress(variant: Variant, steps: number): void
+  progress(variant: ChordVariant, steps: number): void
   /** Receives the runs in the order of `CHORD_VARIANTS`. */
   done(runs: readonly VariantRun[]): void
   failed(error: unknown): void
@@ -57,7 +57,7 @@ export function recordVariants(
     stop()
   }
 
-  function record(variant: Variant, recorder: AnyRecorder): Promise<Recording<unknown>> {
+  function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<unknown>> {
     return new Promise((resolve, reject) => {
       stop = recordInSlices(recorder, maxSteps, {
         onProgress(on) {
@@ -70,7 +70,7 @@ export function recordVariants(
     })
   }
 
-  async function run(variant: Variant, own: VariantRun | undefined): Promise<VariantRun> {
+  async function run(variant: ChordVariant, own: VariantRun | undefined): Promise<VariantRun> {
     const adjusted = underVariant(scenario, variant)
     let current = adjusted.scenario
     const notes = [...adjusted.notes]

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { protocolOf } from '../../../protocols/registry.ts'
+import { getLoadedProtocol } from '../../../protocols/registry.ts'
 import { grouped } from '../../../ui/timeline/words.ts'
 import { type Comparison, compare } from './comparison.ts'
 import { recordVariants } from './recordVariants.ts'
@@ -28,7 +28,7 @@ export function useComparison(scenario: Scenario | undefined): Recorded {
       set({ state: 'failed', words })
       return
     }
-    const protocol = protocolOf(scenario.lab)
+    const protocol = getLoadedProtocol(scenario.lab)
     return recordVariants(protocol, scenario, {
       progress(variant, steps) {
         set({

@@ -1,16 +1,16 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { Variant } from '../../../protocols/chord/settings.ts'
+import type { ChordVariant } from '../../../protocols/chord/settings.ts'
 
 /** The three versions of the protocol, in the order of the page's columns. */
 export const VARIANTS = [
   { id: 'lecture', source: 'CS162 slides' },
   { id: 'paper', source: 'Stoica et al. 2003' },
   { id: 'corrected', source: 'Zave 2017' },
-] as const satisfies readonly { readonly id: Variant; readonly source: string }[]
+] as const satisfies readonly { readonly id: ChordVariant; readonly source: string }[]
 
 /** Returns a sentence about what distinguishes a variant, for a run with the given successor list length. */
-export function characterOf(variant: Variant, successors: number): string {
+export function characterOf(variant: ChordVariant, successors: number): string {
   switch (variant) {
     case 'lecture':
       return successors > 1
@@ -43,7 +43,7 @@ const FEWEST_CORRECTED = 2
  * because they describe the original variant's run. Also drops the user's actions, because they refer to steps and
  * messages of that run. `translateUserAction` maps them to the new run.
  */
-export function underVariant(scenario: Scenario, variant: Variant): Adjusted {
+export function underVariant(scenario: Scenario, variant: ChordVariant): Adjusted {
   const config = scenario.config as ChordConfig
   if (config.variant === variant) return { scenario, notes: [] }
   const isShort = variant === 'corrected' && config.successors < FEWEST_CORRECTED

@@ -1,5 +1,5 @@
 import { type MouseEvent, useMemo, useRef, useState } from 'react'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { PointMenu } from '../../../ui/Menu.tsx'
 import { pointIn } from '../../../ui/pointIn.ts'
 import { type Size, useSize } from '../../../ui/useSize.ts'
@@ -31,15 +31,15 @@ export function BeadRing({
   onChange,
 }: {
   directories: Directories
-  selected: Id
+  selected: DhtId
   inMotion: boolean
   onChange(change: Change): void
 }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
-  const [menu, setMenu] = useState<{ id: Id; x: number; y: number }>()
+  const [menu, setMenu] = useState<{ id: DhtId; x: number; y: number }>()
   const { keys, after, hashing } = directories
-  const owner = ownerOf(selected, after) as Id
+  const owner = findKeyOwner(selected, after) as DhtId
   const layout = useMemo(() => size && ringIn(size), [size])
   const marks = useMemo(() => layout && ringMarksOf(directories, layout, owner), [directories, layout, owner])
   const beads = useMemo(() => beadsOf(keys, after), [keys, after])
@@ -119,7 +119,17 @@ const MIN_FONT_SIZE = 13
 /**
  * Shows the selected key and its owner within `space` pixels of the ring's center. A small ring gets a shorter text.
  */
-function CenterText({ space, selected, owner, range }: { space: number; selected: Id; owner: Id; range: string }) {
+function CenterText({
+  space,
+  selected,
+  owner,
+  range,
+}: {
+  space: number
+  selected: DhtId
+  owner: DhtId
+  range: string
+}) {
   const isFull = space >= TEXT_RADIUS.full * MIN_FONT_SIZE
   const fontSize = space / TEXT_RADIUS[isFull ? 'full' : 'short']
   if (fontSize < MIN_FONT_SIZE) return null
@@ -139,7 +149,7 @@ function CenterText({ space, selected, owner, range }: { space: number; selected
 }
 
 /** Sorts the selected key first, so that its label is placed before the others. */
-function inOrder(beads: readonly BeadOnRing[], selected: Id): readonly BeadOnRing[] {
+function inOrder(beads: readonly BeadOnRing[], selected: DhtId): readonly BeadOnRing[] {
   return beads.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
 }
 
@@ -158,7 +168,7 @@ function Bead({
   selected,
   inMotion,
 }: {
-  id: Id
+  id: DhtId
   angle: number
   radius: number
   svgSize: Size

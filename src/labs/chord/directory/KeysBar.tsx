@@ -1,6 +1,6 @@
 import { Minus, Plus } from 'lucide-react'
 import { useState } from 'react'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Stepper } from '../../../ui/Stepper.tsx'
 import styles from './Bar.module.css'
@@ -17,7 +17,7 @@ export function KeysBar({
   onTable,
 }: {
   place: KeysPlace
-  keys: readonly Id[]
+  keys: readonly DhtId[]
   asTable: boolean
   onChange(change: Change): void
   onEdit(fields: Partial<KeysPlace>): void
@@ -87,7 +87,7 @@ export function wordsOf({ do: verb, id }: Change) {
 }
 
 /** A form that takes a node identifier. It removes the node if it exists and adds it otherwise. */
-function OneNode({ nodes, onChange }: { nodes: readonly Id[]; onChange(change: Change): void }) {
+function OneNode({ nodes, onChange }: { nodes: readonly DhtId[]; onChange(change: Change): void }) {
   const [text, setText] = useState('26')
   const id = /^\d{1,2}$/.test(text) && Number(text) < SIZE ? Number(text) : undefined
   const change: Change | undefined = id === undefined ? undefined : { do: nodes.includes(id) ? 'remove' : 'add', id }

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react'
-import { moduloNode } from '../../../protocols/chord/directory.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { BeadRing } from './BeadRing.tsx'
 import { KeysBar, wordsOf } from './KeysBar.tsx'
 import styles from './KeysPart.module.css'
@@ -75,7 +75,7 @@ export function KeysPart({
           id="modulo"
           title="Modulo hashing"
           rule={`(key mod ${count}) + 1`}
-          worked={`(${key} mod ${count}) + 1 = ${moduloNode(key, count)}`}
+          worked={`(${key} mod ${count}) + 1 = ${nodeByModuloHashing(key, count)}`}
           count={rule('modulo')}
           hidden={asTable}
         >
@@ -89,7 +89,7 @@ export function KeysPart({
           id="hashing"
           title="Consistent hashing"
           rule="first node ≥ key"
-          worked={`${key} → ${ownerOf(key, after)}`}
+          worked={`${key} → ${findKeyOwner(key, after)}`}
           count={rule('hashing')}
           hidden={asTable}
         >
@@ -114,7 +114,7 @@ function withStoredKey(place: KeysPlace): KeysPlace {
   return keysOf(place.keys, place.seed).includes(place.key) ? place : { ...place, key: LECTURE_KEY }
 }
 
-function choose(target: Element, edit: (fields: { key: Id }) => void): void {
+function choose(target: Element, edit: (fields: { key: DhtId }) => void): void {
   const key = target.closest<SVGElement>('[data-key]')?.dataset.key
   if (key !== undefined) edit({ key: Number(key) })
 }

@@ -1,5 +1,5 @@
-import { moduloNode } from '../../../protocols/chord/directory.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { TwinTable } from '../../../ui/TwinTable.tsx'
 import styles from './MovesTable.module.css'
@@ -18,8 +18,8 @@ export function MovesTable({ directories }: { directories: Directories }) {
         {keys.map((key) => (
           <tr key={key} data-row={key}>
             <th scope="row">{key}</th>
-            <Node before={moduloNode(key, before.length)} after={moduloNode(key, after.length)} />
-            <Node before={ownerOf(key, before) as Id} after={ownerOf(key, after) as Id} />
+            <Node before={nodeByModuloHashing(key, before.length)} after={nodeByModuloHashing(key, after.length)} />
+            <Node before={findKeyOwner(key, before) as DhtId} after={findKeyOwner(key, after) as DhtId} />
           </tr>
         ))}
       </TwinTable>
@@ -28,7 +28,7 @@ export function MovesTable({ directories }: { directories: Directories }) {
           <tr key={id} data-range={id}>
             <th scope="row">{id}</th>
             <td>{rangeText(id, after)}</td>
-            <td>{keys.filter((key) => ownerOf(key, after) === id).join(', ') || 'none'}</td>
+            <td>{keys.filter((key) => findKeyOwner(key, after) === id).join(', ') || 'none'}</td>
           </tr>
         ))}
       </TwinTable>

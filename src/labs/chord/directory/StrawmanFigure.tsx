@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useSize } from '../../../ui/useSize.ts'
 import { boxesIn } from './boxes.ts'
 import { cssTranslate } from './cssTranslate.ts'
@@ -19,7 +19,7 @@ export function StrawmanFigure({
   directories: Directories
   /** The number of nodes at every step. */
   counts: readonly number[]
-  selected: Id
+  selected: DhtId
   /** Whether keys slide to their new positions instead of jumping. */
   inMotion: boolean
 }) {

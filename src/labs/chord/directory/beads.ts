@@ -1,4 +1,4 @@
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { arcPath, pointOf, type RingLayout } from '../../../scene/ring.ts'
 import { holdsName, nodeRadius } from '../../../scene/ringNodes.ts'
 import type { Size } from '../../../ui/useSize.ts'
@@ -11,7 +11,7 @@ import { SIZE } from './place.ts'
 
 /** A key on the ring, lined up before the node that owns it. */
 export interface Bead {
-  readonly key: Id
+  readonly key: DhtId
   /**
    * Degrees clockwise from the top. It is measured onward from the key's own angle and may exceed 360, so that the
    * animation does not wrap backward.
@@ -53,10 +53,10 @@ export function roomAt(radius: number): number {
  * Lines up each node's keys before that node, with the last key at the node. When a node leaves, its keys slide on to
  * the next node.
  */
-export function beadsOf(keys: readonly Id[], nodes: readonly Id[]): Bead[] {
-  const rows = new Map<Id, Id[]>()
+export function beadsOf(keys: readonly DhtId[], nodes: readonly DhtId[]): Bead[] {
+  const rows = new Map<DhtId, DhtId[]>()
   for (const key of keys) {
-    const owner = ownerOf(key, nodes) as Id
+    const owner = findKeyOwner(key, nodes) as DhtId
     rows.set(owner, [...(rows.get(owner) ?? []), key])
   }
   return [...rows].flatMap(([owner, row]) =>
@@ -87,11 +87,11 @@ export function numberDepths(
   beads: readonly Bead[],
   layout: RingLayout,
   isNumbered: (bead: Bead) => boolean,
-): ReadonlyMap<Id, number> {
+): ReadonlyMap<DhtId, number> {
   const { zoom } = layout
   const [width, height] = [NUMBER.width * Math.max(1, zoom), NUMBER.height * Math.max(1, zoom)]
   const taken: { readonly x: number; readonly y: number }[] = []
-  const depths = new Map<Id, number>()
+  const depths = new Map<DhtId, number>()
   for (const bead of beads.filter(isNumbered)) {
     const turn = (bead.angle * Math.PI) / 180
     for (const row of [0, 1]) {
@@ -109,14 +109,14 @@ export function numberDepths(
 }
 
 /** Returns the number of identifiers from the key to its owner. */
-function stepsTo(key: Id, owner: Id): number {
+function stepsTo(key: DhtId, owner: DhtId): number {
   return (owner - key + SIZE) % SIZE
 }
 
 /**
  * Builds the shapes of the ring without its keys: the nodes, their key ranges, and the range that changes its owner.
  */
-export function ringMarksOf({ after, before, change }: Directories, layout: RingLayout, owner: Id): RingMarks {
+export function ringMarksOf({ after, before, change }: Directories, layout: RingLayout, owner: DhtId): RingMarks {
   const gone = change?.do === 'remove' ? [change.id] : []
   const drawn = [...after, ...gone].sort((a, b) => a - b)
   const nodes = drawn.map((id, i): NodeMark => {
@@ -134,14 +134,14 @@ export function ringMarksOf({ after, before, change }: Directories, layout: Ring
     }
   })
   const arcs = after.map((id, i): ArcMark => {
-    const from = after[(i - 1 + after.length) % after.length] as Id
+    const from = after[(i - 1 + after.length) % after.length] as DhtId
     const tone = id === owner ? 'selected' : i % 2 === 0 ? 'b' : 'a'
     return { owner: id, path: arcPath(layout, from, id), tone }
   })
   if (change !== undefined) {
     const sorted = change.do === 'add' ? after : before
     const at = sorted.indexOf(change.id)
-    const from = sorted[(at - 1 + sorted.length) % sorted.length] as Id
+    const from = sorted[(at - 1 + sorted.length) % sorted.length] as DhtId
     arcs.push({ owner: change.id, path: arcPath(layout, from, change.id), tone: 'moving' })
   }
   const scene = ringScene(

@@ -1,4 +1,4 @@
-import { moduloNode } from '../../../protocols/chord/directory.ts'
+import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
 import type { PageBeats } from '../../lab.ts'
 import { measure } from './measure.ts'
 import { directoriesAt } from './moves.ts'
@@ -95,7 +95,7 @@ function movesAt(place: KeysPlace) {
   return {
     keys: keys.length,
     nodes: after.length,
-    modulo: { moved: modulo.moved.size, node: moduloNode(place.key, after.length) },
+    modulo: { moved: modulo.moved.size, node: nodeByModuloHashing(place.key, after.length) },
     ring: { moved: hashing.moved.size },
   }
 }

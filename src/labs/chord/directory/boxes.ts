@@ -1,5 +1,5 @@
-import { moduloNode } from '../../../protocols/chord/directory.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 
@@ -16,7 +16,7 @@ export interface Box {
 export interface Boxes {
   readonly boxes: readonly Box[]
   /** The center of each key. */
-  readonly at: ReadonlyMap<Id, Point>
+  readonly at: ReadonlyMap<DhtId, Point>
   /** The size of one key's cell. The key's number is shown if the cell is large enough. */
   readonly cell: Cell
 }
@@ -42,13 +42,13 @@ const CELLS: readonly Cell[] = [
  * Lays out a grid of node boxes that are as square as possible, with the keys in rows.
  * @param counts the number of nodes at each step. The grid fits the largest count, so that no box moves between steps.
  */
-export function boxesIn(size: Size, keys: readonly Id[], nodes: number, counts: readonly number[]): Boxes {
+export function boxesIn(size: Size, keys: readonly DhtId[], nodes: number, counts: readonly number[]): Boxes {
   const places = placesFor(Math.max(nodes, ...counts))
   const fullest = Math.max(1, ...[nodes, ...counts].map((count) => fullestOf(keys, count)))
   const grids = Array.from({ length: places }, (_, i) => gridOf(size, places, i + 1))
   const { grid, cell } = roomFor(fullest, grids)
   const boxes = Array.from({ length: places }, (_, i) => boxAt(grid, i))
-  const at = new Map<Id, Point>()
+  const at = new Map<DhtId, Point>()
   for (const [node, shelf] of shelvesOf(keys, nodes)) {
     const box = boxes[node - 1] as Box
     for (const [i, key] of shelf.entries()) at.set(key, placeIn(box, cell, i))
@@ -61,16 +61,16 @@ function placesFor(nodes: number): number {
   return nodes <= 9 ? 9 : nodes <= 12 ? 12 : 16
 }
 
-function shelvesOf(keys: readonly Id[], nodes: number): ReadonlyMap<number, readonly Id[]> {
-  const shelves = new Map<number, Id[]>()
+function shelvesOf(keys: readonly DhtId[], nodes: number): ReadonlyMap<number, readonly DhtId[]> {
+  const shelves = new Map<number, DhtId[]>()
   for (const key of keys) {
-    const node = moduloNode(key, nodes)
+    const node = nodeByModuloHashing(key, nodes)
     shelves.set(node, [...(shelves.get(node) ?? []), key])
   }
   return shelves
 }
 
-function fullestOf(keys: readonly Id[], nodes: number): number {
+function fullestOf(keys: readonly DhtId[], nodes: number): number {
   return Math.max(0, ...[...shelvesOf(keys, nodes).values()].map((shelf) => shelf.length))
 }
 

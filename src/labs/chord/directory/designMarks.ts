@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { DIRECTORY } from '../../../protocols/chord/centralDirectory.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { CENTRAL_DIRECTORY_ADDRESS } from '../../../protocols/chord/centralDirectory.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type Curve, lerp, type Point, pair } from '../../../scene/geometry.ts'
 import { pointOf, type RingLayout, spanOf } from '../../../scene/ring.ts'
 import { messageCurve } from '../../../scene/ringPointers.ts'
@@ -49,7 +49,8 @@ export function designMarks(measured: Measured, size: Size): DesignMarks {
     size: 2 ** BITS,
     zoom: 1,
   }
-  const place = (address: Address): Point => (address === DIRECTORY ? layout.centre : pointOf(layout, address as Id))
+  const place = (address: Address): Point =>
+    address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : pointOf(layout, address as DhtId)
   const { example, crashed, nodes } = measured
   const [first, last] = [example[0] as Address, example[example.length - 1] as Address]
   const isLong = example.length > MOST_HOPS
@@ -59,11 +60,11 @@ export function designMarks(measured: Measured, size: Size): DesignMarks {
     ...barsOf(measured, layout, whole),
     nodes: nodes.length > MOST_NODES ? [] : nodes.map(({ id }) => place(id)),
     hops: isLong ? [] : curvesOf(example, layout),
-    pathArc: isLong ? along(layout, first as Id, last as Id) : undefined,
+    pathArc: isLong ? along(layout, first as DhtId, last as DhtId) : undefined,
     from: place(first),
     to: example.length > 1 ? place(last) : undefined,
-    crashed: crashed === undefined || crashed === DIRECTORY ? undefined : place(crashed),
-    lost: crashed === DIRECTORY ? straight(first, DIRECTORY, layout) : undefined,
+    crashed: crashed === undefined || crashed === CENTRAL_DIRECTORY_ADDRESS ? undefined : place(crashed),
+    lost: crashed === CENTRAL_DIRECTORY_ADDRESS ? straight(first, CENTRAL_DIRECTORY_ADDRESS, layout) : undefined,
   }
 }
 
@@ -73,7 +74,7 @@ function barsOf({ nodes }: Measured, layout: RingLayout, whole: number) {
   for (let i = 0; i < bars; i++) {
     const part = nodes.slice(Math.floor((i * nodes.length) / bars), Math.floor(((i + 1) * nodes.length) / bars))
     const load = part.reduce((sum, node) => sum + node.load, 0) / part.length
-    const id = (part[Math.floor(part.length / 2)] as { id: Id }).id
+    const id = (part[Math.floor(part.length / 2)] as { id: DhtId }).id
     if (load * whole < 1) continue
     path += `M${pair(pointOf(layout, id, 6))}L${pair(pointOf(layout, id, 6 + load * whole))}`
   }
@@ -83,26 +84,28 @@ function barsOf({ nodes }: Measured, layout: RingLayout, whole: number) {
 function curvesOf(example: readonly Address[], layout: RingLayout): Curve[] {
   return example.slice(1).map((to, i) => {
     const from = example[i] as Address
-    if (from === DIRECTORY || to === DIRECTORY) return straight(from, to, layout)
+    if (from === CENTRAL_DIRECTORY_ADDRESS || to === CENTRAL_DIRECTORY_ADDRESS) return straight(from, to, layout)
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
-    const depth = 0.5 * Math.min(1, spanOf(layout, from as Id, to as Id) / (Math.PI / 6))
-    return messageCurve(layout, from as Id, to as Id, 4, 4, depth)
+    const depth = 0.5 * Math.min(1, spanOf(layout, from as DhtId, to as DhtId) / (Math.PI / 6))
+    return messageCurve(layout, from as DhtId, to as DhtId, 4, 4, depth)
   })
 }
 
 /** Returns a straight line to or from the directory's box in the center. */
 function straight(from: Address, to: Address, layout: RingLayout): Curve {
-  const outside = pointOf(layout, (from === DIRECTORY ? to : from) as Id, -6)
+  const outside = pointOf(layout, (from === CENTRAL_DIRECTORY_ADDRESS ? to : from) as DhtId, -6)
   const [dx, dy] = [outside.x - layout.centre.x, outside.y - layout.centre.y]
   const { width, height } = DIRECTORY_BOX
   const toEdge = Math.min((width / 2 + 5) / Math.abs(dx), (height / 2 + 5) / Math.abs(dy))
   const inside = lerp(layout.centre, outside, Math.min(1, toEdge))
   const control = { x: (outside.x + inside.x) / 2, y: (outside.y + inside.y) / 2 }
-  return from === DIRECTORY ? { from: inside, control, to: outside } : { from: outside, control, to: inside }
+  return from === CENTRAL_DIRECTORY_ADDRESS
+    ? { from: inside, control, to: outside }
+    : { from: outside, control, to: inside }
 }
 
 /** Returns a clockwise arc along the inside of the ring. */
-function along(layout: RingLayout, from: Id, to: Id): string {
+function along(layout: RingLayout, from: DhtId, to: DhtId): string {
   const r = layout.radius - 9
   const large = spanOf(layout, from, to) > Math.PI ? 1 : 0
   return `M${pair(pointOf(layout, from, -9))}A${r} ${r} 0 ${large} 1 ${pair(pointOf(layout, to, -9))}`

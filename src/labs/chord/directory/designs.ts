@@ -3,13 +3,17 @@ import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address, Behavior } from '../../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
-import { centralDirectory, DIRECTORY, directoryPopulation } from '../../../protocols/chord/centralDirectory.ts'
+import {
+  CENTRAL_DIRECTORY_ADDRESS,
+  centralDirectoryBehavior,
+  centralDirectoryNodes,
+} from '../../../protocols/chord/centralDirectory.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { identifiers } from '../../../protocols/chord/population.ts'
-import { chord } from '../../../protocols/chord/protocol.ts'
-import { successorsOf } from '../../../protocols/chord/state.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { initialRingIdentifiers } from '../../../protocols/chord/population.ts'
+import { chordProtocol } from '../../../protocols/chord/protocol.ts'
+import { successorListOf } from '../../../protocols/chord/state.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { Design, Trouble } from './place.ts'
 
 /** The identifier length: enough for a few thousand nodes, while the numbers stay readable. */
@@ -30,7 +34,7 @@ export interface System {
 export interface Built {
   readonly kernel: Kernel<unknown, unknown, unknown, unknown>
   /** The node identifiers in ascending order, without the directory. */
-  readonly ids: readonly Id[]
+  readonly ids: readonly DhtId[]
   /** The number of routing entries of each node, or of the directory in the central design. */
   readonly entries: readonly number[]
   /** The number of queries that each machine has received, by address. */
@@ -53,9 +57,9 @@ export function build({ design, nodes, trouble }: System): Built {
     mode: 'recursive',
     maintenance: 'manual',
   }
-  const ids = identifiers(config, new RandomStream(SEED, 'workload'))
+  const ids = initialRingIdentifiers(config, new RandomStream(SEED, 'workload'))
   if (design === 'directory') {
-    return assemble(centralDirectory, directoryPopulation(ids), ids, () => [nodes])
+    return assemble(centralDirectoryBehavior, centralDirectoryNodes(ids), ids, () => [nodes])
   }
   const scenario: Scenario = {
     schema: SCENARIO_SCHEMA_VERSION,
@@ -68,9 +72,9 @@ export function build({ design, nodes, trouble }: System): Built {
     actions: [],
     expect: [],
   }
-  const population = chord.initialNodes(scenario, workload)
+  const population = chordProtocol.initialNodes(scenario, workload)
   return assemble(
-    chord.behavior(scenario),
+    chordProtocol.behavior(scenario),
     trouble === 'wrecked' ? wreckFingers(population, ids) : population,
     ids,
     (states) => states.map((state) => entriesOf(state as ChordState, design)),
@@ -80,23 +84,23 @@ export function build({ design, nodes, trouble }: System): Built {
 /** Points every finger to a random node and leaves the successors unchanged. */
 function* wreckFingers(
   population: Iterable<readonly [Address, ChordState]>,
-  ids: readonly Id[],
+  ids: readonly DhtId[],
 ): Generator<readonly [Address, ChordState]> {
   const dice = new RandomStream(SEED, 'choices')
   for (const [id, state] of population) {
-    yield [id, { ...state, fingers: state.fingers.map(() => ids[dice.below(ids.length)] as Id) }]
+    yield [id, { ...state, fingers: state.fingers.map(() => ids[dice.below(ids.length)] as DhtId) }]
   }
 }
 
 /** Returns the number of distinct nodes in a node's routing state. */
 function entriesOf(state: ChordState, design: Design): number {
-  return new Set([...successorsOf(state), ...(design === 'fingers' ? state.fingers : [])]).size
+  return new Set([...successorListOf(state), ...(design === 'fingers' ? state.fingers : [])]).size
 }
 
 function assemble<S, M extends { readonly kind: string }, T, C>(
   behaviour: Behavior<S, M, T, C>,
   population: Iterable<readonly [Address, S]>,
-  ids: readonly Id[],
+  ids: readonly DhtId[],
   entriesIn: (states: readonly S[]) => readonly number[],
 ): Built {
   const handled = new Map<Address, number>()
@@ -127,7 +131,7 @@ function watched<S, M extends { readonly kind: string }, T, C>(
   behaviour: Behavior<S, M, T, C>,
   takesIn: (address: Address) => void,
 ): Behavior<S, M, T, C> {
-  const role = behaviour.role(DIRECTORY)
+  const role = behaviour.role(CENTRAL_DIRECTORY_ADDRESS)
   const seen: typeof role = {
     ...role,
     onMessage(state, message, from, ctx) {
@@ -147,12 +151,12 @@ export interface Asked {
 }
 
 /** Starts one query and runs the simulation until no events remain. */
-export function ask(built: Built, from: Id, key: Id, live: readonly Id[]): Asked {
+export function ask(built: Built, from: DhtId, key: DhtId, live: readonly DhtId[]): Asked {
   const { kernel } = built
   built.path = []
   kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
   while (!kernel.settled) kernel.step()
   const operation = kernel.operations[kernel.operations.length - 1]
-  const owner = (operation?.result as { owner: Id | null } | undefined)?.owner ?? null
-  return { path: built.path, answered: owner !== null, isCorrect: owner === ownerOf(key, live) }
+  const owner = (operation?.result as { owner: DhtId | null } | undefined)?.owner ?? null
+  return { path: built.path, answered: owner !== null, isCorrect: owner === findKeyOwner(key, live) }
 }

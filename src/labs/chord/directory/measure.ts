@@ -1,8 +1,8 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { type Control, rests } from '../../../experiments/experiment.ts'
-import { DIRECTORY } from '../../../protocols/chord/centralDirectory.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { CENTRAL_DIRECTORY_ADDRESS } from '../../../protocols/chord/centralDirectory.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ask, BITS, type Built, build, type System } from './designs.ts'
 
 /** Fewer queries are run if each one crosses half of a large ring. */
@@ -24,7 +24,7 @@ export interface Measured {
   readonly answered: number
   readonly right: number
   /** Each node with the fraction of queries that it handles, sorted by identifier. */
-  readonly nodes: readonly { readonly id: Id; readonly load: number }[]
+  readonly nodes: readonly { readonly id: DhtId; readonly load: number }[]
   /** The fraction of queries that the directory handles. Undefined in the other designs. */
   readonly directoryLoad: number | undefined
   /** The path of the example query: the starting node, then each machine that received it. */
@@ -67,7 +67,7 @@ async function tried(system: System, control: Control): Promise<Measured> {
   let answered = 0
   let right = 0
   for (let i = 0; i < queries; i++) {
-    const asked = ask(built, live[dice.below(live.length)] as Id, dice.below(2 ** BITS), live)
+    const asked = ask(built, live[dice.below(live.length)] as DhtId, dice.below(2 ** BITS), live)
     if (asked.answered) {
       answered++
       steps += asked.path.length
@@ -77,7 +77,7 @@ async function tried(system: System, control: Control): Promise<Measured> {
     await rest((i + 1) / queries)
   }
   const share = (address: Address) => (built.handled.get(address) ?? 0) / queries
-  const machines = system.design === 'directory' ? [DIRECTORY, ...built.ids] : built.ids
+  const machines = system.design === 'directory' ? [CENTRAL_DIRECTORY_ADDRESS, ...built.ids] : built.ids
   return {
     system,
     queries,
@@ -87,16 +87,16 @@ async function tried(system: System, control: Control): Promise<Measured> {
     answered: answered / queries,
     right: right / queries,
     nodes: built.ids.map((id) => ({ id, load: share(id) })),
-    directoryLoad: system.design === 'directory' ? share(DIRECTORY) : undefined,
+    directoryLoad: system.design === 'directory' ? share(CENTRAL_DIRECTORY_ADDRESS) : undefined,
     example: [example.from, ...way],
     crashed,
   }
 }
 
 /** The node one third around the ring looks up a key at the end of the ring, which gives a path long enough to see. */
-function exampleOf(ids: Built['ids']): { readonly from: Id; readonly key: Id } {
-  const from = ids[Math.floor(ids.length / 3)] as Id
-  return { from, key: ids[ids.length - 1] as Id }
+function exampleOf(ids: Built['ids']): { readonly from: DhtId; readonly key: DhtId } {
+  const from = ids[Math.floor(ids.length / 3)] as DhtId
+  return { from, key: ids[ids.length - 1] as DhtId }
 }
 
 /** With successors only, a query crosses half of the ring on average, so large rings get fewer queries. */

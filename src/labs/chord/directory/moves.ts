@@ -1,13 +1,18 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import { changeSegment, keySegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { moduloNode, movedByHashing, movedByModulo, rangeOf } from '../../../protocols/chord/directory.ts'
-import { distinct } from '../../../protocols/dht/distinct.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import {
+  keysMovedByConsistentHashing,
+  keysMovedByModuloHashing,
+  nodeByModuloHashing,
+  ownedKeyRange,
+} from '../../../protocols/chord/directory.ts'
+import { drawDistinctIntegers } from '../../../protocols/dht/distinct.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { type Change, isPossible, type KeysPlace, LECTURE_KEY, nodesAfter, SIZE } from './place.ts'
 
 /** The keys that one hashing scheme moves at a join or leave. */
 export interface Moves {
-  readonly moved: ReadonlySet<Id>
+  readonly moved: ReadonlySet<DhtId>
   /** The fraction of keys that is expected to move. */
   readonly expected: readonly [numerator: number, denominator: number]
 }
@@ -15,10 +20,10 @@ export interface Moves {
 /** The state of both hashing schemes at one step: the nodes, the keys, and the keys that the step moved. */
 export interface Directories {
   /** In ascending order. Always includes the key from the slides. */
-  readonly keys: readonly Id[]
+  readonly keys: readonly DhtId[]
   /** The ring's nodes before and after the change, in ascending order. Modulo hashing uses the same number of nodes. */
-  readonly before: readonly Id[]
-  readonly after: readonly Id[]
+  readonly before: readonly DhtId[]
+  readonly after: readonly DhtId[]
   /** Undefined at the start. */
   readonly change: Change | undefined
   readonly modulo: Moves
@@ -26,8 +31,8 @@ export interface Directories {
 }
 
 /** Returns `count` distinct keys. The same seed gives the same keys. */
-export function keysOf(count: number, seed: number): readonly Id[] {
-  const others = distinct(count - 1, SIZE - 1, new RandomStream(seed, 'workload'))
+export function keysOf(count: number, seed: number): readonly DhtId[] {
+  const others = drawDistinctIntegers(count - 1, SIZE - 1, new RandomStream(seed, 'workload'))
   return [LECTURE_KEY, ...[...others].map((id) => (id < LECTURE_KEY ? id : id + 1))].sort((a, b) => a - b)
 }
 
@@ -44,10 +49,10 @@ export function directoriesAt({ keys: count, seed, changes, cursor }: KeysPlace)
     after,
     change: made,
     modulo: {
-      moved: new Set(movedByModulo(keys, before.length, after.length)),
+      moved: new Set(keysMovedByModuloHashing(keys, before.length, after.length)),
       expected: [larger - 1, larger],
     },
-    hashing: { moved: new Set(movedByHashing(keys, before, after)), expected: [1, larger] },
+    hashing: { moved: new Set(keysMovedByConsistentHashing(keys, before, after)), expected: [1, larger] },
   }
 }
 
@@ -64,25 +69,25 @@ export function byChance({ seed, changes, cursor }: KeysPlace, verb: Change['do'
 }
 
 /** Formats the range of identifiers that a node owns, such as "[9, 15]". */
-export function rangeText(id: Id, nodes: readonly Id[]): string {
-  const [first, last] = rangeOf(id, nodes, SIZE)
+export function rangeText(id: DhtId, nodes: readonly DhtId[]): string {
+  const [first, last] = ownedKeyRange(id, nodes, SIZE)
   return `[${first}, ${last}]`
 }
 
 /** Returns the narration of a step. */
-export function sentenceOf({ keys, before, after, change: made, modulo, hashing }: Directories, k: Id): Sentence {
+export function sentenceOf({ keys, before, after, change: made, modulo, hashing }: Directories, k: DhtId): Sentence {
   if (made === undefined) {
-    const owner = ownerOf(k, after) as Id
-    return say`Modulo hashing puts ${keySegment(k)} on node ${nodeSegment(moduloNode(k, after.length))}. Consistent hashing puts it on node ${nodeSegment(owner)}, the first node at or after identifier ${k}.`
+    const owner = findKeyOwner(k, after) as DhtId
+    return say`Modulo hashing puts ${keySegment(k)} on node ${nodeSegment(nodeByModuloHashing(k, after.length))}. Consistent hashing puts it on node ${nodeSegment(owner)}, the first node at or after identifier ${k}.`
   }
   // A no-break space keeps the range on one line.
   const range = rangeText(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
   const strawman = say`Modulo hashing moves ${changeSegment(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {
-    const giver = ownerOf(made.id, before) as Id
+    const giver = findKeyOwner(made.id, before) as DhtId
     return say`Node ${nodeSegment(made.id)} joins. ${strawman}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${nodeSegment(giver)}.`
   }
-  const taker = ownerOf(made.id, after) as Id
+  const taker = findKeyOwner(made.id, after) as DhtId
   return say`Node ${nodeSegment(made.id)} leaves. ${strawman}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${nodeSegment(taker)} takes over identifiers ${range} from node ${made.id}.`
 }

@@ -1,10 +1,10 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
 export const SIZE = 64
-export const LECTURE_NODES: readonly Id[] = [4, 8, 15, 20, 32, 35, 44, 58]
+export const LECTURE_NODES: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
 /** The example key of slide 10, which node 15 stores. */
-export const LECTURE_KEY: Id = 14
+export const LECTURE_KEY: DhtId = 14
 
 export const KEYS = { min: 12, max: SIZE, step: 4 } as const
 export const NODES = { min: 2, max: 16 } as const
@@ -15,7 +15,7 @@ export const MAX_CHANGES = 60
 /** A node that joins or leaves. On the ring it has this identifier. With modulo hashing it is always the last node. */
 export interface Change {
   readonly do: 'add' | 'remove'
-  readonly id: Id
+  readonly id: DhtId
 }
 
 /** The state of the "Placing keys" section. */
@@ -24,7 +24,7 @@ export interface KeysPlace {
   readonly keys: number
   readonly seed: number
   /** The selected key, whose node is calculated as an example. */
-  readonly key: Id
+  readonly key: DhtId
   readonly changes: readonly Change[]
   /** The number of changes that have been applied. */
   readonly cursor: number
@@ -74,11 +74,11 @@ export const START: Place = {
 }
 
 /** Returns the nodes after the first `cursor` changes, in ascending order. */
-export function nodesAfter(changes: readonly Change[], cursor: number): readonly Id[] {
+export function nodesAfter(changes: readonly Change[], cursor: number): readonly DhtId[] {
   return changes.slice(0, cursor).reduce(changed, LECTURE_NODES)
 }
 
-function changed(nodes: readonly Id[], { do: verb, id }: Change): readonly Id[] {
+function changed(nodes: readonly DhtId[], { do: verb, id }: Change): readonly DhtId[] {
   return verb === 'add' ? [...nodes, id].sort((a, b) => a - b) : nodes.filter((other) => other !== id)
 }
 
@@ -86,7 +86,7 @@ function changed(nodes: readonly Id[], { do: verb, id }: Change): readonly Id[] 
  * Returns whether a change is valid. A joining identifier must be free, a leaving node must exist, and 2 to 16 nodes
  * must remain.
  */
-export function isPossible(nodes: readonly Id[], { do: verb, id }: Change): boolean {
+export function isPossible(nodes: readonly DhtId[], { do: verb, id }: Change): boolean {
   return verb === 'add'
     ? id < SIZE && !nodes.includes(id) && nodes.length < NODES.max
     : nodes.includes(id) && nodes.length > NODES.min

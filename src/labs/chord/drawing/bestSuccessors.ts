@@ -1,8 +1,8 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { survey } from '../../../protocols/chord/survey.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { surveyRing } from '../../../protocols/chord/survey.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isDense } from '../../../scene/ringNodes.ts'
 import { successorPath } from '../../../scene/ringPointers.ts'
 import type { RingMarks } from './marks.ts'
@@ -16,10 +16,10 @@ import type { PointerMark } from './pointerMarks.ts'
  */
 export function withRings(marks: RingMarks, frame: Frame<unknown>): RingMarks {
   const dense = isDense(marks.nodes.length)
-  const { best } = survey(frame as World<ChordState>)
+  const { best } = surveyRing(frame as World<ChordState>)
   const { layout } = marks.scene
   const radii = new Map(marks.nodes.map(({ id, radius }) => [id, radius]))
-  const radiusOf = (id: Id) => radii.get(id) ?? 18 * layout.zoom
+  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
   const pointers = marks.pointers.flatMap((pointer): PointerMark[] => {
     const { kind, from, to } = pointer
     const tone = pointer.tone === 'background' && !dense ? 'plain' : pointer.tone
@@ -34,7 +34,7 @@ export function withRings(marks: RingMarks, frame: Frame<unknown>): RingMarks {
 
 /** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
 export function goingOnWords(frame: Frame<unknown>): string {
-  const { best, states } = survey(frame as World<ChordState>)
+  const { best, states } = surveyRing(frame as World<ChordState>)
   return [...best]
     .flatMap(([id, next]) =>
       next === null || next === states.get(id)?.successor ? [] : [`Node ${id}’s first live successor is node ${next}`],

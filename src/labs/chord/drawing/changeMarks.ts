@@ -1,11 +1,11 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 
 /** The keys that the last step transferred from one node to another. */
 export interface Handover {
-  readonly to: Id
+  readonly to: DhtId
   readonly keys: readonly string[]
 }
 
@@ -16,11 +16,11 @@ export function handoverOf({ last, recording }: Frame<ChordState>): Handover | u
   if (last?.kind !== 'message' || last.causedBy === null || last.before?.keys === last.after?.keys) return undefined
   const held = recording.step(last.causedBy)?.before?.keys ?? {}
   const keys = Object.keys(last.after?.keys ?? {}).filter((key) => key in held && !(key in (last.before?.keys ?? {})))
-  return keys.length === 0 ? undefined : { to: last.node as Id, keys: keys.slice(0, MOST_SLIDING) }
+  return keys.length === 0 ? undefined : { to: last.node as DhtId, keys: keys.slice(0, MOST_SLIDING) }
 }
 
 /** Returns the ring position at fraction `t` of the shorter arc between two identifiers. */
-export function partWay({ size }: RingLayout, from: Id, to: Id, t: number): number {
+export function partWay({ size }: RingLayout, from: DhtId, to: DhtId, t: number): number {
   const way = ((to - from + 1.5 * size) % size) - size / 2
   return (from + way * t + size) % size
 }
@@ -31,14 +31,14 @@ export function partWay({ size }: RingLayout, from: Id, to: Id, t: number): numb
  */
 export function swung(
   { size }: RingLayout,
-  node: Id,
-  old: Id | undefined,
-  next: Id,
+  node: DhtId,
+  old: DhtId | undefined,
+  next: DhtId,
   isClockwise: boolean,
   t: number,
 ): number {
   const side = isClockwise ? 1 : -1
-  const reach = (id: Id) => (side * (id - node) + size) % size
+  const reach = (id: DhtId) => (side * (id - node) + size) % size
   // A pointer that was nil grows out of its node.
   const first = reach(old ?? node) || reach(next) / 2
   return (node + side * (first + (reach(next) - first) * t) + size) % size

@@ -1,14 +1,14 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { type Id, inHalfOpen } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { pointOf, type RingLayout } from '../../../scene/ring.ts'
 
 /** A stored key, drawn beside the node that stores it. */
 export interface CopyMark {
-  readonly node: Id
-  readonly key: Id
+  readonly node: DhtId
+  readonly key: DhtId
   readonly at: Point
   /** The side of the diamond on which the key's label appears, facing away from the ring. */
   readonly side: 'left' | 'right'
@@ -41,11 +41,11 @@ export function copyMarks(
   world: World<ChordState>,
   focus: Focus,
   layout: RingLayout,
-  ids: readonly Id[],
+  ids: readonly DhtId[],
   replicas: number,
-  covered: ReadonlySet<Id> = new Set(),
+  covered: ReadonlySet<DhtId> = new Set(),
 ): CopyMark[] {
-  const isShown = (key: Id) => replicas > 1 || covered.has(key)
+  const isShown = (key: DhtId) => replicas > 1 || covered.has(key)
   const marks = ids.flatMap((id) => marksAt(world, focus, layout, id, isShown))
   return marks.length > MOST ? marks.filter(({ tone }) => tone !== 'plain').slice(0, MOST) : marks
 }
@@ -54,8 +54,8 @@ function marksAt(
   world: World<ChordState>,
   focus: Focus,
   layout: RingLayout,
-  id: Id,
-  isShown: (key: Id) => boolean,
+  id: DhtId,
+  isShown: (key: DhtId) => boolean,
 ): CopyMark[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
@@ -63,14 +63,14 @@ function marksAt(
   const before = (change?.before ?? state.keys) as ChordState['keys']
   const after = (change?.after ?? state.keys) as ChordState['keys']
   const moved = changeOf(focus, id, 'predecessor')
-  const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as Id | null)
+  const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   const marks = keys.flatMap((text): Omit<CopyMark, 'at' | 'side'>[] => {
     const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
     const key = Number(text)
     if (tone === 'plain' && !isShown(key)) return []
     const predecessor = tone === 'gone' ? oldPredecessor : state.predecessor
-    const owns = predecessor === null || inHalfOpen(key, predecessor, id)
+    const owns = predecessor === null || inHalfOpenInterval(key, predecessor, id)
     return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
   })
   const side = pointOf(layout, id).x < layout.centre.x ? 'left' : 'right'
@@ -79,7 +79,7 @@ function marksAt(
 }
 
 /** Stacks the keys outward from the ring, or vertically where they would run into each other's labels. */
-function placeOf(layout: RingLayout, id: Id, i: number, count: number): Point {
+function placeOf(layout: RingLayout, id: DhtId, i: number, count: number): Point {
   const { centre, radius, zoom } = layout
   const isFlat = Math.abs(pointOf(layout, id).y - centre.y) < FLAT * radius
   if (!isFlat) return pointOf(layout, id, (OUTSIDE + SPACE * i) * zoom)

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import type { Curve, Point } from '../../../scene/geometry.ts'
 import { BAND, type RingLayout } from '../../../scene/ring.ts'
@@ -10,8 +10,8 @@ import { fingerLabelPlaces } from './fingerLabelPlaces.ts'
 
 /** An arrow across the ring from a node to the target of one or more of its fingers. */
 export interface FingerMark {
-  readonly from: Id
-  readonly to: Id
+  readonly from: DhtId
+  readonly to: DhtId
   /** Empty if there is no space for a label. */
   readonly label: string
   readonly labelAt: Point
@@ -38,13 +38,13 @@ export function fingerMarks(
   world: World<ChordState>,
   focus: Focus,
   layout: RingLayout,
-  id: Id,
+  id: DhtId,
   nodes: readonly { readonly at: Point; readonly radius: number }[],
-  radiusOf: ReadonlyMap<Id, number>,
+  radiusOf: ReadonlyMap<DhtId, number>,
 ): FingerMark[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
-  const radius = (of: Id) => radiusOf.get(of) ?? 18
+  const radius = (of: DhtId) => radiusOf.get(of) ?? 18
   const labels: { at: Point; width: number }[] = []
   const rows = fingerRows(id, state, focus, Math.log2(layout.size))
   const replaced = replacedFingers(rows)

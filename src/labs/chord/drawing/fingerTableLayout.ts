@@ -1,4 +1,4 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import type { Tried } from '../picture/decision.ts'
 import { isChanged } from '../picture/fingers.ts'
@@ -6,10 +6,10 @@ import { type FingerRange, type FingerTableModel, overlaps } from '../picture/fi
 
 /** One displayed row: one finger, or consecutive fingers that point to the same node. */
 export interface FingerLine extends FingerRange {
-  readonly start: Id
-  readonly end: Id
-  readonly before: Id | undefined
-  readonly after: Id | undefined
+  readonly start: DhtId
+  readonly end: DhtId
+  readonly before: DhtId | undefined
+  readonly after: DhtId | undefined
   readonly isStale: boolean
   readonly result: Tried | undefined
 }

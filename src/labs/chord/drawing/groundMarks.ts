@@ -1,5 +1,5 @@
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
 import { arcPath, pointOf, type RingLayout } from '../../../scene/ring.ts'
@@ -9,7 +9,7 @@ import type { RingScene } from './ringScene.ts'
 
 /** The arc of the ring that a node owns. */
 export interface ArcMark {
-  readonly owner: Id
+  readonly owner: DhtId
   readonly path: string
   /**
    * `a` and `b` are two alternating grays. `selected` is the selected node's range, and `moving` is a range that
@@ -20,7 +20,7 @@ export interface ArcMark {
 
 /** A key, drawn at its position on the ring. */
 export interface KeyMark {
-  readonly key: Id
+  readonly key: DhtId
   readonly at: Point
   /** Whether a node's circle hides the key. */
   readonly covered: boolean
@@ -37,14 +37,14 @@ export interface KeyMark {
 export function arcMarks(
   { snapshot, layout, visible, usesCanvas }: RingScene,
   focus: Focus,
-  selected: Id | undefined,
+  selected: DhtId | undefined,
 ): ArcMark[] {
   const { ids, predecessors } = snapshot
   const arcs: ArcMark[] = []
   const add = (index: number | undefined, tone: ArcMark['tone']) => {
     const predecessor = index === undefined ? undefined : ownedFrom(snapshot, index)
     if (index === undefined || predecessor === undefined) return
-    const owner = ids[index] as Id
+    const owner = ids[index] as DhtId
     arcs.push({ owner, path: arcPath(layout, predecessor, owner), tone })
   }
   if (usesCanvas) add(selected === undefined ? undefined : indexOf(snapshot, selected), 'selected')
@@ -62,7 +62,7 @@ export function arcMarks(
   const change = focus.changes.find((candidate) => candidate.field === 'predecessor')
   if (change !== undefined && typeof change.before === 'number' && typeof change.after === 'number') {
     arcs.push({
-      owner: change.node as Id,
+      owner: change.node as DhtId,
       path: arcPath(layout, change.before, change.after),
       tone: 'moving',
     })
@@ -72,7 +72,7 @@ export function arcMarks(
 
 /** The identifier that a query searches for. */
 export interface Sought {
-  readonly key: Id
+  readonly key: DhtId
   /** True for a user's key. False for an identifier that a join or finger lookup searches for. */
   readonly isKey: boolean
 }
@@ -89,7 +89,7 @@ export function soughtKey({ nextArrival, lastStep }: Focus): Sought | undefined 
 export function keyMarks({ snapshot, layout, usesCanvas }: RingScene, sought: Sought | undefined): KeyMark[] {
   // On a large ring, collect the stored keys only when they are needed to check whether the target is one of them.
   const stored = usesCanvas && sought?.isKey !== false ? [] : keysOf(snapshot)
-  const keys = new Set<Id>(sought === undefined ? [] : [sought.key])
+  const keys = new Set<DhtId>(sought === undefined ? [] : [sought.key])
   if (!usesCanvas) for (const key of stored) keys.add(key)
   return [...keys].map((key) => {
     const isSought = key === sought?.key

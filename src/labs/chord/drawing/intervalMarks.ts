@@ -1,4 +1,4 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Box } from '../../../scene/camera.ts'
 import { type Point, pair } from '../../../scene/geometry.ts'
 import { angleOf, polar, type RingLayout, spanOf } from '../../../scene/ring.ts'
@@ -27,7 +27,7 @@ export interface IntervalLabel {
 /**
  * Returns the clockwise arc of the interval [start, end), `offset` pixels outside the ring. It may pass identifier 0.
  */
-export function intervalPath(layout: RingLayout, start: Id, end: Id, offset: number): string {
+export function intervalPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
   const radius = layout.radius + offset
   const span = spanOf(layout, start, end)
   const sweep = span - Math.min(span / 2, END_GAP / radius)

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { angleOf, LETTERS, pointOf, polar, type RingLayout } from '../../../scene/ring.ts'
 
@@ -11,7 +11,7 @@ export interface Machine {
   readonly letter: string
   /** Selects one of five colors, each with its own pattern. */
   readonly colorIndex: 1 | 2 | 3 | 4 | 5
-  readonly ids: readonly Id[]
+  readonly ids: readonly DhtId[]
   /** The number of keys that the machine's live nodes own. */
   readonly keys: number
   /** The machine's fraction of all keys, from 0 to 1. */
@@ -19,8 +19,8 @@ export interface Machine {
 }
 
 /** Returns the machines with their nodes and load, sorted by machine number. */
-export function machines(world: World<ChordState>, of: ReadonlyMap<Id, number>): Machine[] {
-  const ids = new Map<number, Id[]>()
+export function machines(world: World<ChordState>, of: ReadonlyMap<DhtId, number>): Machine[] {
+  const ids = new Map<number, DhtId[]>()
   for (const [id, machine] of of) ids.set(machine, [...(ids.get(machine) ?? []), id])
   const owned = ownedKeys(world)
   const all = [...owned.values()].reduce((sum, count) => sum + count, 0)
@@ -40,12 +40,12 @@ export function machines(world: World<ChordState>, of: ReadonlyMap<Id, number>):
 }
 
 /** Returns the number of stored keys that each live node owns. */
-function ownedKeys(world: World<ChordState>): Map<Id, number> {
-  const live = (world.addresses as readonly Id[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
+function ownedKeys(world: World<ChordState>): Map<DhtId, number> {
+  const live = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
   const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
-  const owned = new Map<Id, number>()
+  const owned = new Map<DhtId, number>()
   for (const key of keys) {
-    const owner = ownerOf(Number(key), live) as Id
+    const owner = findKeyOwner(Number(key), live) as DhtId
     owned.set(owner, (owned.get(owner) ?? 0) + 1)
   }
   return owned
@@ -53,7 +53,7 @@ function ownedKeys(world: World<ChordState>): Map<Id, number> {
 
 /** The letter of a node's machine, drawn beside the node. */
 export interface LetterMark {
-  readonly id: Id
+  readonly id: DhtId
   readonly machine: number
   readonly at: Point
   /** The line from the node to its letter. */
@@ -67,7 +67,11 @@ const LEAD = { from: 6, to: 18 } as const
 const ROUNDS = 60
 
 /** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
-export function letterMarks(ids: readonly Id[], machines: ReadonlyMap<Id, number>, layout: RingLayout): LetterMark[] {
+export function letterMarks(
+  ids: readonly DhtId[],
+  machines: ReadonlyMap<DhtId, number>,
+  layout: RingLayout,
+): LetterMark[] {
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
   const angles = lettered.map((id) => angleOf(layout, id))

@@ -1,8 +1,8 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { type ChordMessage, type ChordState, label } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { type ChordMessage, type ChordState, chordMessageLabel } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { clipped } from '../../../scene/camera.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { type Curve, distance, type Point } from '../../../scene/geometry.ts'
@@ -53,17 +53,17 @@ export function ringMarks(
   frame: Frame<unknown>,
   focus: Focus,
   home: RingLayout,
-  selected: Id | undefined,
+  selected: DhtId | undefined,
   layers: Layers,
   scene: RingScene = ringScene(groundOf(frame, focus), home),
-  hovered?: Id,
+  hovered?: DhtId,
 ): RingMarks {
   const world = frame as World<ChordState>
   const { layout } = scene
   const route = layers.route ? hopsOf(frame) : []
-  const inFocus = new Set<Id>(focus.nodes as readonly Id[])
+  const inFocus = new Set<DhtId>(focus.nodes as readonly DhtId[])
   const table = layers.fingers && selected !== undefined ? (world.state(selected)?.fingers ?? []) : []
-  const onRoute = new Set<Id>(route.flatMap(({ from, to }) => [from as Id, to as Id]))
+  const onRoute = new Set<DhtId>(route.flatMap(({ from, to }) => [from as DhtId, to as DhtId]))
   const nodes = nodeMarks(scene, selected, inFocus, new Set([...onRoute, ...ends(frame)]), table, hovered)
   const radiusOf = new Map(nodes.map((node) => [node.id, node.radius]))
   const seen = (curve: Curve) => (scene.box === undefined ? curve : clipped(curve, scene.box))
@@ -98,17 +98,17 @@ export function withPaths(
 ): RingMarks {
   const { layout } = marks.scene
   const radii = new Map(marks.nodes.map(({ id, radius }) => [id, radius]))
-  const radiusOf = (id: Id) => radii.get(id) ?? 18 * layout.zoom
+  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
   return { ...marks, pointers: [], paths: pathMarks(comparison, layout, radiusOf, mode, shown) }
 }
 
 /** Returns the senders and receivers of the messages that are in flight or were just lost. */
-function ends(frame: Frame<unknown>): Id[] {
-  return [...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from as Id, to as Id])
+function ends(frame: Frame<unknown>): DhtId[] {
+  return [...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from as DhtId, to as DhtId])
 }
 
 function hopsOf(frame: Frame<unknown>): Hop[] {
-  return routeOf(frame, { label: (message) => label(message as ChordMessage) })
+  return routeOf(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
 }
 
 /** The maximum distance of a click from a node's center, in pixels. */
@@ -118,7 +118,7 @@ const REACH = 14
  * Returns the node at a point of a ring that is drawn on a canvas. An active or selected node has priority over the
  * nearest node.
  */
-export function nodeAt({ nodes, scene }: RingMarks, at: Point): Id | undefined {
+export function nodeAt({ nodes, scene }: RingMarks, at: Point): DhtId | undefined {
   const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
   return hit?.id ?? nodeNear(scene.layout, scene.snapshot.ids, at, REACH)
 }

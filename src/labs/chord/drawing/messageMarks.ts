@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { type ChordMessage, label, shortLabel } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { CAPSULE, type CapsulePlace, placeCapsules } from '../../../scene/capsules.ts'
 import type { Curve } from '../../../scene/geometry.ts'
 import { byImportance, shownMessages } from '../../../scene/messages.ts'
@@ -15,8 +15,8 @@ import type { RingScene, Seen } from './ringScene.ts'
 
 /** A message that is in flight or was just lost. */
 export interface MessageMark extends DrawnMessage {
-  readonly from: Id
-  readonly to: Id
+  readonly from: DhtId
+  readonly to: DhtId
 }
 
 /** A hop that a lookup or join has already taken. */
@@ -32,19 +32,19 @@ const ROUTE_DEPTH = 0.4
 export function routeMarks(
   hops: readonly Hop[],
   layout: RingLayout,
-  radiusOf: ReadonlyMap<Id, number>,
+  radiusOf: ReadonlyMap<DhtId, number>,
   seen: Seen,
 ): RouteMark[] {
   return hops.flatMap(({ from, to }, i) => {
-    const radius = (id: Address) => radiusOf.get(id as Id) ?? 18
+    const radius = (id: Address) => radiusOf.get(id as DhtId) ?? 18
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
     const short = Math.min(
       1,
-      (spanOf(layout, from as Id, to as Id) * layout.radius) /
+      (spanOf(layout, from as DhtId, to as DhtId) * layout.radius) /
         ((layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)),
     )
     const depth = ROUTE_DEPTH * short
-    const curve = seen(messageCurve(layout, from as Id, to as Id, radius(from), radius(to), depth))
+    const curve = seen(messageCurve(layout, from as DhtId, to as DhtId, radius(from), radius(to), depth))
     return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve }]
   })
 }
@@ -62,8 +62,8 @@ const WIDEST = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 function fitting(message: ChordMessage, { unzoomedRadius, radius, zoom }: RingLayout, widest: number): string {
   const room = (widest * (unzoomedRadius ?? radius)) / zoom - CAPSULE.padding
   const most = Math.max(4, Math.floor(room / CAPSULE.character))
-  const full = label(message)
-  const words = full.length <= most ? full : shortLabel(message)
+  const full = chordMessageLabel(message)
+  const words = full.length <= most ? full : shortChordMessageLabel(message)
   return words.length <= most ? words : `${words.slice(0, most - 1).trimEnd()}…`
 }
 
@@ -83,7 +83,7 @@ export function messageMarks(
   const widths = words.map((text) => (text.length * CAPSULE.character + CAPSULE.padding) * layout.zoom)
   const places = placeCapsules(
     shown.map(({ record }, i) => {
-      const [from, to] = [record.from as Id, record.to as Id]
+      const [from, to] = [record.from as DhtId, record.to as DhtId]
       const [rFrom, rTo] = [radii.get(from) ?? 18, radii.get(to) ?? 18]
       return {
         curveAt: (depth) => {
@@ -107,8 +107,8 @@ export function messageMarks(
     ...(places[i] as CapsulePlace),
     id: record.id,
     label: words[i] as string,
-    from: record.from as Id,
-    to: record.to as Id,
+    from: record.from as DhtId,
+    to: record.to as DhtId,
     width: widths[i] as number,
   }))
   // Draw the most important message last, on top of the others.

@@ -1,4 +1,4 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { pointOf, type RingLayout } from '../../../scene/ring.ts'
 import { collide, labelPoint } from '../../../scene/ringLabels.ts'
@@ -8,7 +8,7 @@ import type { RingScene } from './ringScene.ts'
 
 /** A node that is drawn as its own SVG element. */
 export interface NodeMark {
-  readonly id: Id
+  readonly id: DhtId
   readonly at: Point
   readonly radius: number
   readonly status: Standing
@@ -26,7 +26,7 @@ export interface NodeMark {
 
 /** The label of a node that is not in the current event. */
 export interface NameMark {
-  readonly id: Id
+  readonly id: DhtId
   readonly at: Point
 }
 
@@ -36,19 +36,19 @@ export interface NameMark {
  */
 export function nodeMarks(
   { snapshot, layout, visible, usesCanvas }: RingScene,
-  selected: Id | undefined,
-  inFocus: ReadonlySet<Id>,
-  passed: ReadonlySet<Id>,
-  fingers: readonly Id[],
-  hovered: Id | undefined,
+  selected: DhtId | undefined,
+  inFocus: ReadonlySet<DhtId>,
+  passed: ReadonlySet<DhtId>,
+  fingers: readonly DhtId[],
+  hovered: DhtId | undefined,
 ): NodeMark[] {
   const count = snapshot.ids.length
   const dense = isDense(count)
-  const rank = (id: Id) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
+  const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
   const special = [...new Set([selected, hovered, ...inFocus, ...passed, ...fingers])].filter(
-    (id): id is Id => id !== undefined,
+    (id): id is DhtId => id !== undefined,
   )
-  const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as Id), ...special])
+  const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
   const labels: NameMark[] = []
   const marks = [...drawn]
     .sort((a, b) => rank(a) - rank(b))
@@ -95,7 +95,7 @@ function grownRadius(radius: number, dense: boolean, zoom: number): number {
  * Places a label beside a node, using the node's enlarged radius so that the label never moves. Returns undefined if
  * another label is there.
  */
-function freePlace(layout: RingLayout, id: Id, radius: number, taken: NameMark[]): Point | undefined {
+function freePlace(layout: RingLayout, id: DhtId, radius: number, taken: NameMark[]): Point | undefined {
   const label = { id, at: labelPoint(layout, id, radius) }
   if (taken.some((other) => collide(label, other, layout.zoom))) return undefined
   taken.push(label)
@@ -106,7 +106,7 @@ function freePlace(layout: RingLayout, id: Id, radius: number, taken: NameMark[]
 export type NewcomerMark = Pick<NodeMark, 'id' | 'at' | 'radius'> & { readonly nameAt: Point }
 
 /** The node gets the size that it will have after joining. */
-export function newcomerMark({ snapshot, layout }: RingScene, id: Id): NewcomerMark {
+export function newcomerMark({ snapshot, layout }: RingScene, id: DhtId): NewcomerMark {
   const ids = [...snapshot.ids, id].sort((a, b) => a - b)
   const radius = nodeRadius(layout, ids, ids.indexOf(id))
   const at = pointOf(layout, id)
@@ -131,7 +131,7 @@ export function nameMarks({ snapshot, layout, labeled }: RingScene, nodes: reado
   const labels = namesBeside({ nodes, names: [] })
   const dense = isDense(snapshot.ids.length)
   return labeled.flatMap((index) => {
-    const id = snapshot.ids[index] as Id
+    const id = snapshot.ids[index] as DhtId
     const radius = grownRadius(nodeRadius(layout, snapshot.ids, index), dense, layout.zoom)
     const mark = { id, at: labelPoint(layout, id, radius) }
     return labels.some((label) => collide(label, mark, layout.zoom)) ? [] : [mark]

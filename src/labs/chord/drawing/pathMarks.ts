@@ -1,6 +1,6 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { Routing } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { ChordRouting } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curvePath, type Point, pointAt } from '../../../scene/geometry.ts'
 import { type RingLayout, spanOf } from '../../../scene/ring.ts'
 import { outerHop } from '../../../scene/ringPaths.ts'
@@ -16,7 +16,7 @@ export interface PathMark {
   readonly numberAt: Point
   readonly side: 'inside' | 'outside'
   /** The routing method. Each method has its own line style, which the list and the plot beside the ring also use. */
-  readonly routing: Routing
+  readonly routing: ChordRouting
 }
 
 /** Further hops are not drawn, because their numbers would cover the ring. */
@@ -30,7 +30,7 @@ const SECOND_DEPTH = 0.62
 export function pathMarks(
   { lookups, from }: Comparison,
   layout: RingLayout,
-  radiusOf: (id: Id) => number,
+  radiusOf: (id: DhtId) => number,
   mode: ChordConfig['mode'],
   shown: ShownPaths,
 ): PathMark[] {
@@ -40,7 +40,7 @@ export function pathMarks(
     const side = isFirst || (which === 0 && routing === 'finger') ? 'inside' : 'outside'
     return path.slice(1, MOST_HOPS + 1).map((to, i): PathMark => {
       // In an iterative lookup, the starting node contacts each node itself.
-      const start = mode === 'iterative' ? from : (path[i] as Id)
+      const start = mode === 'iterative' ? from : (path[i] as DhtId)
       const isInside = side === 'inside' || mode === 'iterative'
       const rest = {
         name: `${operation} ${i + 1}`,

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import { type Curve, curvePath, distance } from '../../../scene/geometry.ts'
 import { pointOf } from '../../../scene/ring.ts'
@@ -20,8 +20,8 @@ export interface PointerMark {
    * mutation.
    */
   readonly tone: 'plain' | 'new' | 'old' | 'background' | 'wrong'
-  readonly from: Id
-  readonly to: Id
+  readonly from: DhtId
+  readonly to: DhtId
   readonly path: string | undefined
   readonly curve: Curve | undefined
   /** For a pointer that the last step changed, returns its SVG path at time `t` (0 to 1) of the animation. */
@@ -41,13 +41,13 @@ export function pointerMarks(
   { layout, usesCanvas, snapshot }: RingScene,
   nodes: readonly NodeMark[],
   layers: Layers,
-  radiusOf: ReadonlyMap<Id, number>,
+  radiusOf: ReadonlyMap<DhtId, number>,
   seen: Seen,
 ): PointerMark[] {
   const pointers: PointerMark[] = []
   const dense = isDense(snapshot.ids.length)
-  const radius = (id: Id) => radiusOf.get(id) ?? 18
-  const add = (kind: PointerMark['kind'], tone: PointerMark['tone'], from: Id, to: unknown) => {
+  const radius = (id: DhtId) => radiusOf.get(id) ?? 18
+  const add = (kind: PointerMark['kind'], tone: PointerMark['tone'], from: DhtId, to: unknown) => {
     if (typeof to !== 'number' || (to === from && kind === 'predecessor')) return
     const length = distance(pointOf(layout, from), pointOf(layout, to))
     if (dense && tone === 'plain' && to !== from && length < SHORTEST_POINTER * layout.zoom) return
@@ -55,7 +55,7 @@ export function pointerMarks(
       kind === 'predecessor' ? seen(predecessorCurve(layout, from, to, radius(from), radius(to))) : undefined
     if (kind === 'predecessor' && curve === undefined) return
     const swing = (t: number) => {
-      const old = changeOf(focus, from, kind)?.before as Id | null
+      const old = changeOf(focus, from, kind)?.before as DhtId | null
       const at = swung(layout, from, old ?? undefined, to, kind === 'successor', t)
       const ends = [layout, from, at, radius(from), radius(to)] as const
       return kind === 'successor' ? successorPath(...ends) : curvePath(predecessorCurve(...ends))

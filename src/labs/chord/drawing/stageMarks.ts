@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { isDense } from '../../../scene/ringNodes.ts'
 import type { Layers } from '../layers.ts'
@@ -18,8 +18,8 @@ export interface StageContent {
   readonly scenario: Scenario
   readonly focus: Focus
   readonly layers: Layers
-  readonly selected: Id | undefined
-  readonly hovered: Id | undefined
+  readonly selected: DhtId | undefined
+  readonly hovered: DhtId | undefined
   readonly comparison: Comparison | undefined
   readonly shownPaths: ShownPaths
   /** Whether the nodes form no ring, or more than one. */

@@ -2,7 +2,7 @@ import { range } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
 import { fingerStart } from '../../../protocols/chord/fingers.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { CAPSULE } from '../../../scene/capsules.ts'
 import { distance, type Point, pointAt } from '../../../scene/geometry.ts'
 import { BAND, pointOf, type RingLayout } from '../../../scene/ring.ts'
@@ -11,9 +11,9 @@ import type { RingMarks } from './marks.ts'
 
 /** Marks the start of a finger, n + 2^i, on the ring. */
 export interface StartMark {
-  readonly node: Id
+  readonly node: DhtId
   readonly i: number
-  readonly start: Id
+  readonly start: DhtId
   readonly at: Point
   readonly label: StartLabel | undefined
 }
@@ -53,7 +53,7 @@ export function startMarkAt(
   const { last } = frame
   const i = last === undefined ? undefined : fingerOf(last.notes)
   if (last === undefined || i === undefined) return undefined
-  const node = last.node as Id
+  const node = last.node as DhtId
   const start = fingerStart(node, i, layout.size)
   const label = placeLabel(layout, node, i, start, marks === undefined ? [] : takenBy(marks, layout.zoom))
   return { node, i, start, at: pointOf(layout, start), label }
@@ -61,9 +61,9 @@ export function startMarkAt(
 
 function placeLabel(
   layout: RingLayout,
-  node: Id,
+  node: DhtId,
   i: number,
-  start: Id,
+  start: DhtId,
   taken: readonly Taken[],
 ): StartLabel | undefined {
   const sum = `${node} + 2${i} = ${start}`

@@ -1,8 +1,8 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { survey } from '../../../protocols/chord/survey.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { surveyRing } from '../../../protocols/chord/survey.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { successorPath } from '../../../scene/ringPointers.ts'
 import type { RingMarks } from './marks.ts'
 import type { PointerMark } from './pointerMarks.ts'
@@ -12,11 +12,11 @@ import type { PointerMark } from './pointerMarks.ts'
  * a dotted arrow shows the correct successor.
  */
 export function withWrong(marks: RingMarks, frame: Frame<unknown>): RingMarks {
-  const { live, states } = survey(frame as World<ChordState>)
+  const { live, states } = surveyRing(frame as World<ChordState>)
   const { layout } = marks.scene
   const radii = new Map(marks.nodes.map(({ id, radius }) => [id, radius]))
-  const radiusOf = (id: Id) => radii.get(id) ?? 18 * layout.zoom
-  const pointer = (tone: PointerMark['tone'], from: Id, to: Id): PointerMark => ({
+  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
+  const pointer = (tone: PointerMark['tone'], from: DhtId, to: DhtId): PointerMark => ({
     name: `${tone} ${from}`,
     kind: 'successor',
     tone,
@@ -27,7 +27,7 @@ export function withWrong(marks: RingMarks, frame: Frame<unknown>): RingMarks {
   })
   const wrong = live.flatMap((id, i) => {
     const successor = states.get(id)?.successor ?? null
-    const right = live[(i + 1) % live.length] as Id
+    const right = live[(i + 1) % live.length] as DhtId
     return successor === null || successor === right ? [] : [pointer('old', id, right), pointer('wrong', id, successor)]
   })
   const isReplaced = ({ kind, from }: PointerMark) => kind === 'successor' && wrong.some((one) => one.from === from)

@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeId } from '../../../ui/NodeId.tsx'
 import { type ShownPaths, useShownPaths } from '../pathLayers.ts'
 import { type Comparison, lookupText, type ShownLookup } from '../picture/lookups.ts'
@@ -86,7 +86,7 @@ function PathSwitch({ lookups }: { lookups: readonly ShownLookup[] }) {
 }
 
 /** Lists the nodes on a lookup's path. The middle of a long path is left out. */
-function Way({ path }: { path: readonly Id[] }) {
+function Way({ path }: { path: readonly DhtId[] }) {
   const cut = path.length > FIRST + LAST + 1
   const first = cut ? path.slice(0, FIRST) : path
   const last = cut ? path.slice(-LAST) : []

@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { machinesOf } from '../../../protocols/chord/machines.ts'
+import { machinesOfVirtualNodes } from '../../../protocols/chord/machines.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { pair } from '../../../scene/geometry.ts'
 import { arcPath } from '../../../scene/ring.ts'
 import { identityOf, letterMarks, letterOf } from '../drawing/machineMarks.ts'
@@ -22,10 +22,10 @@ export function MachineArcs({
 }: {
   world: World<ChordState>
   marks: RingMarks
-  ids: readonly Id[]
+  ids: readonly DhtId[]
   scenario: Scenario
 }) {
-  const machines = useMemo(() => machinesOf(scenario), [scenario])
+  const machines = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
   if (machines.size === 0) return null
   const { layout } = marks.scene
   const { centre, zoom } = layout

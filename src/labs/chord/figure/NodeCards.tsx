@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { type ChordState, listOfKeys } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { NodeId } from '../../../ui/NodeId.tsx'
@@ -34,14 +34,14 @@ export function NodeCards({
   slots: CardPlaces
   world: World<ChordState>
   focus: Focus
-  statuses: ReadonlyMap<Id, Standing>
-  selected: Id | undefined
+  statuses: ReadonlyMap<DhtId, Standing>
+  selected: DhtId | undefined
   size: number
   /** Whether the stage is wide enough for full cards, with arrows and the key range. */
   full: boolean
   /** Whether cards list their node's keys instead of its key range. */
   showsKeys: boolean
-  onSelect(id: Id): void
+  onSelect(id: DhtId): void
 }) {
   return (
     <div className={`${styles.cards} ${full ? styles.full : ''} ${size > MAX_SIZE_OF_PLAIN_CARDS ? styles.long : ''}`}>
@@ -66,7 +66,7 @@ export function NodeCards({
               {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
                 <small className={styles.keys}>
                   {keyCount === 1 ? 'key' : 'keys'}
-                  <StoredKeys id={id} keys={state.keys} formatTooltip={listOfKeys} focus={focus} />
+                  <StoredKeys id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
                 </small>
               ) : (
                 <small className={standing === 'member' ? styles.owned : undefined}>
@@ -106,7 +106,7 @@ function Pointer({
 }: {
   kind: 'successor' | 'predecessor'
   name: string
-  id: Id
+  id: DhtId
   state: ChordState
   focus: Focus
 }) {
@@ -132,7 +132,7 @@ function Pointer({
 }
 
 /** The successor list after its first entry. It is highlighted if the event changes it. */
-function Backups({ id, state, focus }: { id: Id; state: ChordState; focus: Focus }) {
+function Backups({ id, state, focus }: { id: DhtId; state: ChordState; focus: Focus }) {
   const { before, after } = successorLists(id, state, focus)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null

@@ -1,5 +1,5 @@
 import { memo, type ReactNode } from 'react'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curvePath, type Point } from '../../../scene/geometry.ts'
 import { BAND, idAt, pointOf, type RingLayout } from '../../../scene/ring.ts'
 import { dial } from '../../../scene/ringDial.ts'
@@ -26,7 +26,7 @@ export const RingFigure = memo(function RingFigure({
 }: {
   marks: RingMarks
   /** The node that the user has selected. Only this node gets a double circle. */
-  chosen?: Id | undefined
+  chosen?: DhtId | undefined
   /** Moves the dial's labels inside the ring, to leave the outside to finger intervals. */
   hasInnerDial?: boolean
   /** Content drawn on the band, below the keys, pointers and nodes. */
@@ -151,7 +151,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly KeyMark[]; la
 })
 
 /** Draws a cross at a lookup target where no key is stored. */
-function Identifier({ id, at: { x, y }, reach }: { id: Id; at: Point; reach: number }) {
+function Identifier({ id, at: { x, y }, reach }: { id: DhtId; at: Point; reach: number }) {
   const across = 2 * reach
   return (
     <path
@@ -288,7 +288,7 @@ function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: NewcomerMa
   )
 }
 
-function Nodes({ nodes, chosen, zoom }: { nodes: readonly NodeMark[]; chosen: Id | undefined; zoom: number }) {
+function Nodes({ nodes, chosen, zoom }: { nodes: readonly NodeMark[]; chosen: DhtId | undefined; zoom: number }) {
   return (
     <g>
       {nodes.map((node) => (

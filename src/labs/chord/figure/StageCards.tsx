@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { useView } from '../../../store/view.ts'
 import { aroundRing, cardPlaces, IN_COLUMN } from '../picture/cards.ts'
@@ -27,7 +27,7 @@ export function StageCards({
   showsKeys: boolean
 }) {
   const select = useView((view) => view.select)
-  const clicked = useView((view) => view.selected) as Id | undefined
+  const clicked = useView((view) => view.selected) as DhtId | undefined
   const places = useMemo(
     () => cardPlaces(frame, clicked, hasTwoColumns ? aroundRing(size) : IN_COLUMN, focus),
     [frame, clicked, hasTwoColumns, size, focus],

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { Reach } from '../../../protocols/chord/reach.ts'
-import { type ChordSettings, settingsOf } from '../../../protocols/chord/settings.ts'
+import type { ChordLookupStatistics } from '../../../protocols/chord/reach.ts'
+import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { reachAt } from '../picture/reach.ts'
 import { ringMembers, ringsWords } from '../picture/rings.ts'
 import styles from './Survivors.module.css'
@@ -39,7 +39,7 @@ function Share({
   const reach = reachAt(frame, scenario)
   const members = frame.addresses.filter((address) => frame.status(address) !== 'stopped').length
   const found = reach?.found ?? 0
-  const settings = settingsOf(scenario)
+  const settings = chordSettingsOf(scenario)
   return (
     <p className={styles.note} data-found={found.toFixed(4)} data-down={`${down}/${members}`}>
       <span>
@@ -87,7 +87,7 @@ function experimentAddress(scenario: Scenario, nodes: number, down: number): str
 }
 
 /** Describes how the success rate was measured. */
-export function wayText(reach: Pick<Reach, 'complete'> | undefined): string {
+export function wayText(reach: Pick<ChordLookupStatistics, 'complete'> | undefined): string {
   return reach?.complete
     ? 'Measured by simulating a lookup of every key from every live node'
     : 'Measured by simulating a sample of lookups from the live nodes'

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { focusOf } from '../../../scene/focus.ts'
 import { type FingerHighlight, type FingerRange, type FingerTableModel, fingerTableAt } from '../picture/fingerTable.ts'
 import { fingerTableOwner } from '../picture/fingerTableOwner.ts'
@@ -16,7 +16,7 @@ export interface FingerTableView {
 /** Returns undefined for an empty ring. The user's selection is cleared when the step or the node changes. */
 export function useFingerTable(
   frame: Frame<unknown>,
-  clicked: Id | undefined,
+  clicked: DhtId | undefined,
   bits: number,
 ): FingerTableView | undefined {
   const table = useMemo(() => {

@@ -1,7 +1,7 @@
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { pointOf, type RingLayout } from '../../../scene/ring.ts'
 import { isDense } from '../../../scene/ringNodes.ts'
@@ -20,7 +20,7 @@ const EMPTY: RingGround = { ids: [], statuses: [], successors: [], predecessors:
 interface Stage {
   readonly frame: Frame<unknown> | undefined
   readonly focus: Focus | undefined
-  readonly selected: Id | undefined
+  readonly selected: DhtId | undefined
   readonly layout: RingLayout | undefined
   readonly size: Size | undefined
   /** Whether keys are shown. */
@@ -37,7 +37,7 @@ export function useRingScene(
   readonly scene: RingScene | undefined
   /** Whether the ring is dense enough to allow zooming and panning. */
   readonly movable: boolean
-  readonly hovered: Id | undefined
+  readonly hovered: DhtId | undefined
   readonly hover: ((id: Address | undefined) => void) | undefined
 } {
   const subject = useSession((session) => session.opened?.source.builtIn ?? session.opened?.scenario.title)
@@ -61,8 +61,8 @@ export function useRingScene(
     () => layout && size && ringScene(ground, layout, camera, size, painted),
     [ground, layout, camera, size, painted],
   )
-  const [hovered, setHovered] = useState<Id>()
-  const hover = useCallback((id: Address | undefined) => setHovered(id as Id | undefined), [])
+  const [hovered, setHovered] = useState<DhtId>()
+  const hover = useCallback((id: Address | undefined) => setHovered(id as DhtId | undefined), [])
   return { scene, movable, hovered: painted ? hovered : undefined, hover: painted ? hover : undefined }
 }
 
@@ -82,10 +82,10 @@ function framed({ layout, size }: Sized<RingLayout>) {
  * Pans to a node that the user selects by keyboard, table or card. With "Follow the active node" on, also pans to the
  * active node.
  */
-export function useInSight(inEvent: Id | undefined, layout: RingLayout | undefined): void {
+export function useInSight(inEvent: DhtId | undefined, layout: RingLayout | undefined): void {
   const { controls, following } = useCamera()
   const frame = useSession((session) => session.opened?.frame)
-  const chosen = useView((view) => view.selected) as Id | undefined
+  const chosen = useView((view) => view.selected) as DhtId | undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: each frame anew, wherever the user has looked since
   useLayoutEffect(() => {
     if (following && inEvent !== undefined && layout !== undefined)

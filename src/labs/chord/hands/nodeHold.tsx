@@ -1,5 +1,5 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { distance } from '../../../scene/geometry.ts'
 import { idAt, pointOf } from '../../../scene/ring.ts'
 import { takeHold } from '../../../store/hand.ts'
@@ -18,7 +18,7 @@ const LEAST_STEP = 4
 const MOST_MARKED = 200
 
 /** Describes dragging a member along the ring, with a preview of the keys that would move. */
-export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: Id): Hold<Id> | undefined {
+export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: DhtId): Hold<DhtId> | undefined {
   if (snapshot.statuses[indexOf(snapshot, id) ?? -1] !== 'member') return undefined
   const { size, zoom, radius, centre } = layout
   const step = Math.max(1, Math.floor((LEAST_STEP * size) / (2 * Math.PI * radius)))
@@ -60,7 +60,7 @@ export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: I
 }
 
 /** Returns the menu item that starts the same drag from a node's menu. */
-export function moveItems(marks: RingMarks | undefined, id: Id): MenuItem[] {
+export function moveItems(marks: RingMarks | undefined, id: DhtId): MenuItem[] {
   if (marks === undefined || nodeHold(marks, id) === undefined) return []
   return [
     {

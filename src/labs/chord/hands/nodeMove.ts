@@ -1,14 +1,14 @@
 import { groups } from 'd3-array'
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { ascending, type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { keysOf, type RingGround } from '../picture/ground.ts'
 
 /** A key that would get a new owner. */
 interface KeyMove {
-  readonly key: Id
-  readonly from: Id
-  readonly to: Id
+  readonly key: DhtId
+  readonly from: DhtId
+  readonly to: DhtId
 }
 
 /** With more keys, the narration gives their number instead of listing them. */
@@ -19,7 +19,7 @@ const LIST = new Intl.ListFormat('en-GB')
  * Chord cannot change an identifier, so the node joins under the new identifier and leaves under the old one. It joins
  * first, while all pointers are correct. This order also lets the only node of a ring move.
  */
-export function moveActions({ ids, statuses }: RingGround, id: Id, place: Id): ScenarioAction[] {
+export function moveActions({ ids, statuses }: RingGround, id: DhtId, place: DhtId): ScenarioAction[] {
   const members = ids.filter((_, i) => statuses[i] === 'member')
   const before = members.findLast((one) => one < place) ?? members.at(-1) ?? id
   return [
@@ -34,16 +34,16 @@ export function moveActions({ ids, statuses }: RingGround, id: Id, place: Id): S
  * Returns the keys that get a new owner if the node moves. Keys that the node owns at both identifiers are not
  * included.
  */
-export function keyMoves(ground: RingGround, id: Id, place: Id): KeyMove[] {
+export function keyMoves(ground: RingGround, id: DhtId, place: DhtId): KeyMove[] {
   const { ids, statuses } = ground
   const before = ids.filter((_, i) => statuses[i] === 'member' || statuses[i] === 'joining')
-  const after = ascending(before.map((one) => (one === id ? place : one)))
-  return ascending(keysOf(ground))
-    .map((key) => ({ key, from: ownerOf(key, before) as Id, to: ownerOf(key, after) as Id }))
+  const after = sortIdsAscending(before.map((one) => (one === id ? place : one)))
+  return sortIdsAscending(keysOf(ground))
+    .map((key) => ({ key, from: findKeyOwner(key, before) as DhtId, to: findKeyOwner(key, after) as DhtId }))
     .filter(({ from, to }) => to !== (from === id ? place : from))
 }
 
-export function moveSentence(id: Id, place: Id, moves: readonly KeyMove[]): Sentence {
+export function moveSentence(id: DhtId, place: DhtId, moves: readonly KeyMove[]): Sentence {
   const [first, second] = groups(moves, ({ to }) => to).map(([to, own]) => {
     const keys = LIST.format(own.slice(0, MOST_NAMED).map(({ key }) => String(key)))
     const what =

@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { type ChordState, listOfKeys } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus, focusOf } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Diff } from '../../../ui/Diff.tsx'
@@ -84,7 +84,7 @@ function NodePane() {
         </Field>
       )}
       <Field title="Stored keys" name="keys">
-        <StoredKeys id={id} keys={state.keys} formatTooltip={listOfKeys} focus={focus} />
+        <StoredKeys id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
       </Field>
     </Inspector>
   )
@@ -97,7 +97,7 @@ function Pointer({
   focus,
 }: {
   name: 'successor' | 'predecessor'
-  id: Id
+  id: DhtId
   state: ChordState
   focus: Focus
 }) {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { machinesOf } from '../../../protocols/chord/machines.ts'
+import { machinesOfVirtualNodes } from '../../../protocols/chord/machines.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import pane from '../../../ui/Inspector.module.css'
 import { loadText, type Machine, machines } from '../drawing/machineMarks.ts'
@@ -15,7 +15,7 @@ const MOST = 8
  * nodes.
  */
 export function MachineBars({ world, scenario }: { world: World<ChordState>; scenario: Scenario }) {
-  const of = useMemo(() => machinesOf(scenario), [scenario])
+  const of = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
   const all = useMemo(() => machines(world, of), [world, of])
   if (all.length === 0) return null
   const keys = all.reduce((sum, machine) => sum + machine.keys, 0)

@@ -1,5 +1,5 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
@@ -16,7 +16,7 @@ const ROOM_OF_TEXT = 12
 const MORE = 80
 
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorList({ id, state, focus }: { id: Id; state: ChordState; focus: Focus }) {
+export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordState; focus: Focus }) {
   const { before, after, changed } = successorLists(id, state, focus)
   const pieces = concatenationAt(focus, id, after)
   const shown = countThatFits(after.map(widthOf), ROOM, MORE)
@@ -51,6 +51,6 @@ export function SuccessorList({ id, state, focus }: { id: Id; state: ChordState;
 }
 
 /** Returns the width of a node's chip and the gap after it, in pixels. */
-function widthOf(id: Id): number {
+function widthOf(id: DhtId): number {
   return 8 + Math.max(23, 9 + 8.2 * String(id).length)
 }

@@ -1,12 +1,12 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type Focus, focusOf } from '../../../scene/focus.ts'
 
 const MOST = 3
 
 /** Returns the slots that a node's card may use, best first. */
-export type PlacesFor = (id: Id) => readonly number[]
+export type PlacesFor = (id: DhtId) => readonly number[]
 
 /** One column, filled from the top. */
 export const IN_COLUMN: PlacesFor = () => [0, 1, 2]
@@ -35,7 +35,7 @@ export function aroundRing(size: number): PlacesFor {
 export const LOOKED_BACK = 256
 
 /** The node in each card slot, or undefined for an empty slot. */
-export type CardPlaces = readonly (Id | undefined)[]
+export type CardPlaces = readonly (DhtId | undefined)[]
 
 /**
  * Assigns card slots to the selected node and the nodes in the current event. A node keeps its slot while it is in the
@@ -43,7 +43,7 @@ export type CardPlaces = readonly (Id | undefined)[]
  */
 export function cardPlaces(
   frame: Frame<unknown>,
-  chosen: Id | undefined,
+  chosen: DhtId | undefined,
   placesFor: PlacesFor = IN_COLUMN,
   focus: Focus = focusOf(frame),
 ): CardPlaces {
@@ -51,7 +51,7 @@ export function cardPlaces(
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
   const first = number - (number % LOOKED_BACK)
   let owners: CardPlaces = placesFor(0).map(() => undefined)
-  const lastPlace = new Map<Id | undefined, number>()
+  const lastPlace = new Map<DhtId | undefined, number>()
   for (let stop = first; stop < number; stop++) {
     const earlier = recording.frame(recording.stopAt(stop), frame.revealsFuture)
     owners = placed(owners, nodesOf(earlier, chosen), placesFor, lastPlace)
@@ -61,8 +61,8 @@ export function cardPlaces(
   return placed(owners, ids, placesFor, lastPlace).map((id) => (id !== undefined && ids.includes(id) ? id : undefined))
 }
 
-function nodesOf(frame: Frame<unknown>, chosen: Id | undefined, focus = focusOf(frame)): Id[] {
-  const inEvent = focus.nodes as readonly Id[]
+function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = focusOf(frame)): DhtId[] {
+  const inEvent = focus.nodes as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
   return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MOST)
 }
@@ -73,14 +73,14 @@ function nodesOf(frame: Frame<unknown>, chosen: Id | undefined, focus = focusOf(
  */
 function placed(
   before: CardPlaces,
-  ids: readonly Id[],
+  ids: readonly DhtId[],
   placesFor: PlacesFor,
-  lastPlace: ReadonlyMap<Id | undefined, number>,
+  lastPlace: ReadonlyMap<DhtId | undefined, number>,
 ): CardPlaces {
   const owners = [...before]
   for (const id of ids) {
     if (owners.includes(id)) continue
-    const free = placesFor(id).filter((place) => !ids.includes(owners[place] as Id))
+    const free = placesFor(id).filter((place) => !ids.includes(owners[place] as DhtId))
     const place =
       free.find((one) => one === lastPlace.get(id)) ?? free.find((one) => owners[one] === undefined) ?? free[0]
     if (place !== undefined) owners[place] = id

@@ -1,6 +1,6 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 
 /**
@@ -8,9 +8,9 @@ import type { Focus } from '../../../scene/focus.ts'
  * reply.
  */
 export interface Concatenation {
-  readonly own: readonly Id[]
-  readonly from: Id
-  readonly list: readonly Id[]
+  readonly own: readonly DhtId[]
+  readonly from: DhtId
+  readonly list: readonly DhtId[]
 }
 
 /**
@@ -19,16 +19,16 @@ export interface Concatenation {
  *
  * @param after the node's successor list after the step.
  */
-export function concatenationAt(focus: Focus, id: Id, after: readonly Id[]): Concatenation | undefined {
+export function concatenationAt(focus: Focus, id: DhtId, after: readonly DhtId[]): Concatenation | undefined {
   const step = focus.lastStep
   const list = step && listIn(step)
   if (step === undefined || list === undefined || step.node !== id) return undefined
-  const from = step.from as Id
+  const from = step.from as DhtId
   const head = after[0]
   return { own: head === undefined || head === from ? [from] : [head, from], from, list }
 }
 
-function listIn({ kind, input }: Step<unknown>): readonly Id[] | undefined {
+function listIn({ kind, input }: Step<unknown>): readonly DhtId[] | undefined {
   if (kind !== 'message') return undefined
   const message = input as ChordMessage
   if (message.kind !== 'predecessor' && message.kind !== 'successors') return undefined

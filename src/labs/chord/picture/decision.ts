@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FingerRow } from './fingers.ts'
 
 /** The result of checking one finger in `closest_preceding_node`. */
@@ -11,14 +11,14 @@ export interface Decision {
   /** The interval in which a finger must lie, such as "(80, 42)". */
   readonly interval: string
   /** The result for each distinct node that was checked, starting with the furthest finger. */
-  readonly tries: ReadonlyMap<Id, Exclude<Tried, 'untried'>>
+  readonly tries: ReadonlyMap<DhtId, Exclude<Tried, 'untried'>>
 }
 
 /** Returns the search that the node performed in the frame's last step, or undefined if it performed none. */
-export function decisionAt(frame: Frame<unknown>, id: Id): Decision | undefined {
+export function decisionAt(frame: Frame<unknown>, id: DhtId): Decision | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
-  const tries = new Map<Id, Exclude<Tried, 'untried'>>()
+  const tries = new Map<DhtId, Exclude<Tried, 'untried'>>()
   let interval: string | undefined
   for (const { candidate, outcome } of last.notes as readonly FingerNote[]) {
     if (candidate === undefined) continue

@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { joinedNodes } from './contacts.ts'
 import { decisionAt, type Tried, triedOf } from './decision.ts'
@@ -24,7 +24,7 @@ export interface FingerHighlight extends FingerRange {
 
 /** The finger table of one node at one step. */
 export interface FingerTableModel {
-  readonly owner: Id
+  readonly owner: DhtId
   readonly rows: readonly FingerRow[]
   /** The fingers that point to a live node, but no longer to the first node at or after their start. */
   readonly stale: ReadonlySet<number>
@@ -34,7 +34,7 @@ export interface FingerTableModel {
   readonly highlight: FingerHighlight | undefined
 }
 
-export function fingerTableAt(frame: Frame<unknown>, focus: Focus, owner: Id, bits: number): FingerTableModel {
+export function fingerTableAt(frame: Frame<unknown>, focus: Focus, owner: DhtId, bits: number): FingerTableModel {
   const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
   const rows = fingerRows(owner, { fingers }, focus, bits)
   // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
@@ -42,7 +42,7 @@ export function fingerTableAt(frame: Frame<unknown>, focus: Focus, owner: Id, bi
   const search = decision && { interval: decision.interval, results: triedOf(rows, decision) }
   const joined = joinedNodes(frame)
   const isStale = ({ start, after }: FingerRow) =>
-    after !== undefined && frame.status(after) === 'up' && after !== ownerOf(start, joined)
+    after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)
   const stale = new Set(rows.filter(isStale).map(({ i }) => i))
   const notes: readonly FingerNote[] = frame.last?.node === owner ? frame.last.notes : []
   const used =

@@ -1,27 +1,27 @@
 import { fingerStart } from '../../../protocols/chord/fingers.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 
 /** One entry of a node's finger table. */
 export interface FingerRow {
   readonly i: number
   /** n + 2^i. */
-  readonly start: Id
+  readonly start: DhtId
   /**
    * The exclusive end of the finger's interval: the start of the next finger, or the node itself for the last finger.
    */
-  readonly end: Id
+  readonly end: DhtId
   /** The finger's target before and after the event. Undefined if the finger is not set yet. */
-  readonly before: Id | undefined
-  readonly after: Id | undefined
+  readonly before: DhtId | undefined
+  readonly after: DhtId | undefined
 }
 
 /** Returns a node's finger table at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
-export function fingerRows(id: Id, state: Pick<ChordState, 'fingers'>, focus: Focus, bits: number): FingerRow[] {
+export function fingerRows(id: DhtId, state: Pick<ChordState, 'fingers'>, focus: Focus, bits: number): FingerRow[] {
   const change = changeOf(focus, id, 'fingers')
-  const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly Id[]
-  const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly Id[]
+  const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly DhtId[]
+  const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly DhtId[]
   const size = 2 ** bits
   return Array.from({ length: bits }, (_, i) => ({
     i,
@@ -36,7 +36,7 @@ export function fingerRows(id: Id, state: Pick<ChordState, 'fingers'>, focus: Fo
 export interface FingerGroup {
   readonly first: number
   readonly last: number
-  readonly to: Id
+  readonly to: DhtId
   /** Whether the current event set any of these fingers. */
   readonly changed: boolean
 }
@@ -55,7 +55,7 @@ export function fingerGroups(rows: readonly FingerRow[]): FingerGroup[] {
 }
 
 /** Returns the distinct nodes that fingers pointed to before the event but no longer do. */
-export function replacedFingers(rows: readonly FingerRow[]): Id[] {
+export function replacedFingers(rows: readonly FingerRow[]): DhtId[] {
   const still = new Set(rows.map(({ after }) => after))
   const old = rows.flatMap(({ before, after }) => (before === undefined || before === after ? [] : [before]))
   return [...new Set(old)].filter((id) => !still.has(id))
@@ -67,7 +67,7 @@ export function groupText({ first, last }: FingerGroup): string {
 }
 
 /** Formats the calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */
-export function startText(id: Id, i: number, bits: number): string {
+export function startText(id: DhtId, i: number, bits: number): string {
   const sum = id + 2 ** i
   return sum < 2 ** bits ? `${id} + ${2 ** i}` : `${sum} mod ${2 ** bits}`
 }

@@ -3,7 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { isMember } from './membership.ts'
 
@@ -14,10 +14,10 @@ export type Standing = 'member' | 'joining' | 'down' | 'left'
  * change it, so shapes derived from it can be reused.
  */
 export interface RingGround {
-  readonly ids: readonly Id[]
+  readonly ids: readonly DhtId[]
   readonly statuses: readonly Standing[]
-  readonly successors: readonly (Id | null)[]
-  readonly predecessors: readonly (Id | null)[]
+  readonly successors: readonly (DhtId | null)[]
+  readonly predecessors: readonly (DhtId | null)[]
   /** The keys that each node stores. */
   readonly stores: readonly ChordState['keys'][]
 }
@@ -29,9 +29,9 @@ export interface RingGround {
 export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
   const world = frame as World<ChordState>
   const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
-  const ids = (world.addresses as readonly Id[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))
+  const ids = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))
   // Joining nodes are appended to the list, so it is almost always sorted already.
-  if (ids.some((id, i) => i > 0 && id < (ids[i - 1] as Id))) ids.sort((a, b) => a - b)
+  if (ids.some((id, i) => i > 0 && id < (ids[i - 1] as DhtId))) ids.sort((a, b) => a - b)
   const states = ids.map((id) => world.state(id) as ChordState)
   return {
     ids,
@@ -43,14 +43,14 @@ export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
 }
 
 /** Returns the node that joins in the next step. It is drawn on the ring although it does not exist yet. */
-export function newcomerOf(frame: Frame<unknown>): Id | undefined {
+export function newcomerOf(frame: Frame<unknown>): DhtId | undefined {
   const id = frame.revealsFuture ? frame.next?.node : undefined
-  return id != null && frame.status(id) === undefined ? (id as Id) : undefined
+  return id != null && frame.status(id) === undefined ? (id as DhtId) : undefined
 }
 
 /** Sorts identifiers in ascending order. Joining nodes are appended, so the list is almost always sorted already. */
-export function ascending(ids: readonly Id[]): readonly Id[] {
-  const isSorted = ids.every((id, i) => i === 0 || id > (ids[i - 1] as Id))
+export function ascending(ids: readonly DhtId[]): readonly DhtId[] {
+  const isSorted = ids.every((id, i) => i === 0 || id > (ids[i - 1] as DhtId))
   return isSorted ? ids : [...ids].sort((a, b) => a - b)
 }
 
@@ -70,18 +70,18 @@ export function isSameList(a: readonly unknown[], b: readonly unknown[]): boolea
 }
 
 /** A live node is joining until it first has both a successor and a predecessor. After that, it is a member. */
-function standingOf(frame: Frame<unknown>, id: Id): Standing {
+function standingOf(frame: Frame<unknown>, id: DhtId): Standing {
   const status = frame.status(id)
   if (status !== 'up') return status === 'stopped' ? 'left' : 'down'
   return isMember(frame, id) ? 'member' : 'joining'
 }
 
-export function standingsOf(frame: Frame<unknown>, ids: readonly Id[]): Map<Id, Standing> {
+export function standingsOf(frame: Frame<unknown>, ids: readonly DhtId[]): Map<DhtId, Standing> {
   return new Map(ids.map((id) => [id, standingOf(frame, id)]))
 }
 
 /** Returns a node's index in the snapshot, or undefined if the node is not in it. */
-export function indexOf({ ids }: RingGround, id: Id): number | undefined {
+export function indexOf({ ids }: RingGround, id: DhtId): number | undefined {
   const index = bisectLeft(ids, id)
   return ids[index] === id ? index : undefined
 }
@@ -90,14 +90,14 @@ export function indexOf({ ids }: RingGround, id: Id): number | undefined {
  * Returns the exclusive start of a node's key range, which is its predecessor. Undefined if the node is not live or has
  * no predecessor.
  */
-export function ownedFrom({ predecessors, statuses }: RingGround, index: number): Id | undefined {
+export function ownedFrom({ predecessors, statuses }: RingGround, index: number): DhtId | undefined {
   const isUp = statuses[index] === 'member' || statuses[index] === 'joining'
   return isUp ? (predecessors[index] ?? undefined) : undefined
 }
 
 /** Returns the distinct keys that live nodes store. */
-export function keysOf({ statuses, stores }: RingGround): Id[] {
-  const keys = new Set<Id>()
+export function keysOf({ statuses, stores }: RingGround): DhtId[] {
+  const keys = new Set<DhtId>()
   stores.forEach((store, i) => {
     if (statuses[i] !== 'member' && statuses[i] !== 'joining') return
     for (const key in store) keys.add(Number(key))

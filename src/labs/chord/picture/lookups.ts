@@ -4,25 +4,25 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type {
-  Asked,
   ChordCommand,
   ChordMessage,
+  ChordOperation,
+  ChordQuery,
+  ChordRouting,
   ChordState,
-  Query,
-  Routing,
 } from '../../../protocols/chord/messages.ts'
-import type { Answer } from '../../../protocols/dht/answers.ts'
-import { hopsText, hopsTo, pathTo } from '../../../protocols/dht/answers.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtLookupResult } from '../../../protocols/dht/answers.ts'
+import { countLookupHops, formatHopCount, lookupPathToOwner } from '../../../protocols/dht/answers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { MOST_SVG } from '../drawing/ringScene.ts'
 import { type WrongAnswer, wrongAnswerOf } from './wrongAnswer.ts'
 
 /** The progress of a lookup at a frame. */
 export interface ShownLookup {
   readonly operation: OperationId
-  readonly routing: Routing
+  readonly routing: ChordRouting
   /** The nodes visited so far, beginning with the starting node. A finished lookup ends with the owner. */
-  readonly path: readonly Id[]
+  readonly path: readonly DhtId[]
   readonly hops: number
   /** `failed` means that no node was left to try. */
   readonly state: 'pending' | 'found' | 'failed'
@@ -34,8 +34,8 @@ export interface ShownLookup {
 
 /** Lookups of the same key from the same node. The frame's event belongs to one of them. */
 export interface Comparison {
-  readonly key: Id
-  readonly from: Id
+  readonly key: DhtId
+  readonly from: DhtId
   /** At most two lookups. A lookup with fingers comes before a lookup with successors only. */
   readonly lookups: readonly ShownLookup[]
 }
@@ -47,18 +47,18 @@ export interface Comparison {
  */
 export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Comparison | undefined {
   const current = operationOf(frame)
-  const operations = frame.operations.filter(({ description }) => (description as Asked).do === 'lookup')
+  const operations = frame.operations.filter(({ description }) => (description as ChordOperation).do === 'lookup')
   const event = operations.find(({ id }) => id === current)
   if (event === undefined) return undefined
-  const { key, from } = event.description as Asked
+  const { key, from } = event.description as ChordOperation
   const same = operations.filter(({ description }) => {
-    const asked = description as Asked
+    const asked = description as ChordOperation
     return asked.key === key && asked.from === from
   })
-  const routingOf = ({ description }: UserOperation) => (description as Asked).routing ?? config.routing
+  const routingOf = ({ description }: UserOperation) => (description as ChordOperation).routing ?? config.routing
   const others = same.filter((one) => one !== event)
   const other = others.findLast((one) => routingOf(one) !== routingOf(event)) ?? others.at(-1)
-  if (other === undefined && (event.description as Asked).routing === undefined) return undefined
+  if (other === undefined && (event.description as ChordOperation).routing === undefined) return undefined
   const both = [...(other === undefined ? [] : [other]), event]
   const lookups = both
     .sort((a, b) => Number(routingOf(a) !== 'finger') - Number(routingOf(b) !== 'finger') || a.id - b.id)
@@ -72,11 +72,12 @@ export function comparisonAt(frame: Frame<unknown>, config: ChordConfig): Compar
 
 /** Describes a repeated lookup by the nodes that crashed since the first lookup. */
 function againWords(frame: Frame<unknown>, first: UserOperation, second: UserOperation): string {
-  const crashed = new Set<Id>()
+  const crashed = new Set<DhtId>()
   for (let at = frame.cursor; at > 0; at--) {
     const step = frame.recording.step(at)
     if (step === undefined || step.time_us < first.invoked_us) break
-    if (step.kind === 'crash' && step.node !== null && step.time_us <= second.invoked_us) crashed.add(step.node as Id)
+    if (step.kind === 'crash' && step.node !== null && step.time_us <= second.invoked_us)
+      crashed.add(step.node as DhtId)
   }
   if (crashed.size === 0) return 'again'
   const [one] = crashed
@@ -125,22 +126,22 @@ function operationBehind(frame: Frame<unknown>, last: Step<unknown> | undefined)
 }
 
 /** Returns the query in a message that this step delivers or loses. */
-function queryOf(step: Step<unknown> | undefined): Query | undefined {
+function queryOf(step: Step<unknown> | undefined): ChordQuery | undefined {
   if (step?.kind !== 'message' && step?.kind !== 'lost') return undefined
   return queryIn(step.input as ChordMessage)
 }
 
-function queryIn(message: ChordMessage): Query | undefined {
+function queryIn(message: ChordMessage): ChordQuery | undefined {
   return 'query' in message ? message.query : undefined
 }
 
-function shownLookup(frame: Frame<unknown>, operation: UserOperation, routing: Routing): ShownLookup {
+function shownLookup(frame: Frame<unknown>, operation: UserOperation, routing: ChordRouting): ShownLookup {
   const { id } = operation
-  const answer = operation.result as Answer | undefined
+  const answer = operation.result as DhtLookupResult | undefined
   if (answer !== undefined && answer.owner !== null) {
-    const path = pathTo(answer.owner, answer.path)
+    const path = lookupPathToOwner(answer.owner, answer.path)
     const wrong = wrongAnswerOf(frame, operation)
-    return { operation: id, routing, path, hops: hopsTo(answer.owner, answer), state: 'found', wrong }
+    return { operation: id, routing, path, hops: countLookupHops(answer.owner, answer), state: 'found', wrong }
   }
   const path = answer?.path ?? pathSoFar(frame, operation)
   return { operation: id, routing, path, hops: path.length - 1, state: answer ? 'failed' : 'pending' }
@@ -149,19 +150,19 @@ function shownLookup(frame: Frame<unknown>, operation: UserOperation, routing: R
 /**
  * Returns the longest path of a lookup that is found in a message in flight, in the last event, or at a waiting node.
  */
-function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly Id[] {
-  let longest: readonly Id[] = [node as Id]
-  const take = (query: Query | undefined) => {
+function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly DhtId[] {
+  let longest: readonly DhtId[] = [node as DhtId]
+  const take = (query: ChordQuery | undefined) => {
     if (query?.operation === id && query.path.length > longest.length) longest = query.path
   }
   for (const { message } of frame.inFlight) take(queryIn(message as ChordMessage))
   take(queryOf(frame.last))
   if (longest.length > 1) return longest
-  for (const address of frame.addresses) waitingAt(frame, address as Id).forEach(take)
+  for (const address of frame.addresses) waitingAt(frame, address as DhtId).forEach(take)
   return longest
 }
 
-function waitingAt(frame: Frame<unknown>, address: Id): readonly Query[] {
+function waitingAt(frame: Frame<unknown>, address: DhtId): readonly ChordQuery[] {
   const { waiting } = frame.state(address) as ChordState
   return waiting === undefined ? [] : Object.values(waiting).flatMap((one) => (one.for === 'hop' ? [one.query] : []))
 }
@@ -173,7 +174,8 @@ function waitingAt(frame: Frame<unknown>, address: Id): readonly Query[] {
 export function lookupText({ routing, hops, state, wrong, repeatNote }: ShownLookup): string {
   const by = routing === 'finger' ? 'Fingers' : 'Successors only'
   const how = repeatNote === undefined ? by : `${by} ${repeatNote}`
-  if (state === 'failed') return `${how}: failed after ${hopsText(hops)}`
-  if (wrong !== undefined) return `${how}: ${hopsText(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
-  return `${how}: ${hopsText(hops)}${state === 'found' ? '' : ' so far'}`
+  if (state === 'failed') return `${how}: failed after ${formatHopCount(hops)}`
+  if (wrong !== undefined)
+    return `${how}: ${formatHopCount(hops)}, wrong result (node ${wrong.owner} owns key ${wrong.key})`
+  return `${how}: ${formatHopCount(hops)}${state === 'found' ? '' : ' so far'}`
 }

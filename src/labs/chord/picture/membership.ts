@@ -1,6 +1,6 @@
 import type { Frame, FrameSource } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 
 /** A step at which a node becomes a member or stops being one. */
 interface Turn {
@@ -11,7 +11,7 @@ interface Turn {
 /** The membership changes in the part of a recording that has been scanned so far. */
 interface Memberships {
   scannedSteps: number
-  readonly changes: Map<Id, Turn[]>
+  readonly changes: Map<DhtId, Turn[]>
 }
 
 const found = new WeakMap<FrameSource<unknown>, Memberships>()
@@ -21,18 +21,18 @@ const found = new WeakMap<FrameSource<unknown>, Memberships>()
  * member if it later loses its predecessor. The current state alone cannot distinguish that case from a joining node,
  * so this function scans the history.
  */
-export function isMember({ recording, cursor }: Frame<unknown>, id: Id): boolean {
+export function isMember({ recording, cursor }: Frame<unknown>, id: DhtId): boolean {
   return turnBefore(membershipsOf(recording, cursor), id, cursor) ?? wasMember(recording, id)
 }
 
 function membershipsOf(recording: FrameSource<unknown>, cursor: number): Memberships {
-  const memberships = found.get(recording) ?? { scannedSteps: 0, changes: new Map<Id, Turn[]>() }
+  const memberships = found.get(recording) ?? { scannedSteps: 0, changes: new Map<DhtId, Turn[]>() }
   found.set(recording, memberships)
   const { changes } = memberships
   while (memberships.scannedSteps < cursor) {
     const step = recording.step(++memberships.scannedSteps)
     if (step?.after === undefined || step.node === null) continue
-    const id = step.node as Id
+    const id = step.node as DhtId
     const before = changes.get(id)?.at(-1)?.member ?? wasMember(recording, id)
     const { successor, predecessor } = step.after as ChordState
     const knowsBoth = successor === id || (successor !== null && predecessor !== null)
@@ -45,12 +45,12 @@ function membershipsOf(recording: FrameSource<unknown>, cursor: number): Members
   return memberships
 }
 
-function turnBefore({ changes }: Memberships, id: Id, cursor: number): boolean | undefined {
+function turnBefore({ changes }: Memberships, id: DhtId, cursor: number): boolean | undefined {
   return changes.get(id)?.findLast(({ step }) => step <= cursor)?.member
 }
 
 /** The nodes of the initial ring are members. */
-function wasMember(recording: FrameSource<unknown>, id: Id): boolean {
+function wasMember(recording: FrameSource<unknown>, id: DhtId): boolean {
   const state = recording.stateAt(id, 0) as ChordState | undefined
   return state !== undefined && state.successor !== null
 }

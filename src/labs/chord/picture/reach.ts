@@ -1,22 +1,26 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { ChordState, Routing } from '../../../protocols/chord/messages.ts'
-import { type Reach, reachOf } from '../../../protocols/chord/reach.ts'
-import { settingsOf } from '../../../protocols/chord/settings.ts'
+import type { ChordRouting, ChordState } from '../../../protocols/chord/messages.ts'
+import { type ChordLookupStatistics, measureChordLookups } from '../../../protocols/chord/reach.ts'
+import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 
 /** Cached per frame, because several components show the same statistics. */
-const reaches = new WeakMap<Frame<unknown>, Map<Routing, Reach | undefined>>()
+const reaches = new WeakMap<Frame<unknown>, Map<ChordRouting, ChordLookupStatistics | undefined>>()
 
 /**
  * Returns the success rate and hop counts of lookups in a frame's ring, using the given routing method or else the
  * scenario's.
  */
-export function reachAt(frame: Frame<unknown>, scenario: Scenario, routing?: Routing): Reach | undefined {
-  const settings = settingsOf(scenario)
+export function reachAt(
+  frame: Frame<unknown>,
+  scenario: Scenario,
+  routing?: ChordRouting,
+): ChordLookupStatistics | undefined {
+  const settings = chordSettingsOf(scenario)
   const by = routing ?? settings.routing
-  const known = reaches.get(frame) ?? new Map<Routing, Reach | undefined>()
+  const known = reaches.get(frame) ?? new Map<ChordRouting, ChordLookupStatistics | undefined>()
   reaches.set(frame, known)
-  if (!known.has(by)) known.set(by, reachOf(frame as World<ChordState>, { ...settings, routing: by }))
+  if (!known.has(by)) known.set(by, measureChordLookups(frame as World<ChordState>, { ...settings, routing: by }))
   return known.get(by)
 }

@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { StateFieldChange } from '../../../engine/record/step.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isDense } from '../../../scene/ringNodes.ts'
 
 const POINTERS = ['successor', 'predecessor'] as const
@@ -22,7 +22,7 @@ export function runChangesAt(frame: Frame<unknown>): RunChanges | undefined {
   const { recording } = frame
   let baseline = frame.cursor
   while (baseline > 0 && recording.step(baseline)?.kind !== 'crash') baseline--
-  const changes = (frame.addresses as readonly Id[])
+  const changes = (frame.addresses as readonly DhtId[])
     .filter((node) => frame.status(node) === 'up')
     .flatMap((node) => {
       const old = recording.stateAt(node, baseline) as ChordState | undefined

@@ -1,6 +1,6 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import { successorsOf } from '../../../protocols/chord/state.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { successorListOf } from '../../../protocols/chord/state.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 
 /**
@@ -8,17 +8,17 @@ import { changeOf, type Focus } from '../../../scene/focus.ts'
  * not change it.
  */
 export function successorLists(
-  id: Id,
+  id: DhtId,
   state: ChordState,
   focus: Focus,
-): { readonly before: readonly Id[]; readonly after: readonly Id[]; readonly changed: boolean } {
+): { readonly before: readonly DhtId[]; readonly after: readonly DhtId[]; readonly changed: boolean } {
   const head = changeOf(focus, id, 'successor')
   const rest = changeOf(focus, id, 'backups')
   const at = (end: 'before' | 'after') =>
-    successorsOf({
+    successorListOf({
       ...state,
-      ...(head === undefined ? {} : { successor: head[end] as Id | null }),
-      ...(rest === undefined ? {} : { backups: (rest[end] ?? []) as readonly Id[] }),
+      ...(head === undefined ? {} : { successor: head[end] as DhtId | null }),
+      ...(rest === undefined ? {} : { backups: (rest[end] ?? []) as readonly DhtId[] }),
     })
   const [before, after] = [at('before'), at('after')]
   const changed = before.length !== after.length || after.some((one, i) => one !== before[i])

@@ -1,29 +1,29 @@
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { Frame } from '../../../engine/record/frame.ts'
-import type { Asked, ChordState } from '../../../protocols/chord/messages.ts'
-import { survey } from '../../../protocols/chord/survey.ts'
-import type { Answer } from '../../../protocols/dht/answers.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import type { ChordOperation, ChordState } from '../../../protocols/chord/messages.ts'
+import { surveyRing } from '../../../protocols/chord/survey.ts'
+import type { DhtLookupResult } from '../../../protocols/dht/answers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 
 /** A lookup that ended at a node that did not own the key. */
 export interface WrongAnswer {
-  readonly key: Id
-  readonly answered: Id
+  readonly key: DhtId
+  readonly answered: DhtId
   /** The actual owner of the key. */
-  readonly owner: Id
+  readonly owner: DhtId
 }
 
 /** Returns the details of an operation's wrong result, or undefined if the result is correct or has not arrived. */
 export function wrongAnswerOf(frame: Frame<unknown>, operation: UserOperation): WrongAnswer | undefined {
   const { id, description, result, judgement } = operation
-  const answered = (result as Answer | undefined)?.owner ?? null
+  const answered = (result as DhtLookupResult | undefined)?.owner ?? null
   if (answered === null || (judgement as { ok: boolean }).ok) return undefined
-  const { key } = description as Asked
+  const { key } = description as ChordOperation
   // Use the frame at which the reply arrived, because the key's owner may have changed since.
   const then = new Frame(frame.recording, frame.recording.returnedStep(id)) as World<unknown>
-  const { ring, members } = survey(then as World<ChordState>)
+  const { ring, members } = surveyRing(then as World<ChordState>)
   // If the pointers form no ring, find the owner among the live members by identifier.
-  const owner = ownerOf(key, ring.length > 0 ? ring : members)
+  const owner = findKeyOwner(key, ring.length > 0 ? ring : members)
   return owner === undefined || owner === answered ? undefined : { key, answered, owner }
 }
 

@@ -1,9 +1,9 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { label, type MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import { pairsIn } from '../../../protocols/mapreduce/pairs.ts'
-import { shownValue, toBytes, toText } from '../../../protocols/mapreduce/text.ts'
-import { counted, formatPair } from '../../../protocols/mapreduce/words.ts'
+import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
+import { parsePairs } from '../../../protocols/mapreduce/pairs.ts'
+import { decodeUtf8, displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
+import { formatKeyValuePair, formatNounCount } from '../../../protocols/mapreduce/words.ts'
 import { type Curve, pointAt } from '../../../scene/geometry.ts'
 import { byImportance, type MessageLook, shownMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
@@ -85,7 +85,7 @@ function isHeartbeat({ kind }: MapReduceMessage): boolean {
 /** Returns the keys in a shuffle message that has at most three pairs, and no keys for any other message. */
 function keysIn(message: MapReduceMessage): readonly string[] {
   if (message.kind !== 'piece' || message.piece === null || message.piece.records > 3) return []
-  return [...new Set(pairsIn(message.piece.data).map(([word]) => toText(word)))]
+  return [...new Set(parsePairs(message.piece.data).map(([word]) => decodeUtf8(word)))]
 }
 
 /**
@@ -94,17 +94,19 @@ function keysIn(message: MapReduceMessage): readonly string[] {
  */
 function pieceWith(message: MapReduceMessage, word: string): string | undefined {
   if (message.kind !== 'piece' || message.piece === null) return undefined
-  const values = valuesIn(message.piece.data, toBytes(word))
-  return values.length === 0 ? undefined : `${word} ${values.map(shownValue).join(', ')}`
+  const values = valuesIn(message.piece.data, encodeUtf8(word))
+  return values.length === 0 ? undefined : `${word} ${values.map(displayPairValue).join(', ')}`
 }
 
 /** Returns the label of a message. A shuffle message lists its pairs if they fit, and otherwise gives their number. */
 function wordsOf(message: MapReduceMessage): string {
-  if (message.kind !== 'piece' || message.piece === null) return capsuleText(message, label(message))
+  if (message.kind !== 'piece' || message.piece === null) return capsuleText(message, mapReduceMessageLabel(message))
   if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
-  const words = pairsIn(message.piece.data).map(([word, value]) => formatPair(toText(word), shownValue(value)))
+  const words = parsePairs(message.piece.data).map(([word, value]) =>
+    formatKeyValuePair(decodeUtf8(word), displayPairValue(value)),
+  )
   const all = words.join(', ')
-  return all.length <= MOST_CHARACTERS ? all : counted(message.piece.records, 'pair')
+  return all.length <= MOST_CHARACTERS ? all : formatNounCount(message.piece.records, 'pair')
 }
 
 /** Returns the boxes that contain text. A capsule should avoid covering them. */

@@ -1,6 +1,11 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { CLIENT, MASTER, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import {
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceState,
+  NAMENODE,
+} from '../../../protocols/mapreduce/state.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import { phaseOf } from '../picture/phase.ts'
@@ -58,7 +63,9 @@ export function drawJob(
   followed?: FollowedWord,
 ): JobDrawing {
   const world = frame as Frame<MapReduceState>
-  const services = [CLIENT, NAMENODE, MASTER].filter((address) => world.status(address) !== undefined)
+  const services = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER].filter(
+    (address) => world.status(address) !== undefined,
+  )
   const places = layout.hasNodes ? placeChips(layout, services, workersIn(world)) : []
   const inFocus = new Set(focus.nodes)
   const chips = places.map((place): ChipMark => {

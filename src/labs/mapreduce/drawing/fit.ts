@@ -1,4 +1,4 @@
-import type { Value } from '../../../protocols/mapreduce/state.ts'
+import type { PairValue } from '../../../protocols/mapreduce/state.ts'
 
 /**
  * The width of a character as a fraction of the font size: exact for the monospace font, and an average for the UI
@@ -34,7 +34,7 @@ export function cut(text: string, most: number): string {
 }
 
 /** Joins as many whole values with commas as fit into `limit` characters. An ellipsis replaces the rest. */
-export function fitValues(values: readonly Value[], most: number): string {
+export function fitValues(values: readonly PairValue[], most: number): string {
   const all = values.join(', ')
   if (all.length <= most) return all
   let shown = ''

@@ -1,5 +1,5 @@
-import type { Pair } from '../../../protocols/mapreduce/state.ts'
-import { formatPair } from '../../../protocols/mapreduce/words.ts'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
+import { formatKeyValuePair } from '../../../protocols/mapreduce/words.ts'
 import { monoWidth } from './fit.ts'
 
 /** A piece of figure text that is kept on one line, with the job's keys that it represents. */
@@ -7,10 +7,10 @@ export interface Token {
   readonly text: string
   readonly keys: readonly string[]
   /** Set if the text is one whole pair. */
-  readonly pair?: Pair
+  readonly pair?: KeyValuePair
 }
 
-export const tokenOfPair = (pair: Pair): Token => ({ text: formatPair(...pair), keys: [pair[0]], pair })
+export const tokenOfPair = (pair: KeyValuePair): Token => ({ text: formatKeyValuePair(...pair), keys: [pair[0]], pair })
 
 export const ELLIPSIS: Token = { text: '…', keys: [] }
 

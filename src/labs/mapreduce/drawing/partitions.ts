@@ -1,4 +1,4 @@
-import { shownValue, toBytes } from '../../../protocols/mapreduce/text.ts'
+import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 import type { MapPicture, PartitionPicture } from '../picture/maps.ts'
 import { valuesIn } from '../picture/trail.ts'
 import { monoWidth } from './fit.ts'
@@ -68,8 +68,8 @@ export function wordsOfPartition(
   const set = (tokens: readonly Token[]) => flow([tokens], columnsIn(layout), row.lines)
   let lines = set(tokensOf(partition))
   if (followed !== undefined && !lines.flat().some(({ pair }) => pair?.[0] === followed)) {
-    const values = valuesIn(partition.data, toBytes(followed)).slice(0, partition.pairs.length)
-    const own = values.map((value) => tokenOfPair([followed, shownValue(value)]))
+    const values = valuesIn(partition.data, encodeUtf8(followed)).slice(0, partition.pairs.length)
+    const own = values.map((value) => tokenOfPair([followed, displayPairValue(value)]))
     lines = set([...own, ...tokensOf(partition).filter(({ keys }) => keys[0] !== followed)])
   }
   const lead = row.height / row.lines

@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { nthBlock } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
+import { formatBlockOrdinal } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import { MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { parseAttempt } from '../picture/attempts.ts'
 import type { JobPicture } from '../picture/picture.ts'
 import { blockName } from '../picture/splits.ts'
@@ -36,7 +36,7 @@ interface Sent {
  */
 export function wayOf({ from, to, message }: Sent, picture: JobPicture): Way {
   const nodes: Way = { from: { at: 'node', address: from }, to: { at: 'node', address: to } }
-  const master: Place = { at: 'node', address: MASTER }
+  const master: Place = { at: 'node', address: MAPREDUCE_MASTER }
   const namenode: Place = { at: 'node', address: NAMENODE }
   switch (message.kind) {
     case 'assignMap':
@@ -144,7 +144,7 @@ export function capsuleText(message: MapReduceMessage, fallback: string): string
   switch (message.kind) {
     case 'allocate':
     case 'locate':
-      return `${nthBlock(message.index)}?`
+      return `${formatBlockOrdinal(message.index)}?`
     case 'allocated':
       return message.pipeline.join(', ')
     case 'located':

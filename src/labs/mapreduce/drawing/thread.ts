@@ -1,5 +1,5 @@
-import { partitionOf } from '../../../protocols/mapreduce/partition.ts'
-import { toBytes } from '../../../protocols/mapreduce/text.ts'
+import { reducerForKey } from '../../../protocols/mapreduce/partition.ts'
+import { encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 import { curvePath, type Point } from '../../../scene/geometry.ts'
 import { countOf } from '../picture/counts.ts'
 import type { JobPicture } from '../picture/picture.ts'
@@ -35,8 +35,8 @@ const THICKNESS = { each: 2.4, all: 16, least: 1.75 } as const
 /** Computes the path of a word through the boxes of the figure. */
 export function threadOf(picture: JobPicture, layout: JobLayout, word: string): Thread {
   const { splits, maps, reduces, outputs, shape } = picture
-  const key = toBytes(word)
-  const reducer = partitionOf(key, shape.partitioner, Math.max(1, reduces.length))
+  const key = encodeUtf8(word)
+  const reducer = reducerForKey(key, shape.partitioner, Math.max(1, reduces.length))
   const isLit = ({ keys }: Word) => keys.includes(word)
   const combined = maps.map(({ partitions }) => valuesIn(partitions?.[reducer]?.data ?? '', key))
   const counts = combined.map(countOf)

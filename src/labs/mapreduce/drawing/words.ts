@@ -1,6 +1,6 @@
-import type { MapFunction, Pair } from '../../../protocols/mapreduce/state.ts'
-import { toBytes, toText } from '../../../protocols/mapreduce/text.ts'
-import { map } from '../../../protocols/mapreduce/wordCount.ts'
+import type { KeyValuePair, MapInputMode } from '../../../protocols/mapreduce/state.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
+import { wordCountMap } from '../../../protocols/mapreduce/wordCount.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import type { MapPicture } from '../picture/maps.ts'
 import type { JobPicture } from '../picture/picture.ts'
@@ -46,7 +46,7 @@ export const showsLocation = ({ hosts }: SplitPicture, { hasNodes }: JobLayout) 
 const MIN_LINES_ABOVE_FOOT = 5
 
 /** Positions the words of a split's text inside its box. */
-export function wordsOfSplit(split: SplitPicture, how: MapFunction, layout: JobLayout): Word[] {
+export function wordsOfSplit(split: SplitPicture, how: MapInputMode, layout: JobLayout): Word[] {
   const box = boxIn(layout, 'split', split.index)
   if (box === undefined) return []
   const { lineHeight } = linesIn(box, layout, Number.POSITIVE_INFINITY)
@@ -70,7 +70,7 @@ export function wordsInLine(
   box: Box,
   { part, fontSizes }: JobLayout,
 ): Word[] {
-  const pairs = (all: readonly Pair[]) =>
+  const pairs = (all: readonly KeyValuePair[]) =>
     all.map(([key, value], i): Token => {
       const text = `${key} ${value}`.trim()
       return { text: i < all.length - 1 ? `${text},` : text, keys: [key] }
@@ -124,7 +124,7 @@ const known = new Map<string, readonly (readonly Token[])[]>()
 const MOST_KNOWN = 256
 
 /** Splits each line of a text into tokens, each with the keys that map emits for it. */
-function tokensOf(text: string, how: MapFunction): readonly (readonly Token[])[] {
+function tokensOf(text: string, how: MapInputMode): readonly (readonly Token[])[] {
   const name = `${how} ${text}`
   let lines = known.get(name)
   if (lines === undefined) {
@@ -136,9 +136,9 @@ function tokensOf(text: string, how: MapFunction): readonly (readonly Token[])[]
   return lines
 }
 
-const tokenOfWord = (how: MapFunction) => (text: string) => ({
+const tokenOfWord = (how: MapInputMode) => (text: string) => ({
   text,
-  keys: map(toBytes(text), how).map(([key]) => toText(key)),
+  keys: wordCountMap(encodeUtf8(text), how).map(([key]) => decodeUtf8(key)),
 })
 
 /** Splits the line of an input pair into its key and its value, which the figure separates with a space. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Pair } from '../../../protocols/mapreduce/state.ts'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { kerningOf } from '../drawing/flow.ts'
 import ink from './ink.module.css'
 
@@ -26,8 +26,8 @@ export function CodeText({
   )
 }
 
-/** The characters of `formatPair`, with the key and the value in their own colors. */
-export function PairSpans({ pair: [key, value] }: { pair: Pair }) {
+/** The characters of `formatKeyValuePair`, with the key and the value in their own colors. */
+export function PairSpans({ pair: [key, value] }: { pair: KeyValuePair }) {
   return (
     <>
       {'("'}

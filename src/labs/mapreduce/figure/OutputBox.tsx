@@ -1,5 +1,5 @@
 import { useContext } from 'react'
-import type { Pair } from '../../../protocols/mapreduce/state.ts'
+import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { cut, monoFits, monoWidth } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
 import { rowsOfOutput } from '../drawing/rows.ts'
@@ -48,7 +48,7 @@ export function OutputBox({
   )
 }
 
-function summaryOf(pairs: readonly Pair[]): string {
+function summaryOf(pairs: readonly KeyValuePair[]): string {
   if (pairs.length > 12) return counted(pairs.length, 'word')
   return pairs.map(([word, count]) => `${word}\u00a0${count}`).join(', ')
 }

@@ -1,4 +1,4 @@
-import type { MapFunction } from '../../../protocols/mapreduce/state.ts'
+import type { MapInputMode } from '../../../protocols/mapreduce/state.ts'
 import { cutUi } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
 import { footOf, headOf, lastLineAboveFoot, padOf, showsLocation, wordsOfSplit } from '../drawing/words.ts'
@@ -17,7 +17,7 @@ export function SplitBox({
   active,
 }: {
   split: SplitPicture
-  map: MapFunction
+  map: MapInputMode
   box: Box
   layout: JobLayout
   active: boolean

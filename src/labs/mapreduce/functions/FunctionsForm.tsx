@@ -1,19 +1,19 @@
 import { strToU8, zipSync } from 'fflate'
 import { useState } from 'react'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import type { FunctionName } from '../../../protocols/mapreduce/failures.ts'
-import { QUICK_FUEL } from '../../../protocols/mapreduce/functions/limits.ts'
-import { functionsOf, READY_JOBS } from '../../../protocols/mapreduce/functions/readyJobs.ts'
+import type { JobFunctionName } from '../../../protocols/mapreduce/failures.ts'
+import { MAX_MAIN_THREAD_FUEL } from '../../../protocols/mapreduce/functions/limits.ts'
+import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../protocols/mapreduce/functions/readyJobs.ts'
 import {
-  applyEach,
-  FunctionError,
-  finishesWithin,
+  applyInSandbox,
+  catchUserFunctionError,
+  finishesWithinFuel,
   loadSandbox,
-  orFailure,
+  UserFunctionError,
 } from '../../../protocols/mapreduce/functions/sandbox.ts'
-import { mapOf } from '../../../protocols/mapreduce/settings.ts'
-import type { OwnJob } from '../../../protocols/mapreduce/state.ts'
-import { streamingBundle } from '../../../protocols/mapreduce/streaming/bundle.ts'
+import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
+import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
+import { createStreamingBundle } from '../../../protocols/mapreduce/streaming/bundle.ts'
 import { editedRun, editScenario } from '../../../store/editScenario.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -34,10 +34,10 @@ const isSameDraft = (a: Draft, b: Draft) => NAMES.every((name) => a[name] === b[
  */
 export function FunctionsForm({ onDone }: { onDone(): void }) {
   const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
-  const how = config !== undefined && mapOf(config) === 'pairs' ? 'pairs' : 'words'
+  const how = config !== undefined && mapInputModeOf(config) === 'pairs' ? 'pairs' : 'words'
   const running: Draft =
     config === undefined || config.job === 'wordcount'
-      ? functionsOf(READY_JOBS[0] as (typeof READY_JOBS)[0], how)
+      ? exampleJobFunctions(EXAMPLE_JOBS[0] as (typeof EXAMPLE_JOBS)[0], how)
       : { combine: '', ...config.job }
   const { draft, replaced, update, forget } = useDraft(config?.job ?? 'wordcount', running)
   const [combiner, setCombiner] = useState(config?.combiner ?? false)
@@ -53,7 +53,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
   }
   const run = async () => {
     const { map, combine, reduce } = draft
-    const job: OwnJob = { map, ...(combine.trim() === '' ? {} : { combine }), reduce }
+    const job: UserJobFunctions = { map, ...(combine.trim() === '' ? {} : { combine }), reduce }
     try {
       await loadSandbox(() => performance.now())
     } catch {
@@ -65,11 +65,11 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
     forget()
     edit(job)
   }
-  const ready = READY_JOBS.find((one) => isSameDraft(functionsOf(one, how), draft))
+  const ready = EXAMPLE_JOBS.find((one) => isSameDraft(exampleJobFunctions(one, how), draft))
   const choose = (id: string) => {
-    const chosen = READY_JOBS.find((one) => one.id === id)
+    const chosen = EXAMPLE_JOBS.find((one) => one.id === id)
     if (chosen === undefined) update(() => ({ draft: replaced ?? draft }))
-    else update(() => ({ draft: functionsOf(chosen, how), replaced: ready === undefined ? draft : replaced }))
+    else update(() => ({ draft: exampleJobFunctions(chosen, how), replaced: ready === undefined ? draft : replaced }))
   }
 
   return (
@@ -77,7 +77,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
       <label>
         <span>Start from an example</span>
         <select value={ready?.id ?? 'own'} onChange={({ target }) => choose(target.value)}>
-          {READY_JOBS.map(({ id, title }) => (
+          {EXAMPLE_JOBS.map(({ id, title }) => (
             <option key={id} value={id}>
               {title}
             </option>
@@ -129,7 +129,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
 function takeAway(): void {
   const scenario = editedRun()?.scenario
   if (scenario === undefined) return
-  const { texts, input } = streamingBundle(scenario)
+  const { texts, input } = createStreamingBundle(scenario)
   const files = {
     ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, strToU8(text)])),
     // The input data is already a byte string, so it must not be encoded again.
@@ -151,15 +151,15 @@ const TAKES = {
  * Evaluates the functions without input, and returns an error for each source that cannot be parsed or is not a
  * function.
  */
-function faultsOf(job: OwnJob): string[] {
-  return NAMES.flatMap((name: FunctionName) => {
+function faultsOf(job: UserJobFunctions): string[] {
+  return NAMES.flatMap((name: JobFunctionName) => {
     const source = job[name]
     if (source === undefined) return []
     let read: unknown
     // A source that is slow to evaluate is left to the run, which evaluates it in a worker.
-    finishesWithin(QUICK_FUEL, () => {
-      read = orFailure(() => applyEach(name, source, []))
+    finishesWithinFuel(MAX_MAIN_THREAD_FUEL, () => {
+      read = catchUserFunctionError(() => applyInSandbox(name, source, []))
     })
-    return read instanceof FunctionError ? [read.message] : []
+    return read instanceof UserFunctionError ? [read.message] : []
   })
 }

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import type { OwnJob } from '../../../protocols/mapreduce/state.ts'
+import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
 
 /** The contents of the three editors. */
-export type Draft = Required<OwnJob>
+export type Draft = Required<UserJobFunctions>
 
 interface DraftState {
   readonly draft: Draft

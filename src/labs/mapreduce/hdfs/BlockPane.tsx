@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { holderOf } from '../../../protocols/mapreduce/hdfs/replicas.ts'
+import { blockLeaseHolder } from '../../../protocols/mapreduce/hdfs/replicas.ts'
 import type { NamenodeState } from '../../../protocols/mapreduce/hdfs/state.ts'
 import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { useSession } from '../../../store/session.ts'
@@ -84,7 +84,7 @@ function Block({
   const { id, file, bytes, locations } = block
   const live = locations.filter(({ status }) => status === 'live').length
   const isOnNone = locations.length === 0
-  const primary = holderOf(namenode, id)
+  const primary = blockLeaseHolder(namenode, id)
   const isComing = locations.some(({ status }) => status === 'coming') && bytes !== undefined
   return (
     <>

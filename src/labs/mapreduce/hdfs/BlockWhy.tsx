@@ -1,4 +1,4 @@
-import { formatMoveReason } from '../../../protocols/mapreduce/hdfs/reasonTexts.ts'
+import { formatBlockMoveReason } from '../../../protocols/mapreduce/hdfs/reasonTexts.ts'
 import type { NamenodeState } from '../../../protocols/mapreduce/hdfs/state.ts'
 import { NodeId, type NodeTone } from '../../../ui/NodeId.tsx'
 import styles from './BlockPane.module.css'
@@ -19,7 +19,7 @@ export function BlockWhy({
   namenode: NamenodeState
 }) {
   const move = namenode.balancing?.moves.find((one) => one.block === block && one.phase === 'copying')
-  if (move !== undefined) return <Why to={move.to}>{formatMoveReason(move)}.</Why>
+  if (move !== undefined) return <Why to={move.to}>{formatBlockMoveReason(move)}.</Why>
   const lack = picture.lacking.find((one) => one.block === block)
   if (lack === undefined) return null
   if (lack.copy === null) {

@@ -1,9 +1,9 @@
 import { use } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import { fileNames } from '../../../protocols/mapreduce/hdfs/writeLeases.ts'
-import { objections } from '../../../protocols/mapreduce/objections.ts'
-import { CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { allHdfsFileNames } from '../../../protocols/mapreduce/hdfs/writeLeases.ts'
+import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/objections.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { perform } from '../../../store/perform.ts'
 import { ActionForm } from '../../../ui/ActionForm.tsx'
 import { Button } from '../../../ui/Button.tsx'
@@ -23,15 +23,15 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
   const up = datanodes.filter((name) => world.status(name) === 'up')
   const down = datanodes.filter((name) => world.status(name) !== 'up')
   const namenode = world.state(NAMENODE)
-  const files = namenode?.role === 'namenode' ? fileNames(namenode) : []
-  const users = [CLIENT, ...datanodes].filter((name) => world.status(name) === 'up')
+  const files = namenode?.role === 'namenode' ? allHdfsFileNames(namenode) : []
+  const users = [MAPREDUCE_CLIENT, ...datanodes].filter((name) => world.status(name) === 'up')
   const initial = (among: readonly string[]) => among.find((name) => name === selected) ?? (among[0] as string)
   const who = {
     name: 'client',
     label: 'Client',
     kind: 'choice',
     options: users,
-    initial: users[0] ?? CLIENT,
+    initial: users[0] ?? MAPREDUCE_CLIENT,
   } as const
   const file = {
     name: 'file',
@@ -40,7 +40,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
     options: files,
     initial: files[0] ?? '',
   } as const
-  const canRebalance = objections({ do: 'rebalance' }, world).length === 0
+  const canRebalance = mapReducePreconditionErrors({ do: 'rebalance' }, world).length === 0
   if (use(InLayer)) return <LayerMenu layers={layers} />
   return (
     <div className={styles.row}>

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { LIMITS, type MapReduceConfig, workersOf } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import { Stepper } from '../../../ui/Stepper.tsx'
 import { fewestWorkers, withWorkers } from '../sizes.ts'
@@ -10,7 +10,7 @@ const MOST_COPIES = 10
 /** The parameter controls for an HDFS-only scenario. Every change reruns the scenario immediately. */
 export function HdfsParameters({ scenario }: { scenario: Scenario }) {
   const config = scenario.config as MapReduceConfig
-  const datanodes = workersOf(config).length
+  const datanodes = workerConfigsOf(config).length
   const racks = racksOf(config).length
   const edit = (what: string, change: (config: MapReduceConfig) => MapReduceConfig) =>
     editScenario(what, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
@@ -21,7 +21,7 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
         title="Number of datanodes"
         value={datanodes}
         min={Math.max(racks, fewestWorkers(scenario))}
-        max={LIMITS.workers}
+        max={MAPREDUCE_LIMITS.workers}
         onChange={(count) => edit('datanodes', (old) => inRacks(withWorkers(old, count), racks))}
       />
       <Stepper

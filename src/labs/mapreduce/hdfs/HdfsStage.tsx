@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { useView } from '../../../store/view.ts'
 import { Figure } from '../../../ui/Figure.tsx'
@@ -57,7 +57,7 @@ export function HdfsStage({ opened }: { opened: Opened }) {
       box={box}
       size={size}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
-      ids={[CLIENT, NAMENODE, ...datanodes, ...blocks]}
+      ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
       selected={chosen}
       menuTitle={String}
       menuOf={(id) => menuOf(String(id), world, picture)}
@@ -66,7 +66,7 @@ export function HdfsStage({ opened }: { opened: Opened }) {
           <HdfsFigure
             drawing={drawing}
             selected={chosen}
-            down={[CLIENT, NAMENODE].filter((address) => frame.status(address) !== 'up')}
+            down={[MAPREDUCE_CLIENT, NAMENODE].filter((address) => frame.status(address) !== 'up')}
           />
         )
       }

@@ -1,4 +1,4 @@
-import { nthBlock } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
+import { formatBlockOrdinal } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
 import { TwinTable, TwinTables } from '../../../ui/TwinTable.tsx'
 import type { BlockPicture, HdfsPicture } from './picture/picture.ts'
 
@@ -21,7 +21,7 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
             <tr key={block.id} data-row={block.id}>
               <th scope="row">{block.id}</th>
               <td>
-                {block.file}, {nthBlock(block.index)}
+                {block.file}, {formatBlockOrdinal(block.index)}
                 {isOpen && ', being written'}
                 {leaseHolder !== undefined && `, leased to ${leaseHolder}`}
               </td>

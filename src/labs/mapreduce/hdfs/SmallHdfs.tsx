@@ -3,7 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import { CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { Box, Point } from '../../../scene/geometry.ts'
 import { shownMessages } from '../../../scene/messages.ts'
 import small from '../JobThumbnail.module.css'
@@ -37,7 +37,7 @@ export function SmallHdfs({
   const head = { y: 2, height: 0.2 * height }
   const namenode = { ...head, x: 0.24 * width, width: 0.76 * width - 2 }
   const boxes = new Map<Address, Box>([
-    [CLIENT, { ...head, x: 2, width: 0.2 * width }],
+    [MAPREDUCE_CLIENT, { ...head, x: 2, width: 0.2 * width }],
     [NAMENODE, namenode],
   ])
   const top = 0.42 * height

@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { perform } from '../../../store/perform.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
 import { nodeActions } from '../nodeActions.ts'
@@ -18,12 +18,12 @@ export function menuOf(id: string, world: World<MapReduceState>, { files }: Hdfs
     {
       label: 'Read',
       hint: `The client reads this block of ${name}`,
-      run: () => perform({ do: 'read', client: CLIENT, file: name, offset, length }),
+      run: () => perform({ do: 'read', client: MAPREDUCE_CLIENT, file: name, offset, length }),
     },
     {
       label: `Delete ${name}`,
       hint: 'Removes the file name now. Garbage collection deletes the blocks later.',
-      run: () => perform({ do: 'delete', client: CLIENT, file: name }),
+      run: () => perform({ do: 'delete', client: MAPREDUCE_CLIENT, file: name }),
     },
   ]
 }

@@ -1,8 +1,8 @@
-import { type MapReduceConfig, workersOf } from '../../../protocols/mapreduce/config.ts'
+import { type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 
 /** Returns the names of the racks, in the order of their first datanodes. */
 export function racksOf(config: Pick<MapReduceConfig, 'workers'>): string[] {
-  return [...new Set(workersOf(config).map(({ rack }) => rack))]
+  return [...new Set(workerConfigsOf(config).map(({ rack }) => rack))]
 }
 
 /**
@@ -12,7 +12,7 @@ export function inRacks(config: MapReduceConfig, count: number): MapReduceConfig
   const racks = racksOf(config).slice(0, count)
   const prefix = (racks[0] ?? 'rack1').replace(/\d+$/, '')
   for (let i = 1; racks.length < count; i++) if (!racks.includes(`${prefix}${i}`)) racks.push(`${prefix}${i}`)
-  const workers = workersOf(config)
+  const workers = workerConfigsOf(config)
   return {
     ...config,
     workers: workers.map((worker, i) => ({

@@ -1,9 +1,9 @@
 import { use } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { combinerFault } from '../../../protocols/mapreduce/functions/combinerFault.ts'
+import { findCombinerMismatch } from '../../../protocols/mapreduce/functions/combinerFault.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { clusterOf } from '../../../protocols/mapreduce/world.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/world.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { InLayer } from '../../../ui/inLayer.ts'
@@ -32,7 +32,7 @@ export function BytesShuffled({ opened }: { opened: Opened }) {
         <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
       </div>
       <p className={styles.note}>
-        <span>{combinerFault(clusterOf(world))?.reason ?? noteOf(bytes)}</span>
+        <span>{findCombinerMismatch(mapReduceClusterOf(world))?.reason ?? noteOf(bytes)}</span>
         <Counters job={job} />
       </p>
     </>

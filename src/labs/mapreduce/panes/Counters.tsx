@@ -1,5 +1,5 @@
-import { counters } from '../../../protocols/mapreduce/result.ts'
-import type { Job } from '../../../protocols/mapreduce/state.ts'
+import { hadoopJobCounters } from '../../../protocols/mapreduce/result.ts'
+import type { MapReduceJob } from '../../../protocols/mapreduce/state.ts'
 import { Popup } from '../../../ui/Popup.tsx'
 import styles from './Counters.module.css'
 
@@ -26,8 +26,8 @@ const MEANINGS: Readonly<Record<string, string>> = {
 }
 
 /** A popup that lists the job's counters with their values and descriptions. */
-export function Counters({ job }: { job: Job | null }) {
-  const values = counters(job)
+export function Counters({ job }: { job: MapReduceJob | null }) {
+  const values = hadoopJobCounters(job)
   return (
     <Popup
       trigger={

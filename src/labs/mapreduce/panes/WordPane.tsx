@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import { type FormEvent, useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { settingsOf } from '../../../protocols/mapreduce/settings.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useSession } from '../../../store/session.ts'
@@ -26,7 +26,7 @@ export function WordPane() {
   const trail = useTrail()
   const words = useWords()
   if (opened === undefined) return null
-  const { shape } = settingsOf(opened.scenario.config as MapReduceConfig)
+  const { shape } = mapReduceSettingsOf(opened.scenario.config as MapReduceConfig)
   const { cursor } = opened
   const isMissing = trail.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
   const now = trail.filter(({ step }) => step === cursor).map(({ kind }) => kind)

@@ -1,16 +1,16 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type {
-  AttemptId,
   AttemptRecord,
   MapAttempt,
   MapReduceState,
+  MapReduceTaskKind,
   ReduceAttempt,
-  TaskKind,
+  TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
 
 /** The parts of an attempt ID. For example, `m2.1` is the second attempt of map task 2. */
 export interface AttemptName {
-  readonly kind: TaskKind
+  readonly kind: MapReduceTaskKind
   readonly task: number
   readonly attempt: number
 }
@@ -54,13 +54,17 @@ export function standingOf(attempts: readonly AttemptRecord[], counting: number 
 /**
  * Returns a worker's state for a map attempt. Undefined if the attempt has not started or the worker no longer has it.
  */
-export function mapAttempt(world: World<MapReduceState>, worker: string, id: AttemptId): MapAttempt | undefined {
+export function mapAttempt(world: World<MapReduceState>, worker: string, id: TaskAttemptId): MapAttempt | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' ? state.maps[id] : undefined
 }
 
 /** Returns a worker's state for a reduce attempt. */
-export function reduceAttempt(world: World<MapReduceState>, worker: string, id: AttemptId): ReduceAttempt | undefined {
+export function reduceAttempt(
+  world: World<MapReduceState>,
+  worker: string,
+  id: TaskAttemptId,
+): ReduceAttempt | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' ? state.reduces[id] : undefined
 }

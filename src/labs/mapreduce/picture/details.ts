@@ -1,5 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
-import { formatPair } from '../../../protocols/mapreduce/words.ts'
+import { formatKeyValuePair } from '../../../protocols/mapreduce/words.ts'
 import { counted } from '../words.ts'
 import type { MapPicture, PartitionPicture } from './maps.ts'
 import type { Phase } from './phase.ts'
@@ -88,7 +88,7 @@ const formatWorker = (worker: string | undefined) =>
 function formatPartition({ pairs, records }: PartitionPicture): Omit<DetailRow, 'name'> {
   if (records === 0) return { text: 'no pairs' }
   if (records > Math.min(pairs.length, MAX_LISTED_PAIRS)) return { text: counted(records, 'pair') }
-  return { text: pairs.map(([key, value]) => formatPair(key, value)).join(' '), isData: true }
+  return { text: pairs.map(([key, value]) => formatKeyValuePair(key, value)).join(' '), isData: true }
 }
 
 function shortened<T>(items: readonly T[], toRow: (item: T) => DetailRow): DetailRow[] {

@@ -1,5 +1,5 @@
-import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
-import { formatPair } from '../../../protocols/mapreduce/words.ts'
+import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
+import { formatKeyValuePair } from '../../../protocols/mapreduce/words.ts'
 import type { Touch, TouchKind } from './trail.ts'
 
 /** A summary of the followed word in one phase of the job. */
@@ -14,7 +14,11 @@ export interface Stage {
 }
 
 /** Returns the counts for a word in each phase, from its occurrences in the text to its line in the output. */
-export function journeyOf(word: string, touches: readonly Touch[], { own, map, combiner }: JobShape): readonly Stage[] {
+export function journeyOf(
+  word: string,
+  touches: readonly Touch[],
+  { own, map, combiner }: JobPipeline,
+): readonly Stage[] {
   const emitted = latest(touches, 'map')
   const left = latest(touches, 'combine')
   const shuffled = latest(touches, 'shuffle')
@@ -59,7 +63,7 @@ export function journeyOf(word: string, touches: readonly Touch[], { own, map, c
       'output',
       written === undefined ? 0 : 1,
       'line in the output',
-      `file ${written?.reducer}: ${formatPair(word, written?.values[0] ?? '')}`,
+      `file ${written?.reducer}: ${formatKeyValuePair(word, written?.values[0] ?? '')}`,
     ),
   ]
 }

@@ -1,16 +1,16 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { pairsIn } from '../../../protocols/mapreduce/pairs.ts'
+import { parsePairs } from '../../../protocols/mapreduce/pairs.ts'
 import {
-  attemptId,
-  type Bytes,
-  type Job,
+  type ByteString,
+  formatAttemptId,
+  type KeyValuePair,
+  type MapOutputPartition,
+  type MapReduceJob,
   type MapReduceState,
   type MapTask,
-  type Pair,
-  type Partition,
 } from '../../../protocols/mapreduce/state.ts'
-import { shownValue, toText } from '../../../protocols/mapreduce/text.ts'
-import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
+import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.ts'
+import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
 import { mapAttempt, standingOf } from './attempts.ts'
 import { type Emission, emissionOf } from './emission.ts'
 import type { SplitPicture } from './splits.ts'
@@ -20,9 +20,9 @@ export interface PartitionPicture {
   readonly records: number
   readonly bytes: number
   /** The first pairs, with the keys decoded to text. */
-  readonly pairs: readonly Pair[]
+  readonly pairs: readonly KeyValuePair[]
   /** All pairs, serialized. */
-  readonly data: Bytes
+  readonly data: ByteString
 }
 
 /** A map task as the figure shows it. */
@@ -61,10 +61,10 @@ const SHOWN_PAIRS = 12
 /** Returns the job's map tasks. Before the job starts, returns one planned task per split. */
 export function mapPictures(
   world: World<MapReduceState>,
-  job: Job | null,
+  job: MapReduceJob | null,
   splits: readonly SplitPicture[],
   /** The job's functions. Pass undefined to skip computing the pairs. */
-  functions: JobShape | undefined,
+  functions: JobPipeline | undefined,
 ): MapPicture[] {
   if (job === null || job.maps.length === 0) return splits.map(({ index }) => planned(index))
   return job.maps.map((task, index) => {
@@ -95,10 +95,10 @@ function mapPicture(
   world: World<MapReduceState>,
   task: MapTask,
   index: number,
-  functions: JobShape | undefined,
+  functions: JobPipeline | undefined,
 ): MapPicture {
   const { main, backup, lost, again } = standingOf(task.attempts, task.output?.attempt)
-  const attempt = main && mapAttempt(world, main.worker, attemptId('map', index, main.attempt))
+  const attempt = main && mapAttempt(world, main.worker, formatAttemptId('map', index, main.attempt))
   const isUp = world.status(main?.worker ?? '') === 'up'
   const emission = functions && isUp ? emissionOf(attempt, functions) : undefined
   const hasOutput = attempt?.phase === 'done' && isUp
@@ -132,14 +132,17 @@ function doingOf(phase: string | undefined): MapPicture['activity'] {
         : 'starting'
 }
 
-const shownPairs = new WeakMap<Partition, readonly Pair[]>()
+const shownPairs = new WeakMap<MapOutputPartition, readonly KeyValuePair[]>()
 
-function partitionPicture(partition: Partition, withPairs: boolean): PartitionPicture {
+function partitionPicture(partition: MapOutputPartition, withPairs: boolean): PartitionPicture {
   const { records, bytes, data } = partition
   if (!withPairs) return { records, bytes, pairs: [], data }
   let pairs = shownPairs.get(partition)
   if (pairs === undefined) {
-    pairs = pairsIn(firstLines(partition.data, SHOWN_PAIRS)).map(([key, value]) => [toText(key), shownValue(value)])
+    pairs = parsePairs(firstLines(partition.data, SHOWN_PAIRS)).map(([key, value]) => [
+      decodeUtf8(key),
+      displayPairValue(value),
+    ])
     shownPairs.set(partition, pairs)
   }
   return { records, bytes, pairs, data }

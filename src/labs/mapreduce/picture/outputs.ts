@@ -1,7 +1,13 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { parseOutputFile, reduceReportOf } from '../../../protocols/mapreduce/outputFile.ts'
-import { type Bytes, type MapReduceState, NAMENODE, type Pair, partName } from '../../../protocols/mapreduce/state.ts'
-import { shownValue, toText } from '../../../protocols/mapreduce/text.ts'
+import {
+  type ByteString,
+  type KeyValuePair,
+  type MapReduceState,
+  NAMENODE,
+  outputFileName,
+} from '../../../protocols/mapreduce/state.ts'
+import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.ts'
 import { contentOf } from './splits.ts'
 
 /** A file that a reducer writes to HDFS. */
@@ -9,7 +15,7 @@ export interface OutputPicture {
   readonly index: number
   /** `gone` means that a block of the file has no replica on a live datanode. */
   readonly status: 'none' | 'writing' | 'stored' | 'gone'
-  readonly pairs: readonly Pair[]
+  readonly pairs: readonly KeyValuePair[]
 }
 
 /** Returns the output files. `writing` says for each reducer whether it is writing its file now. */
@@ -21,7 +27,7 @@ export function outputPictures(
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? namenode.files : {}
   return writing.map((isWriting, index) => {
-    const name = partName(index)
+    const name = outputFileName(index)
     if (!Object.hasOwn(files, name)) {
       return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
     }
@@ -33,14 +39,14 @@ export function outputPictures(
 }
 
 /** Recently parsed files are cached, because every frame shows the same files. */
-const known = new Map<Bytes, readonly Pair[]>()
+const known = new Map<ByteString, readonly KeyValuePair[]>()
 const MOST_KNOWN = 64
 
-function pairsOf(content: Bytes, stringLines: string | undefined): readonly Pair[] {
+function pairsOf(content: ByteString, stringLines: string | undefined): readonly KeyValuePair[] {
   const id = stringLines === undefined ? content : content + stringLines
   let pairs = known.get(id)
   if (pairs === undefined) {
-    pairs = parseOutputFile(content, stringLines).map(([word, count]) => [toText(word), shownValue(count)])
+    pairs = parseOutputFile(content, stringLines).map(([word, count]) => [decodeUtf8(word), displayPairValue(count)])
     if (known.size >= MOST_KNOWN) known.clear()
     known.set(id, pairs)
   }

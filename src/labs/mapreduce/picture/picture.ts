@@ -1,9 +1,15 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { settingsOf } from '../../../protocols/mapreduce/settings.ts'
-import { CLIENT, type ClientState, type Job, MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
+import {
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceClientState,
+  type MapReduceJob,
+  type MapReduceState,
+} from '../../../protocols/mapreduce/state.ts'
+import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { type MapPicture, mapPictures } from './maps.ts'
 import { type OutputPicture, outputPictures } from './outputs.ts'
@@ -13,9 +19,9 @@ import { plannedSplits, type SplitPicture, splitPictures } from './splits.ts'
 
 /** The state of a job for one frame, column by column, collected from the states of all nodes. */
 export interface JobPicture {
-  readonly job: Job | null
+  readonly job: MapReduceJob | null
   /** The job's functions and partitioning settings. */
-  readonly shape: JobShape
+  readonly shape: JobPipeline
   readonly splits: readonly SplitPicture[]
   /** The write pipeline of each block, while the input is being written to HDFS. */
   readonly pipelines: readonly Pipeline[]
@@ -33,7 +39,7 @@ export function pictureOf(frame: Frame<unknown>, focus: Focus, config: MapReduce
   const world = frame as World<MapReduceState>
   const job = jobOf(world)
   const client = clientOf(world)
-  const { shape } = settingsOf(config)
+  const { shape } = mapReduceSettingsOf(config)
   const splits = splitPictures(world, client?.input ?? [], job, config, detailed)
   const maps = config.input === undefined ? [] : mapPictures(world, job, splits, detailed ? shape : undefined)
   const { reducers } = shapeOf(world, config)
@@ -54,13 +60,13 @@ export function pictureOf(frame: Frame<unknown>, focus: Focus, config: MapReduce
 }
 
 /** Returns the master's job, or null before it is submitted. */
-export function jobOf(world: World<MapReduceState>): Job | null {
-  const master = world.state(MASTER)
+export function jobOf(world: World<MapReduceState>): MapReduceJob | null {
+  const master = world.state(MAPREDUCE_MASTER)
   return master?.role === 'master' ? master.job : null
 }
 
-export function clientOf(world: World<MapReduceState>): ClientState | undefined {
-  const client = world.state(CLIENT)
+export function clientOf(world: World<MapReduceState>): MapReduceClientState | undefined {
+  const client = world.state(MAPREDUCE_CLIENT)
   return client?.role === 'client' ? client : undefined
 }
 

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { type ClientState, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { type MapReduceClientState, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { blockName, type SplitPicture } from './splits.ts'
 
 /** The datanodes that an input block passes through. They are drawn beside the first split in that block. */
@@ -16,7 +16,7 @@ export interface Pipeline {
 /** Returns the pipelines that are known so far: those of the stored input blocks and of the block being written. */
 export function pipelinesOf(
   world: World<MapReduceState>,
-  client: ClientState,
+  client: MapReduceClientState,
   splits: readonly SplitPicture[],
   { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
 ): Pipeline[] {

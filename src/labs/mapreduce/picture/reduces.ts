@@ -1,23 +1,23 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { byKey, byValue, groupsIn, pairsIn } from '../../../protocols/mapreduce/pairs.ts'
-import { letterOf, lettersOf } from '../../../protocols/mapreduce/partition.ts'
+import { comparePairKeys, comparePairValues, parseKeyGroups, parsePairs } from '../../../protocols/mapreduce/pairs.ts'
+import { firstLetterIndex, formatReducerLetterRange } from '../../../protocols/mapreduce/partition.ts'
 import {
-  type AttemptId,
-  attemptId,
-  type Bytes,
-  CLIENT,
-  type ClientState,
-  type InputFile,
-  type Job,
+  type ByteString,
+  type FetchedPartition,
+  formatAttemptId,
+  type JobInputFile,
+  type KeyValuePair,
+  MAPREDUCE_CLIENT,
+  type MapReduceClientState,
+  type MapReduceJob,
   type MapReduceState,
-  type Pair,
-  type Piece,
+  type PairValue,
   type ReduceAttempt,
   type ReduceTask,
-  type Value,
+  type TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
-import { shownValue, toText } from '../../../protocols/mapreduce/text.ts'
+import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { reduceAttempt, standingOf } from './attempts.ts'
 import type { MapPicture } from './maps.ts'
@@ -26,19 +26,19 @@ import type { MapPicture } from './maps.ts'
 export interface ReduceRow {
   readonly word: string
   /** The values that arrived in earlier steps. Empty if the word has not arrived yet. */
-  readonly values: readonly Value[]
+  readonly values: readonly PairValue[]
   /** The values that arrived in the current step. */
-  readonly fresh: readonly Value[]
+  readonly fresh: readonly PairValue[]
   /** The result of reduce. Undefined until reduce has run. */
-  readonly sum: Value | undefined
+  readonly sum: PairValue | undefined
 }
 
 /**
  * Returns the values of a row in the order in which reduce gets them. The simulator fixes that order to make runs
  * repeatable.
  */
-export function valuesOfRow({ values, fresh, sum }: ReduceRow): readonly Value[] {
-  return sum === undefined ? [...values, ...fresh].sort(byValue) : values
+export function valuesOfRow({ values, fresh, sum }: ReduceRow): readonly PairValue[] {
+  return sum === undefined ? [...values, ...fresh].sort(comparePairValues) : values
 }
 
 /** How far a reducer has got with fetching one map task's partition. */
@@ -54,7 +54,7 @@ export interface ReducePicture {
   readonly lost: readonly string[]
   readonly again: boolean
   /** The backup attempt that runs in addition to a slow attempt. */
-  readonly backup: { readonly worker: string; readonly id: AttemptId } | undefined
+  readonly backup: { readonly worker: string; readonly id: TaskAttemptId } | undefined
   readonly byBackup: boolean
   /** A description of the reducer's keys: "a to i", "a–i, others", or "hash mod 3". */
   readonly keys: string
@@ -68,7 +68,7 @@ export interface ReducePicture {
 /** Returns the job's reduce tasks, or the planned tasks before the job starts. */
 export function reducePictures(
   world: World<MapReduceState>,
-  job: Job | null,
+  job: MapReduceJob | null,
   maps: readonly MapPicture[],
   config: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
   focus: Focus,
@@ -76,7 +76,7 @@ export function reducePictures(
 ): ReducePicture[] {
   const tasks: readonly (ReduceTask | undefined)[] =
     job !== null && job.reduces.length > 0 ? job.reduces : Array.from({ length: config.reducers }, () => undefined)
-  const client = world.state(CLIENT)
+  const client = world.state(MAPREDUCE_CLIENT)
   const others = client?.role === 'client' && config.partitioner === 'firstLetter' && hasOthers(client)
   return tasks.map((task, index) => {
     const keys = keysOf(index, config, others)
@@ -104,24 +104,25 @@ export function keysOf(
   others = false,
 ): string {
   if (partitioner === 'firstLetter') {
-    const letters = lettersOf(reducer, reducers)
+    const letters = formatReducerLetterRange(reducer, reducers)
     // Such keys go to the first reducer. The short form fits beside the reducer's name.
-    if (reducer === 0 && others) return letters === '' ? 'others' : `${lettersOf(reducer, reducers, '–')}, others`
+    if (reducer === 0 && others)
+      return letters === '' ? 'others' : `${formatReducerLetterRange(reducer, reducers, '–')}, others`
     return letters || 'no keys'
   }
   return reducers === 1 ? 'all keys' : `hash mod ${reducers}`
 }
 
-const othersIn = new WeakMap<readonly InputFile[], boolean>()
+const othersIn = new WeakMap<readonly JobInputFile[], boolean>()
 
 /** Whether the input has keys that do not start with a letter. The result is cached for each input. */
-function hasOthers({ input, map }: ClientState): boolean {
+function hasOthers({ input, map }: MapReduceClientState): boolean {
   let found = othersIn.get(input)
   if (found === undefined) {
     // A word starts after whitespace. The key of a pair starts at the beginning of its line.
     const starts = map === 'words' ? /[^ \t\n\r\f]+/g : /^[^\t\n]+/gm
     found = input.some(({ data }) => {
-      for (const [key] of data.matchAll(starts)) if (letterOf(key) === undefined) return true
+      for (const [key] of data.matchAll(starts)) if (firstLetterIndex(key) === undefined) return true
       return false
     })
     othersIn.set(input, found)
@@ -139,8 +140,8 @@ function reducePicture(
   withRows: boolean,
 ): ReducePicture {
   const { main, backup, lost, again } = standingOf(task.attempts, task.winner?.attempt)
-  const id = main && attemptId('reduce', index, main.attempt)
-  const attempt = main && reduceAttempt(world, main.worker, attemptId('reduce', index, main.attempt))
+  const id = main && formatAttemptId('reduce', index, main.attempt)
+  const attempt = main && reduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
   const fresh = id === undefined ? [] : freshPieces(focus, id)
   const rows = withRows ? rowsOf(attempt, fresh, wordsToCome(maps, index)) : []
   return {
@@ -150,7 +151,7 @@ function reducePicture(
     down: main !== undefined && world.status(main.worker) !== 'up',
     lost,
     again,
-    backup: backup && { worker: backup.worker, id: attemptId('reduce', index, backup.attempt) },
+    backup: backup && { worker: backup.worker, id: formatAttemptId('reduce', index, backup.attempt) },
     byBackup: main?.backup === true,
     keys,
     rows,
@@ -183,26 +184,26 @@ function piecesOf(attempt: ReduceAttempt | undefined, maps: readonly MapPicture[
 }
 
 /** Returns the partitions that the last step added to an attempt. */
-function freshPieces(focus: Focus, id: AttemptId): readonly Piece[] {
+function freshPieces(focus: Focus, id: TaskAttemptId): readonly FetchedPartition[] {
   const step = focus.lastStep
   const before = piecesIn(step?.before, id)
   const after = piecesIn(step?.after, id)
   return before === after ? [] : after.slice(before.length)
 }
 
-const NO_PIECES: readonly Piece[] = []
+const NO_PIECES: readonly FetchedPartition[] = []
 
-function piecesIn(state: unknown, id: AttemptId): readonly Piece[] {
+function piecesIn(state: unknown, id: TaskAttemptId): readonly FetchedPartition[] {
   const worker = state as MapReduceState | undefined
   return worker?.role === 'worker' ? (worker.reduces[id]?.pieces ?? NO_PIECES) : NO_PIECES
 }
 
-const parsed = new WeakMap<object, readonly Pair[]>()
+const parsed = new WeakMap<object, readonly KeyValuePair[]>()
 
-function pairsOf(piece: { readonly data: Bytes }): readonly Pair[] {
+function pairsOf(piece: { readonly data: ByteString }): readonly KeyValuePair[] {
   let pairs = parsed.get(piece)
   if (pairs === undefined) {
-    pairs = pairsIn(piece.data).map(([key, value]) => [key, shownValue(value)])
+    pairs = parsePairs(piece.data).map(([key, value]) => [key, displayPairValue(value)])
     parsed.set(piece, pairs)
   }
   return pairs
@@ -216,37 +217,41 @@ function wordsToCome(maps: readonly MapPicture[], reducer: number): string[] {
 /**
  * Returns the words with their values, sorted by the words' bytes. Values from the current step are kept separately.
  */
-function rowsOf(attempt: ReduceAttempt | undefined, fresh: readonly Piece[], toCome: readonly string[]): ReduceRow[] {
+function rowsOf(
+  attempt: ReduceAttempt | undefined,
+  fresh: readonly FetchedPartition[],
+  toCome: readonly string[],
+): ReduceRow[] {
   if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
-  const values = new Map<Bytes, Value[]>()
-  const freshOf = new Map<Bytes, Value[]>()
+  const values = new Map<ByteString, PairValue[]>()
+  const freshOf = new Map<ByteString, PairValue[]>()
   const pieces = attempt?.pieces ?? []
   const before = pieces.slice(0, pieces.length - fresh.length)
   for (const piece of before) for (const pair of pairsOf(piece)) append(values, pair)
   for (const piece of fresh) for (const pair of pairsOf(piece)) append(freshOf, pair)
   const words = new Set([...values.keys(), ...freshOf.keys()])
-  const known = new Set([...words].map(toText))
-  const rows: [Bytes, ReduceRow][] = [...words].map((word) => [
+  const known = new Set([...words].map(decodeUtf8))
+  const rows: [ByteString, ReduceRow][] = [...words].map((word) => [
     word,
-    { word: toText(word), values: values.get(word) ?? [], fresh: freshOf.get(word) ?? [], sum: undefined },
+    { word: decodeUtf8(word), values: values.get(word) ?? [], fresh: freshOf.get(word) ?? [], sum: undefined },
   ])
   for (const word of new Set(toCome)) {
     if (!known.has(word)) rows.push([word, { word, values: [], fresh: [], sum: undefined }])
   }
-  return rows.sort(byKey).map(([, row]) => row)
+  return rows.sort(comparePairKeys).map(([, row]) => row)
 }
 
-function append(values: Map<Bytes, Value[]>, [key, value]: Pair): void {
+function append(values: Map<ByteString, PairValue[]>, [key, value]: KeyValuePair): void {
   const known = values.get(key)
   if (known === undefined) values.set(key, [value])
   else known.push(value)
 }
 
-function sortedRows(grouped: Bytes, output: Bytes | null): ReduceRow[] {
+function sortedRows(grouped: ByteString, output: ByteString | null): ReduceRow[] {
   const sums = new Map(output === null ? [] : pairsOf({ data: output }))
-  return groupsIn(grouped).map(([word, values]) => ({
-    word: toText(word),
-    values: values.map(shownValue),
+  return parseKeyGroups(grouped).map(([word, values]) => ({
+    word: decodeUtf8(word),
+    values: values.map(displayPairValue),
     fresh: [],
     sum: sums.get(word),
   }))

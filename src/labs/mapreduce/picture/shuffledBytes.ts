@@ -1,6 +1,11 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { bytesOfPair, pairsIn } from '../../../protocols/mapreduce/pairs.ts'
-import { attemptId, type Job, type MapReduceState, type Partition } from '../../../protocols/mapreduce/state.ts'
+import { pairPayloadBytes, parsePairs } from '../../../protocols/mapreduce/pairs.ts'
+import {
+  formatAttemptId,
+  type MapOutputPartition,
+  type MapReduceJob,
+  type MapReduceState,
+} from '../../../protocols/mapreduce/state.ts'
 import { mapAttempt } from './attempts.ts'
 
 /** The size of the finished map tasks' output, with and without the combiner. */
@@ -20,7 +25,11 @@ export interface Amount {
 }
 
 /** Adds up the output sizes that the finished map tasks have reported. */
-export function shuffledBytes(world: World<MapReduceState>, job: Job | null, combiner: boolean): ShuffledBytes {
+export function shuffledBytes(
+  world: World<MapReduceState>,
+  job: MapReduceJob | null,
+  combiner: boolean,
+): ShuffledBytes {
   let combined: Amount = { bytes: 0, pairs: 0 }
   let emitted: Amount = { bytes: 0, pairs: 0 }
   job?.maps.forEach((task, index) => {
@@ -30,7 +39,7 @@ export function shuffledBytes(world: World<MapReduceState>, job: Job | null, com
     if (combiner)
       combined = report.partitions.reduce((all, { bytes, records }) => sum(all, { bytes, pairs: records }), combined)
     else if (output !== null) {
-      const attempt = mapAttempt(world, output.worker, attemptId('map', index, output.attempt))
+      const attempt = mapAttempt(world, output.worker, formatAttemptId('map', index, output.attempt))
       combined = (attempt?.output ?? []).map(distinctKeys).reduce(sum, combined)
     }
   })
@@ -41,14 +50,14 @@ function sum(a: Amount, b: Amount): Amount {
   return { bytes: a.bytes + b.bytes, pairs: a.pairs + b.pairs }
 }
 
-const known = new WeakMap<Partition, Amount>()
+const known = new WeakMap<MapOutputPartition, Amount>()
 
 /** Estimates the size of a partition after a combiner, which would leave one pair per key. */
-function distinctKeys(partition: Partition): Amount {
+function distinctKeys(partition: MapOutputPartition): Amount {
   let amount = known.get(partition)
   if (amount === undefined) {
-    const pairs = [...new Map(pairsIn(partition.data)).entries()]
-    amount = { bytes: pairs.reduce((all, pair) => all + bytesOfPair(pair), 0), pairs: pairs.length }
+    const pairs = [...new Map(parsePairs(partition.data)).entries()]
+    amount = { bytes: pairs.reduce((all, pair) => all + pairPayloadBytes(pair), 0), pairs: pairs.length }
     known.set(partition, amount)
   }
   return amount
@@ -57,7 +66,7 @@ function distinctKeys(partition: Partition): Amount {
 /**
  * Returns the bytes fetched by the accepted or running attempts. Data that a lost attempt had fetched does not count.
  */
-function fetchedBytes(world: World<MapReduceState>, job: Job | null): number {
+function fetchedBytes(world: World<MapReduceState>, job: MapReduceJob | null): number {
   let bytes = 0
   job?.reduces.forEach(({ attempts, winner }, task) => {
     const main =
@@ -66,7 +75,7 @@ function fetchedBytes(world: World<MapReduceState>, job: Job | null): number {
     if (main === undefined) return
     const state = world.state(main.worker)
     if (state?.role !== 'worker') return
-    for (const piece of state.reduces[attemptId('reduce', task, main.attempt)]?.pieces ?? []) bytes += piece.bytes
+    for (const piece of state.reduces[formatAttemptId('reduce', task, main.attempt)]?.pieces ?? []) bytes += piece.bytes
   })
   return bytes
 }

@@ -1,11 +1,17 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { splitLines } from '../../../protocols/mapreduce/lineEndings.ts'
-import { firstRecord, lineStart, rangeRead } from '../../../protocols/mapreduce/records.ts'
-import { splitRanges } from '../../../protocols/mapreduce/splits.ts'
-import type { InputFile, Job, MapReduceState, Split, WorkerState } from '../../../protocols/mapreduce/state.ts'
+import { findLineStart, firstRecordOffset, rangeReadBySplit } from '../../../protocols/mapreduce/records.ts'
+import { inputSplitRanges } from '../../../protocols/mapreduce/splits.ts'
+import type {
+  InputSplit,
+  JobInputFile,
+  MapReduceJob,
+  MapReduceState,
+  MapReduceWorkerState,
+} from '../../../protocols/mapreduce/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { toText } from '../../../protocols/mapreduce/text.ts'
+import { decodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 
 /** The part of a file that one map task reads, and where it is currently stored. */
 export interface SplitPicture {
@@ -29,25 +35,27 @@ export interface SplitPicture {
 const SHOWN_BYTES = 600
 
 /** A split without the block locations that the namenode adds. */
-export type Range = Pick<Split, 'file' | 'offset' | 'length'>
+export type Range = Pick<InputSplit, 'file' | 'offset' | 'length'>
 
 /**
  * Returns the splits that a job will create. Each file is divided into parts of `split_bytes`, which defaults to the
  * block size.
  */
 export function plannedSplits(
-  input: readonly InputFile[],
+  input: readonly JobInputFile[],
   config: Pick<MapReduceConfig, 'split_bytes' | 'block_bytes'>,
 ): Range[] {
   const size = config.split_bytes ?? config.block_bytes
-  return input.flatMap(({ name, data }) => splitRanges(data.length, size).map((range) => ({ file: name, ...range })))
+  return input.flatMap(({ name, data }) =>
+    inputSplitRanges(data.length, size).map((range) => ({ file: name, ...range })),
+  )
 }
 
 /** Returns the job's splits, or the planned splits before the job starts. */
 export function splitPictures(
   world: World<MapReduceState>,
-  input: readonly InputFile[],
-  job: Job | null,
+  input: readonly JobInputFile[],
+  job: MapReduceJob | null,
   config: MapReduceConfig,
   withText: boolean,
 ): SplitPicture[] {
@@ -66,7 +74,7 @@ export function splitPictures(
       hosts: hosts.get(block) ?? [],
       lostHosts: lostHosts.get(block) ?? [],
       lineOf: lineOf(data, ranges, index),
-      text: textOf(data, rangeRead({ offset, length }, data)),
+      text: textOf(data, rangeReadBySplit({ offset, length }, data)),
     }
   })
 }
@@ -84,14 +92,14 @@ export function formatHosts({ hosts, lostHosts }: Pick<SplitPicture, 'hosts' | '
 
 /**
  * Returns the earlier split that reads this split's text, if no line starts here. A line belongs to the split in which
- * it starts, or at whose end it starts (see `recordsIn`).
+ * it starts, or at whose end it starts (see `readSplitRecords`).
  */
 function lineOf(data: string, ranges: readonly Range[], index: number): number | undefined {
   const { file, offset, length } = ranges[index] as Range
   if (offset === 0 || data === '') return undefined
-  const next = firstRecord(offset, data, offset)
+  const next = firstRecordOffset(offset, data, offset)
   if (next <= offset + length && next < data.length) return undefined
-  const begin = lineStart(data, offset)
+  const begin = findLineStart(data, offset)
   const owner = ranges.findIndex((one) => one.file === file && begin <= one.offset + one.length)
   return owner < index ? owner : undefined
 }
@@ -127,7 +135,7 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
 function textOf(data: string, { offset, length }: Pick<Range, 'offset' | 'length'>): string {
   const end = letterFrom(data, offset + Math.min(length, SHOWN_BYTES))
   // A tab separates the key of a pair from its value. The figure shows a space instead.
-  return splitLines(toText(data.slice(offset, end)))
+  return splitLines(decodeUtf8(data.slice(offset, end)))
     .join('\n')
     .replaceAll('\t', ' ')
 }
@@ -148,7 +156,7 @@ export function contentOf(world: World<MapReduceState>, file: string): string | 
   for (const { id, replicas } of blocks) {
     const data = replicas
       .filter((replica) => world.status(replica) === 'up')
-      .map((replica) => (world.state(replica) as WorkerState).blocks[id]?.data)
+      .map((replica) => (world.state(replica) as MapReduceWorkerState).blocks[id]?.data)
       .find((found) => found !== undefined)
     if (data === undefined) return undefined
     content += data

@@ -1,6 +1,6 @@
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import type { Value } from '../../../protocols/mapreduce/state.ts'
-import { formatPair, listed } from '../../../protocols/mapreduce/words.ts'
+import type { PairValue } from '../../../protocols/mapreduce/state.ts'
+import { formatKeyValuePair, formatTruncatedList } from '../../../protocols/mapreduce/words.ts'
 import { inWords } from './journey.ts'
 import type { Touch } from './trail.ts'
 
@@ -15,7 +15,7 @@ export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], 
   const parts = new Map(
     before.flatMap((one) => (one.kind === 'shuffle' ? [[one.map, `${few(one.values)} from map task ${one.map}`]] : [])),
   )
-  const sum = listed([...parts.values()], 4)
+  const sum = formatTruncatedList([...parts.values()], 4)
   switch (kind) {
     case 'map':
       return say`Map task ${map ?? ''} on worker ${nodeSegment(address)} emits ${changeSegment(own)}.`
@@ -38,15 +38,15 @@ export function sentenceOf(touch: Touch, word: string, trail: readonly Touch[], 
 
 const SHOWN = 6
 
-const few = (values: readonly Value[]) =>
+const few = (values: readonly PairValue[]) =>
   `${values.slice(0, SHOWN).join(', ')}${values.length > SHOWN ? `, … (${values.length} values)` : ''}`
 
 /** Returns a text such as `("rose", 1) three times` or `("c", 3) and ("c", 6)`. */
-function pairsInWords(word: string, values: readonly Value[]): string {
-  const counts = new Map<Value, number>()
+function pairsInWords(word: string, values: readonly PairValue[]): string {
+  const counts = new Map<PairValue, number>()
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
-  const pairs = [...counts].map(([value, count]) => `${formatPair(word, value)}${timesInWords(count)}`)
-  return listed(pairs, 4)
+  const pairs = [...counts].map(([value, count]) => `${formatKeyValuePair(word, value)}${timesInWords(count)}`)
+  return formatTruncatedList(pairs, 4)
 }
 
 const timesInWords = (count: number) => (count === 1 ? '' : count === 2 ? ' twice' : ` ${inWords(count)} times`)

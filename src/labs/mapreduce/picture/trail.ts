@@ -1,17 +1,17 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { bytesOfPair, pairsIn } from '../../../protocols/mapreduce/pairs.ts'
+import { pairPayloadBytes, parsePairs } from '../../../protocols/mapreduce/pairs.ts'
 import {
-  type Bytes,
+  type ByteString,
   type MapAttempt,
   type MapReduceState,
-  partName,
+  outputFileName,
+  type PairValue,
   type ReduceAttempt,
-  type Value,
 } from '../../../protocols/mapreduce/state.ts'
-import { shownValue, toBytes } from '../../../protocols/mapreduce/text.ts'
-import type { JobShape } from '../../../protocols/mapreduce/wordCount.ts'
+import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
+import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
 import { valuesEmitted } from './emission.ts'
 
 /** The phase in which a step processes a word. */
@@ -27,7 +27,7 @@ export interface Touch {
   readonly map?: number
   readonly reducer?: number
   /** The values of the pairs. */
-  readonly values: readonly Value[]
+  readonly values: readonly PairValue[]
   /** The size of the pairs in bytes. */
   readonly bytes: number
 }
@@ -47,13 +47,13 @@ export function trailOf(
   recording: Recording<unknown>,
   length: number,
   word: string,
-  shape: JobShape,
+  shape: JobPipeline,
 ): readonly Touch[] {
   const ofWords = readings.get(recording) ?? new Map<string, Reading>()
   readings.set(recording, ofWords)
   const reading = ofWords.get(word) ?? { read: 0, touches: [] }
   ofWords.set(word, reading)
-  const key = toBytes(word)
+  const key = encodeUtf8(word)
   for (; reading.read < length; reading.read++) {
     const step = recording.steps[reading.read] as Step<MapReduceState>
     reading.touches.push(...touchesIn(step, key, shape, reading.touches))
@@ -64,17 +64,17 @@ export function trailOf(
 /** Finds the events for a word in one step by comparing the node's state before and after the step. */
 function touchesIn(
   { index: step, node, before, after }: Step<MapReduceState>,
-  key: Bytes,
-  shape: JobShape,
+  key: ByteString,
+  shape: JobPipeline,
   touches: readonly Touch[],
 ): Touch[] {
   if (node === null || after === undefined || before === undefined) return []
   if (after.role === 'namenode' && before.role === 'namenode') {
     if (after.files === before.files) return []
     const reduced = touches.findLast(
-      ({ kind, reducer = 0 }) => kind === 'reduce' && Object.hasOwn(after.files, partName(reducer)),
+      ({ kind, reducer = 0 }) => kind === 'reduce' && Object.hasOwn(after.files, outputFileName(reducer)),
     )
-    const isNew = reduced !== undefined && !Object.hasOwn(before.files, partName(reduced.reducer ?? 0))
+    const isNew = reduced !== undefined && !Object.hasOwn(before.files, outputFileName(reduced.reducer ?? 0))
     return isNew ? [{ ...reduced, step, kind: 'output' }] : []
   }
   if (after.role !== 'worker' || before.role !== 'worker') return []
@@ -95,7 +95,7 @@ function changed<T>(before: Readonly<Record<string, T>>, after: Readonly<Record<
 
 type Found = Omit<Touch, 'step' | 'address'>
 
-function ofMap(before: MapAttempt | undefined, after: MapAttempt, key: Bytes, shape: JobShape): Found[] {
+function ofMap(before: MapAttempt | undefined, after: MapAttempt, key: ByteString, shape: JobPipeline): Found[] {
   if (before?.phase === after.phase) return []
   const map = after.task
   if (after.phase === 'writing') {
@@ -109,7 +109,7 @@ function ofMap(before: MapAttempt | undefined, after: MapAttempt, key: Bytes, sh
   })
 }
 
-function ofReduce(before: ReduceAttempt | undefined, after: ReduceAttempt, key: Bytes): Found[] {
+function ofReduce(before: ReduceAttempt | undefined, after: ReduceAttempt, key: ByteString): Found[] {
   const reducer = after.task
   if (before?.pieces !== after.pieces) {
     return after.pieces.slice(before?.pieces.length ?? 0).flatMap(({ data, map }): Found[] => {
@@ -122,19 +122,19 @@ function ofReduce(before: ReduceAttempt | undefined, after: ReduceAttempt, key: 
   return sum === undefined ? [] : [{ kind: 'reduce', reducer, ...sized(key, [sum]) }]
 }
 
-function sized(key: Bytes, values: readonly Value[]): Pick<Touch, 'values' | 'bytes'> {
-  const bytes = values.reduce<number>((sum, value) => sum + bytesOfPair([key, value]), 0)
-  return { values: values.map(shownValue), bytes }
+function sized(key: ByteString, values: readonly PairValue[]): Pick<Touch, 'values' | 'bytes'> {
+  const bytes = values.reduce<number>((sum, value) => sum + pairPayloadBytes([key, value]), 0)
+  return { values: values.map(displayPairValue), bytes }
 }
 
 /** Returns the values of a key in sorted pairs, each serialized as `key\tvalue\n`. */
-export function valuesIn(data: Bytes, key: Bytes): Value[] {
+export function valuesIn(data: ByteString, key: ByteString): PairValue[] {
   const head = `${key}\t`
   const start = data.startsWith(head) ? 0 : data.indexOf(`\n${head}`) + 1
   if (start === 0 && !data.startsWith(head)) return []
   let end = start
   while (data.startsWith(head, end)) end = data.indexOf('\n', end) + 1
-  return pairsIn(data.slice(start, end))
+  return parsePairs(data.slice(start, end))
     .filter(([found]) => found === key)
     .map(([, value]) => value)
 }

@@ -1,7 +1,7 @@
 import { Download, Search } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
-import { partitionOf } from '../../../protocols/mapreduce/partition.ts'
-import { toBytes } from '../../../protocols/mapreduce/text.ts'
+import { reducerForKey } from '../../../protocols/mapreduce/partition.ts'
+import { encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { download } from '../../../ui/download.ts'
 import { Segments } from '../../../ui/Segments.tsx'
@@ -49,7 +49,7 @@ export function Result({
   const { split, hit } = looked !== undefined && looked.of === chosen ? looked : { split: most, hit: 0 }
   const look = (place: { split: number; hit: number }) => chosen && setLooked({ of: chosen, ...place })
   const { job } = text
-  const reducer = chosen === undefined ? 0 : partitionOf(toBytes(chosen.word), job.partitioner, job.reducers)
+  const reducer = chosen === undefined ? 0 : reducerForKey(encodeUtf8(chosen.word), job.partitioner, job.reducers)
   const size = text.source.size
   return (
     <div className={styles.page} data-counted={words.length} data-projected>

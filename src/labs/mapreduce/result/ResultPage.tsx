@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
-import { LIMITS } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { useAddressState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
@@ -85,7 +85,7 @@ interface Wanted {
 function Asking({ brought, picker, children }: Wanted) {
   const file = brought.kind === 'file' ? brought.file : undefined
   const [state, setState] = useState<'asks' | 'counts' | 'cancelled'>(
-    file !== undefined && file.size > LIMITS.bytes ? 'asks' : 'counts',
+    file !== undefined && file.size > MAPREDUCE_LIMITS.bytes ? 'asks' : 'counts',
   )
   const size = file && `${(file.size / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`
   if (state !== 'counts') {

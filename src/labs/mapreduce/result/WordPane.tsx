@@ -1,6 +1,6 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
 import { useMemo } from 'react'
-import { plainWords } from '../../../protocols/mapreduce/plainWords.ts'
+import { normalizeWords } from '../../../protocols/mapreduce/plainWords.ts'
 import { Button } from '../../../ui/Button.tsx'
 import type { Found, Hit } from './find.ts'
 import { type CountedWord, MOST_FORMS, type WordMode, type Words } from './tally.ts'
@@ -96,7 +96,7 @@ function Forms({
   words,
 }: Pick<Parameters<typeof WordPane>[0], 'word' | 'mode' | 'words'>) {
   const { forms, all } = useMemo(() => {
-    const [plain, ...more] = plainWords(word)
+    const [plain, ...more] = normalizeWords(word)
     const counted =
       more.length === 0 ? words.plain.find((one) => one.word === (mode === 'plain' ? word : plain)) : undefined
     const forms = (counted?.forms ?? []).map(([place, times]) => [words.asTheyStand[place]?.word, times] as const)

@@ -1,4 +1,9 @@
-import { type CountTask, type How, PieceCounter, type Task } from '../../../protocols/mapreduce/countPieces.ts'
+import {
+  type ChunkTask,
+  ChunkWordCounter,
+  type WordCountOptions,
+  type WordCountTask,
+} from '../../../protocols/mapreduce/countPieces.ts'
 import { finder, type Wanted } from './find.ts'
 import { type Standing, tally } from './tally.ts'
 
@@ -7,11 +12,11 @@ import { type Standing, tally } from './tally.ts'
  * words.
  */
 export type PageTask =
-  | (CountTask & { readonly how: How })
-  | (Task & { readonly wanted: Wanted })
+  | (WordCountTask & { readonly how: WordCountOptions })
+  | (ChunkTask & { readonly wanted: Wanted })
   | { readonly standing: Standing }
 
-const counter = new PieceCounter()
+const counter = new ChunkWordCounter()
 const decoder = new TextDecoder('utf-8', { fatal: true })
 let find: { readonly wanted: string; readonly in: ReturnType<typeof finder> } | undefined
 

@@ -1,7 +1,12 @@
-import { type Done, overPieces, type Source, type Thread } from '../../../protocols/mapreduce/countPieces.ts'
+import {
+  type ChunkProcessor,
+  type ChunkResult,
+  processTextInChunks,
+  type TextSource,
+} from '../../../protocols/mapreduce/countPieces.ts'
 import { findLineEnding, skipLineEnding } from '../../../protocols/mapreduce/lineEndings.ts'
-import { plainWords } from '../../../protocols/mapreduce/plainWords.ts'
-import { isBetweenWords, type Piece } from '../../../protocols/mapreduce/wordTable.ts'
+import { normalizeWords } from '../../../protocols/mapreduce/plainWords.ts'
+import { isWordSeparator, type TextChunk } from '../../../protocols/mapreduce/wordTable.ts'
 import type { WordMode } from './tally.ts'
 
 /** A search for a word in the original text. */
@@ -72,7 +77,7 @@ export function splitAt(start: number, borders: readonly number[]): number {
 }
 
 /** Returns a function that searches one chunk of a text for the word. */
-export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece: Piece) => FoundPiece {
+export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece: TextChunk) => FoundPiece {
   const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
   const step = stepOf(size)
   /** Caches, for each whitespace-separated token, how many words it contains and how many of them match. */
@@ -81,7 +86,7 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
     if (mode === 'asTheyStand') return [1, text === word ? 1 : 0] as const
     let found = known.get(text)
     if (found === undefined) {
-      const words = plainWords(text)
+      const words = normalizeWords(text)
       found = [words.length, words.filter((one) => one === word).length]
       known.set(text, found)
     }
@@ -98,9 +103,9 @@ export function finder({ word, mode, borders, size, countsAll }: Wanted): (piece
       const end = lineEnd < 0 ? bytes.length : lineEnd
       const text = decoder.decode(bytes.subarray(from, end))
       for (let at = mayHave(text) ? 0 : text.length; at < text.length; ) {
-        while (at < text.length && isBetweenWords(text.charCodeAt(at))) at++
+        while (at < text.length && isWordSeparator(text.charCodeAt(at))) at++
         const start = at
-        while (at < text.length && !isBetweenWords(text.charCodeAt(at))) at++
+        while (at < text.length && !isWordSeparator(text.charCodeAt(at))) at++
         if (at === start) break
         const form = text.slice(start, at)
         const [all, hits] = look(form)
@@ -135,8 +140,8 @@ function around(line: string, start: number, form: string, word: string) {
 
 /** Reads the whole text again to search for a word. Returns undefined if `isWanted` cancels the search. */
 export async function findWord(
-  source: Source,
-  threads: readonly Thread<FoundPiece>[],
+  source: TextSource,
+  threads: readonly ChunkProcessor<FoundPiece>[],
   splitCount: number,
   isWanted: (share: number) => boolean,
   pieceBytes?: number,
@@ -147,7 +152,7 @@ export async function findWord(
     places: [] as number[],
   }))
   let [words, lines] = [0, 1]
-  const add = (done: Done<FoundPiece>, share: number) => {
+  const add = (done: ChunkResult<FoundPiece>, share: number) => {
     for (const [index, { count, hits, places }] of done.splits) {
       const split = splits[index]
       if (split === undefined) continue
@@ -161,6 +166,6 @@ export async function findWord(
     lines += done.lineBreaks
     return isWanted(share)
   }
-  const isWhole = await overPieces(source, threads, add, pieceBytes)
+  const isWhole = await processTextInChunks(source, threads, add, pieceBytes)
   return isWhole ? { words, count: splits.reduce((sum, { count }) => sum + count, 0), splits } : undefined
 }

@@ -1,8 +1,8 @@
 import { decodeToUtf8, FILE_SNIFF_BYTES, findUtf8Start } from '../../../engine/text/decode.ts'
-import type { Source } from '../../../protocols/mapreduce/countPieces.ts'
-import { inputFiles } from '../../../protocols/mapreduce/input.ts'
-import { splitRanges } from '../../../protocols/mapreduce/splits.ts'
-import type { Bytes } from '../../../protocols/mapreduce/state.ts'
+import type { TextSource } from '../../../protocols/mapreduce/countPieces.ts'
+import { jobInputFiles } from '../../../protocols/mapreduce/input.ts'
+import { inputSplitRanges } from '../../../protocols/mapreduce/splits.ts'
+import type { ByteString } from '../../../protocols/mapreduce/state.ts'
 import { loadText } from '../../../store/scenarioFiles.ts'
 import { splitBytesFor } from '../sizes.ts'
 import { type Brought, type CountedJob, jobOf } from './brought.ts'
@@ -22,7 +22,7 @@ export interface OpenedText {
   /** A note for the user about how the file was decoded. */
   readonly note?: string | undefined
   readonly blob: Blob
-  readonly source: Source
+  readonly source: TextSource
   readonly splits: readonly TextSplit[]
   readonly job: CountedJob
 }
@@ -73,7 +73,7 @@ async function opened(
   isText: boolean,
   rest: Pick<OpenedText, 'encoding' | 'note' | 'job'>,
 ): Promise<OpenedText> {
-  const ranges = splitRanges(blob.size, await splitBytesOf(blob))
+  const ranges = inputSplitRanges(blob.size, await splitBytesOf(blob))
   const splits = ranges.map((range, i) => ({ ...range, border: i === 0 ? 0 : range.offset + 1 }))
   return { name, blob, source: sourceOf(blob, isText), splits, ...rest }
 }
@@ -84,7 +84,7 @@ async function splitBytesOf(blob: Blob): Promise<number> {
   return splitBytesIn(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 }
 
-const splitBytesIn = (data: Bytes) => splitBytesFor([data], SPLITS, 'fewer') ?? data.length
+const splitBytesIn = (data: ByteString) => splitBytesFor([data], SPLITS, 'fewer') ?? data.length
 
 /** Concatenates the input files of a job. Each file gets its own splits. */
 async function openJob({ name, job, files }: Extract<Brought, { kind: 'job' }>): Promise<OpenedText> {
@@ -92,12 +92,12 @@ async function openJob({ name, job, files }: Extract<Brought, { kind: 'job' }>):
   const path = input !== undefined && 'file' in input ? input.file : undefined
   const texts = files ?? (path === undefined ? {} : { [path]: await loadText(path) })
   const splits: TextSplit[] = []
-  let all: Bytes = ''
-  for (const { data } of inputFiles(job, texts)) {
+  let all: ByteString = ''
+  for (const { data } of jobInputFiles(job, texts)) {
     const begin = all.length
     const size = split_bytes ?? (block_bytes || splitBytesIn(data))
     splits.push(
-      ...splitRanges(data.length, size).map(({ offset, length }, i) => ({
+      ...inputSplitRanges(data.length, size).map(({ offset, length }, i) => ({
         offset: begin + offset,
         length,
         // A line that starts exactly at a split boundary belongs to the previous split, except at the start of a file.
@@ -112,7 +112,7 @@ async function openJob({ name, job, files }: Extract<Brought, { kind: 'job' }>):
   return { name, encoding: 'UTF-8', blob, source: sourceOf(blob, true), splits, job }
 }
 
-function sourceOf(blob: Blob, isText: boolean): Source {
+function sourceOf(blob: Blob, isText: boolean): TextSource {
   return {
     size: blob.size,
     isText,

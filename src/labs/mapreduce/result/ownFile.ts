@@ -1,6 +1,6 @@
 import { looksLikeHistory } from '../../../engine/check/readHistory.ts'
 import { decodeTextFile, FILE_SNIFF_BYTES } from '../../../engine/text/decode.ts'
-import { LIMITS } from '../../../protocols/mapreduce/config.ts'
+import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { addressOfFile } from './brought.ts'
 
 /**
@@ -8,7 +8,7 @@ import { addressOfFile } from './brought.ts'
  * undefined for any other file.
  */
 export async function addressOfOwn(file: File, isHere: boolean): Promise<string | undefined> {
-  if (/\.json$/i.test(file.name) || (!isHere && file.size <= LIMITS.bytes)) return undefined
+  if (/\.json$/i.test(file.name) || (!isHere && file.size <= MAPREDUCE_LIMITS.bytes)) return undefined
   const read = await file
     .slice(0, FILE_SNIFF_BYTES)
     .arrayBuffer()

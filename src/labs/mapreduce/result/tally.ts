@@ -1,5 +1,5 @@
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { plainWords } from '../../../protocols/mapreduce/plainWords.ts'
+import { normalizeWords } from '../../../protocols/mapreduce/plainWords.ts'
 import type { WrittenPair } from './brought.ts'
 
 /** Whether words are compared exactly, or ignoring case and punctuation. */
@@ -44,7 +44,7 @@ export function ranked(standing: Standing): CountedWord[] {
 export function tally(standing: Standing): PlainWord[] {
   const counts = new Map<string, { count: number; exactCount: number; forms: [number, number][] }>()
   standing.forEach(([form, count], place) => {
-    for (const word of plainWords(form)) {
+    for (const word of normalizeWords(form)) {
       const known = counts.get(word) ?? { count: 0, exactCount: 0, forms: [] }
       counts.set(word, known)
       known.count += count

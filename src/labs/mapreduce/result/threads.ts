@@ -1,11 +1,11 @@
 import {
-  type Counted,
-  type CountTask,
-  countPieces,
-  type Done,
-  FarThread,
-  memoryOf,
-  type Task,
+  type ChunkResult,
+  type ChunkTask,
+  type ChunkWordCounts,
+  countWordsInChunks,
+  transferablesOfCountTask,
+  type WordCountTask,
+  WorkerRequestQueue,
 } from '../../../protocols/mapreduce/countPieces.ts'
 import type { PageTask } from './countThread.ts'
 import { type Found, type FoundPiece, findWord, type Wanted } from './find.ts'
@@ -19,7 +19,7 @@ const MOST_THREADS = 8
 export class TextThreads {
   readonly #text: OpenedText
   readonly #workers: readonly Worker[]
-  readonly #channels: readonly FarThread<PageTask, unknown>[]
+  readonly #channels: readonly WorkerRequestQueue<PageTask, unknown>[]
   #searchId = 0
   /** The total number of words from a direct count, for each matching mode. */
   readonly #wordTotals = new Map<WordMode, number>()
@@ -32,8 +32,8 @@ export class TextThreads {
       () => new Worker(new URL('./countThread.ts', import.meta.url), { type: 'module' }),
     )
     this.#channels = this.#workers.map((worker) => {
-      const thread = new FarThread<PageTask, unknown>((task) =>
-        worker.postMessage(task, 'piece' in task ? memoryOf(task) : []),
+      const thread = new WorkerRequestQueue<PageTask, unknown>((task) =>
+        worker.postMessage(task, 'piece' in task ? transferablesOfCountTask(task) : []),
       )
       worker.addEventListener('message', ({ data }: MessageEvent<unknown>) => thread.onReply(data))
       worker.addEventListener('error', (event) => {
@@ -49,9 +49,9 @@ export class TextThreads {
     const { source } = this.#text
     const how = { splitBytes: Math.max(1, source.size), splits: 1 }
     const threads = this.#channels.map(
-      (thread) => (task: CountTask) => thread.request({ ...task, how }) as Promise<Done<Counted>>,
+      (thread) => (task: WordCountTask) => thread.request({ ...task, how }) as Promise<ChunkResult<ChunkWordCounts>>,
     )
-    const standing = (await countPieces(source, threads, progress))?.top(Number.POSITIVE_INFINITY)
+    const standing = (await countWordsInChunks(source, threads, progress))?.top(Number.POSITIVE_INFINITY)
     if (standing === undefined) return undefined
     const plain = (await this.#channels[0]?.request({ standing })) as PlainWord[]
     return { asTheyStand: ranked(standing), plain }
@@ -70,7 +70,7 @@ export class TextThreads {
       countsAll: known === undefined,
     }
     const threads = this.#channels.map(
-      (thread) => (task: Task) => thread.request({ ...task, wanted }) as Promise<Done<FoundPiece>>,
+      (thread) => (task: ChunkTask) => thread.request({ ...task, wanted }) as Promise<ChunkResult<FoundPiece>>,
     )
     const found = await findWord(source, threads, splits.length, (share) => {
       if (turn === this.#searchId) progress(share)

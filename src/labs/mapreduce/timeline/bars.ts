@@ -2,13 +2,13 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type {
-  AttemptId,
   MapAttempt,
   MapReduceState,
+  MapReduceWorkerState,
   ReduceAttempt,
-  WorkerState,
+  TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
-import { CLIENT, MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { lookOf } from '../../../scene/identity.ts'
 import type { TaskBar } from '../../../scene/spaceTime.ts'
 import { hasEnded, parseAttempt } from '../picture/attempts.ts'
@@ -59,9 +59,9 @@ function read(step: Step<MapReduceState>, recording: Recording<unknown>, reading
 /** Starts and ends bars by comparing a worker's attempts before and after a step. */
 function compare(
   node: Address,
-  before: Readonly<Record<AttemptId, Attempt>>,
-  after: Readonly<Record<AttemptId, Attempt>>,
-  at: { index: number; worker: WorkerState; recording: Recording<unknown>; reading: Reading },
+  before: Readonly<Record<TaskAttemptId, Attempt>>,
+  after: Readonly<Record<TaskAttemptId, Attempt>>,
+  at: { index: number; worker: MapReduceWorkerState; recording: Recording<unknown>; reading: Reading },
 ): void {
   const { index, reading } = at
   for (const id of Object.keys(before)) {
@@ -76,7 +76,7 @@ function compare(
 
 function begin(
   node: Address,
-  id: AttemptId,
+  id: TaskAttemptId,
   { index, worker, recording, reading }: Parameters<typeof compare>[3],
 ): void {
   const name = parseAttempt(id)
@@ -105,13 +105,13 @@ function isBackup(
   step: number,
   { kind, task, attempt }: NonNullable<ReturnType<typeof parseAttempt>>,
 ): boolean {
-  const master = recording.stateAt(MASTER, step) as MapReduceState | undefined
+  const master = recording.stateAt(MAPREDUCE_MASTER, step) as MapReduceState | undefined
   if (master?.role !== 'master' || master.job === null) return false
   const { attempts } = (kind === 'map' ? master.job.maps : master.job.reduces)[task] ?? { attempts: [] }
   return attempts[attempt]?.backup === true
 }
 
-function end(reading: Reading, node: Address, id: AttemptId, index: number, failed: boolean): void {
+function end(reading: Reading, node: Address, id: TaskAttemptId, index: number, failed: boolean): void {
   const bar = reading.open.get(`${node} ${id}`)
   if (bar === undefined) return
   bar.to = index
@@ -130,7 +130,7 @@ function lose(node: Address, index: number, reading: Reading): void {
 }
 
 function hasJob(recording: Recording<unknown>): boolean {
-  const client = recording.stateAt(CLIENT, 0) as MapReduceState | undefined
+  const client = recording.stateAt(MAPREDUCE_CLIENT, 0) as MapReduceState | undefined
   return client?.role === 'client' && client.input.length > 0
 }
 
@@ -142,10 +142,10 @@ export function lanes(recording: Recording<unknown>): readonly Address[] {
   const workers = recording
     .addressesAt(0)
     .filter((address) => (recording.stateAt(address, 0) as MapReduceState | undefined)?.role === 'worker')
-  return hasJob(recording) ? workers : [CLIENT, NAMENODE, ...workers]
+  return hasJob(recording) ? workers : [MAPREDUCE_CLIENT, NAMENODE, ...workers]
 }
 
 export function formatLane(address: Address, recording: Recording<unknown>): string {
-  if (address === CLIENT || address === NAMENODE) return address
+  if (address === MAPREDUCE_CLIENT || address === NAMENODE) return address
   return `${hasJob(recording) ? 'worker' : 'datanode'} ${address}`
 }

@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import { MASTER } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 
 /** The steps and times at which the master received a worker's heartbeats, in order. */
 interface Heard {
@@ -59,7 +59,7 @@ function readUpTo(recording: Recording<unknown>, cursor: number): ReadonlyMap<Ad
   }
   for (; reading.read < cursor; reading.read++) {
     const { kind, node, from, input, time_us, index } = recording.steps[reading.read] ?? {}
-    if (kind !== 'message' || node !== MASTER || from == null || index === undefined) continue
+    if (kind !== 'message' || node !== MAPREDUCE_MASTER || from == null || index === undefined) continue
     const { kind: message } = input as MapReduceMessage
     if (message !== 'pong' && message !== 'register') continue
     let heard = reading.heard.get(from)

@@ -1,6 +1,6 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { settingsOf } from '../../../protocols/mapreduce/settings.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { LaneTouch } from '../../../scene/spaceTime.ts'
 import { countOf } from '../picture/counts.ts'
 import { trailOf } from '../picture/trail.ts'
@@ -15,7 +15,7 @@ export function touches(
   config: unknown,
   word: string,
 ): readonly LaneTouch[] {
-  const trail = trailOf(recording, length, word, settingsOf(config as MapReduceConfig).shape)
+  const trail = trailOf(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
   return trail.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }
     const source = trail.findLast((touch) => touch.kind === 'combine' && touch.map === map && touch.step < step)

@@ -1,7 +1,13 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { bookOf } from '../../../protocols/mesos/leader.ts'
-import { amountOf, fits, type Kind, kindsOf, usable } from '../../../protocols/mesos/resources.ts'
-import type { AgentEntry, MasterState, MesosState } from '../../../protocols/mesos/state.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import {
+  isOfferable,
+  type ResourceKind,
+  resourceAmount,
+  resourceKindsOf,
+  resourcesFit,
+} from '../../../protocols/mesos/resources.ts'
+import type { AgentEntry, MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
 
 /** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
 export interface AgentCell {
@@ -17,7 +23,7 @@ export interface AgentCell {
 
 /** Returns the agents as the master's allocation state records them, in the order of `names`. */
 export function agentCells(world: World<MesosState>, names: readonly string[]): AgentCell[] {
-  const master = bookOf(world)
+  const master = leadingMasterState(world)
   const offeredTo = openOffers(master)
   const filters = Object.entries(master.frameworks).filter(([, { state }]) => state === 'active')
   return names.map((name) => {
@@ -26,21 +32,22 @@ export function agentCells(world: World<MesosState>, names: readonly string[]): 
     if (entry?.state !== 'active')
       return { name, status: standing, held: [], offered: 0, offeredTo: [], declinedBy: [] }
     const declined = filters.filter(
-      ([, framework]) => usable(entry.free) && framework.filters[name]?.some((filter) => fits(entry.free, filter)),
+      ([, framework]) =>
+        isOfferable(entry.free) && framework.filters[name]?.some((filter) => resourcesFit(entry.free, filter)),
     )
     const kind = fullest(entry)
     return {
       name,
       status: standing,
       held: heldBy(entry, kind),
-      offered: amountOf(entry.offered, kind) / amountOf(entry.total, kind),
+      offered: resourceAmount(entry.offered, kind) / resourceAmount(entry.total, kind),
       offeredTo: offeredTo.get(name) ?? [],
       declinedBy: declined.map(([framework]) => framework),
     }
   })
 }
 
-function openOffers({ offers }: MasterState): Map<string, string[]> {
+function openOffers({ offers }: MesosMasterState): Map<string, string[]> {
   const all = new Map<string, string[]>()
   for (const { framework, parts } of offers) {
     for (const { agent } of parts) {
@@ -53,17 +60,17 @@ function openOffers({ offers }: MasterState): Map<string, string[]> {
 }
 
 /** Returns the resource with the smallest free fraction. */
-function fullest({ free, total }: AgentEntry): Kind {
-  const left = (kind: Kind) => amountOf(free, kind) / amountOf(total, kind)
-  return kindsOf(total)
-    .filter((kind) => amountOf(total, kind) > 0)
+function fullest({ free, total }: AgentEntry): ResourceKind {
+  const left = (kind: ResourceKind) => resourceAmount(free, kind) / resourceAmount(total, kind)
+  return resourceKindsOf(total)
+    .filter((kind) => resourceAmount(total, kind) > 0)
     .reduce((least, kind) => (left(kind) < left(least) ? kind : least))
 }
 
-function heldBy({ tasks, total }: AgentEntry, kind: Kind): AgentCell['held'] {
+function heldBy({ tasks, total }: AgentEntry, kind: ResourceKind): AgentCell['held'] {
   const shares = new Map<string, number>()
   for (const task of tasks) {
-    const share = amountOf(task, kind) / amountOf(total, kind)
+    const share = resourceAmount(task, kind) / resourceAmount(total, kind)
     if (share > 0) shares.set(task.framework, (shares.get(task.framework) ?? 0) + share)
   }
   return [...shares]

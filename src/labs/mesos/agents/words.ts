@@ -1,5 +1,5 @@
-import { shortList } from '../../../protocols/mesos/messages.ts'
-import { percent } from '../../../protocols/mesos/resources.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatResourceShare } from '../../../protocols/mesos/resources.ts'
 import type { AgentCell } from './cells.ts'
 
 /** The categories in which agents are counted. Each agent is in exactly one. */
@@ -25,9 +25,9 @@ export function cellWords(cell: AgentCell): string {
   const { name, status, held, offeredTo, declinedBy } = cell
   if (status !== 'member') return `${name}: ${status === 'down' ? 'down' : 'not registered'}`
   const parts = [
-    ...held.map(({ framework, share }) => `${percent(share)} used by ${framework}`),
-    ...(offeredTo.length > 0 ? [`offered to ${shortList(offeredTo)}`] : []),
-    ...(declinedBy.length > 0 ? [`declined by ${shortList(declinedBy)}`] : []),
+    ...held.map(({ framework, share }) => `${formatResourceShare(share)} used by ${framework}`),
+    ...(offeredTo.length > 0 ? [`offered to ${formatShortList(offeredTo)}`] : []),
+    ...(declinedBy.length > 0 ? [`declined by ${formatShortList(declinedBy)}`] : []),
   ]
   return `${name}: ${parts.length === 0 ? 'idle' : parts.join(', ')}`
 }

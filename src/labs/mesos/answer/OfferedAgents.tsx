@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
-import { bookOf } from '../../../protocols/mesos/leader.ts'
-import { NOTHING, sum, words } from '../../../protocols/mesos/resources.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { useSize } from '../../../ui/useSize.ts'
@@ -42,7 +42,7 @@ export function OfferedAgents({
   const { offered, framework } = answer
   const names = useMemo(() => [...offered.keys()], [offered])
   const identities = useMemo(() => allIdentities(world), [world])
-  const total = (agent: string) => bookOf(world).agents[agent]?.total ?? NOTHING
+  const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
   const width = Math.max(size?.width ?? 0, names.length * LEAST_COLUMN * zoom)
   const height = size?.height ?? 0
   const places = largeAgents(
@@ -59,7 +59,7 @@ export function OfferedAgents({
     <div className={styles.offer}>
       <div className={styles.trayHead}>
         <p className={styles.title}>
-          <b>Offer to {framework}</b> {words(sum([...offered.values()]))}
+          <b>Offer to {framework}</b> {formatResources(sumResources([...offered.values()]))}
         </p>
         <Button weight="quiet" onClick={leaveAnswer}>
           Back to the cluster
@@ -88,7 +88,7 @@ export function OfferedAgents({
                   // The first agent is always a tab stop, so that keyboard users can scroll to the others.
                   tabIndex={isPossible || i === 0 ? 0 : -1}
                   aria-disabled={!isPossible}
-                  aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${words(left.get(name) ?? NOTHING)} available`}
+                  aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${formatResources(left.get(name) ?? NO_RESOURCES)} available`}
                   onPointerEnter={hold}
                   onPointerLeave={release}
                   onFocus={hold}

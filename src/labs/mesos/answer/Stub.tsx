@@ -1,4 +1,4 @@
-import { NOTHING, same, sum, words } from '../../../protocols/mesos/resources.ts'
+import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
 import { perform } from '../../../store/perform.ts'
 import { Button } from '../../../ui/Button.tsx'
 import type { OpenAnswer } from '../picture/answers.ts'
@@ -33,16 +33,16 @@ export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Dr
             left.map(([agent, room]) => {
               const then = agent === over && tried?.isPossible ? tried.left : room
               return (
-                <tr key={agent} data-changed={!same(then, room)}>
+                <tr key={agent} data-changed={!resourcesEqual(then, room)}>
                   <th scope="row">{agent}</th>
-                  <td>{same(then, NOTHING) ? 'nothing' : words(then)}</td>
+                  <td>{resourcesEqual(then, NO_RESOURCES) ? 'nothing' : formatResources(then)}</td>
                 </tr>
               )
             })
           ) : (
             <tr>
               <th scope="row">{left.length} agents</th>
-              <td>{words(sum(left.map(([, room]) => room)))}</td>
+              <td>{formatResources(sumResources(left.map(([, room]) => room)))}</td>
             </tr>
           )}
         </tbody>

@@ -1,4 +1,4 @@
-import { words } from '../../../protocols/mesos/resources.ts'
+import { formatResources } from '../../../protocols/mesos/resources.ts'
 import { Button } from '../../../ui/Button.tsx'
 import type { OpenAnswer } from '../picture/answers.ts'
 import { changeDraft, type Draft, effectOf, leaveAnswer } from './draft.ts'
@@ -36,7 +36,7 @@ export function TaskList({
           return (
             <li key={task}>
               <span>
-                <b>{labelOf(task)}</b> {words(needs)}
+                <b>{labelOf(task)}</b> {formatResources(needs)}
                 {needs.prefers.length > 0 && `, input on ${needs.prefers.join(', ')}`}
               </span>
               <span className={styles.agents} role="group" aria-label={`Agent for ${task}`}>

@@ -1,6 +1,6 @@
 import { flushSync } from 'react-dom'
-import { formatAmounts } from '../../../protocols/mesos/resources.ts'
-import type { Task } from '../../../protocols/mesos/state.ts'
+import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
+import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Part } from '../figure/AgentBars.tsx'
 import type { Identity } from '../identity.ts'
@@ -78,7 +78,7 @@ export function TaskTray({
               <span className={styles.about}>
                 <b>{taskLabel(identity, name, task.job)}</b>
                 <span className="visually-hidden">{name}</span>
-                {formatAmounts(task)}
+                {formatResourceAmounts(task)}
                 <small>{standingOf(answer, draft, name, task, left)}</small>
               </span>
             </button>
@@ -95,7 +95,7 @@ function standingOf(
   answer: OpenAnswer,
   { places, held, over }: Draft,
   name: string,
-  task: Task,
+  task: FrameworkTask,
   left: ReturnType<typeof leftOf>,
 ) {
   const agent = places[name]
@@ -125,7 +125,7 @@ export function TaskPicture({
   zoom,
 }: {
   name: string
-  task: Task
+  task: FrameworkTask
   identity: Identity
   scale: Scale
   zoom: number

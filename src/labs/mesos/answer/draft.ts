@@ -1,17 +1,17 @@
 import { create } from 'zustand'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { plan } from '../../../protocols/mesos/framework/placement.ts'
+import { planLaunches } from '../../../protocols/mesos/framework/placement.ts'
 import {
-  amountOf,
-  fits,
-  type Kind,
-  kindsOf,
-  minus,
-  NOTHING,
+  NO_RESOURCES,
+  type ResourceKind,
   type Resources,
+  resourceAmount,
+  resourceKindsOf,
+  resourcesFit,
+  subtractResources,
 } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkState, MesosState, Task } from '../../../protocols/mesos/state.ts'
+import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
 import { type OpenAnswer, openAnswers, refusalOf } from '../picture/answers.ts'
 
 /** The answer to an offer that the user is composing. It does not affect the run until it is sent. */
@@ -56,7 +56,7 @@ export function leftOf({ offered, waiting }: OpenAnswer, places: Draft['places']
   const left = new Map(offered)
   for (const [name, task] of waiting) {
     const agent = places[name]
-    if (agent !== undefined) left.set(agent, minus(left.get(agent) ?? NOTHING, task))
+    if (agent !== undefined) left.set(agent, subtractResources(left.get(agent) ?? NO_RESOURCES, task))
   }
   return left
 }
@@ -67,7 +67,7 @@ export interface Effect {
   /** The agent's remaining resources after the placement, or before it if the task does not fit. */
   readonly left: Resources
   /** The resources that the task uses up on the agent. */
-  readonly spent: readonly Kind[]
+  readonly spent: readonly ResourceKind[]
   /** The unplaced tasks that fit on some agent now but would fit on none afterward. */
   readonly stranded: readonly string[]
   /** The other agents on which the task fits. */
@@ -78,15 +78,17 @@ export function effectOf(answer: OpenAnswer, places: Draft['places'], name: stri
   const { [name]: _, ...others } = places
   const before = leftOf(answer, others)
   const task = taskOf(answer, name)
-  const room = before.get(agent) ?? NOTHING
-  const isPossible = fits(task, room)
-  const left = isPossible ? minus(room, task) : room
+  const room = before.get(agent) ?? NO_RESOURCES
+  const isPossible = resourcesFit(task, room)
+  const left = isPossible ? subtractResources(room, task) : room
   const after = new Map(before).set(agent, left)
   const open = answer.waiting.filter(([one]) => one !== name && others[one] === undefined)
   return {
     isPossible,
     left,
-    spent: isPossible ? kindsOf(task).filter((kind) => amountOf(task, kind) > 0 && amountOf(left, kind) === 0) : [],
+    spent: isPossible
+      ? resourceKindsOf(task).filter((kind) => resourceAmount(task, kind) > 0 && resourceAmount(left, kind) === 0)
+      : [],
     stranded: open
       .filter(([, one]) => agentsFor(one, before).length > 0 && agentsFor(one, after).length === 0)
       .map(([one]) => one),
@@ -94,18 +96,18 @@ export function effectOf(answer: OpenAnswer, places: Draft['places'], name: stri
   }
 }
 
-export const taskOf = ({ waiting }: OpenAnswer, name: string): Task =>
+export const taskOf = ({ waiting }: OpenAnswer, name: string): FrameworkTask =>
   (waiting.find(([one]) => one === name) as (typeof waiting)[number])[1]
 
 export function agentsFor(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
-  return [...left].flatMap(([agent, room]) => (fits(task, room) ? [agent] : []))
+  return [...left].flatMap(([agent, room]) => (resourcesFit(task, room) ? [agent] : []))
 }
 
 /** Places the remaining tasks greedily, keeping the user's placements. */
 export function placeTheRest(answer: OpenAnswer, places: Draft['places'], state: FrameworkState): Draft['places'] {
   const parts = [...leftOf(answer, places)].map(([agent, room]) => ({ agent, ...room }))
   const queue = state.queue.filter((name) => places[name] === undefined)
-  const { launches } = plan({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)
+  const { launches } = planLaunches({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)
   return { ...places, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
 }
 

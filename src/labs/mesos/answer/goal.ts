@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { shortList } from '../../../protocols/mesos/messages.ts'
-import { fits, minus, words } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkState, MesosState, Task } from '../../../protocols/mesos/state.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
+import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { identitiesOf, taskLabel } from '../identity.ts'
 import { castOf } from '../picture/cast.ts'
@@ -19,7 +19,7 @@ export interface GoalPart {
 /** A task of the user's framework, with the agent that it was launched on or is placed on in the draft. */
 interface PlacedTask {
   readonly label: string
-  readonly task: Task
+  readonly task: FrameworkTask
   readonly agent: string | undefined
   readonly isDrafted: boolean
 }
@@ -85,7 +85,7 @@ function checkRoom(world: World<MesosState>, framework: string, tasks: readonly 
   const { agents, frameworks } = castOf(world)
   const [rival] = frameworks.flatMap((name) => {
     const next = Object.values(tasksOf(world, name)).find(
-      (task) => task.state === 'waiting' && agents.some(({ total }) => fits(task, total)),
+      (task) => task.state === 'waiting' && agents.some(({ total }) => resourcesFit(task, total)),
     )
     return name === framework || next === undefined ? [] : [{ name, next }]
   })
@@ -97,15 +97,15 @@ function checkRoom(world: World<MesosState>, framework: string, tasks: readonly 
   const left = new Map(agents.map(({ name, total }) => [name, total]))
   for (const task of [...running, ...drafted]) {
     const free = left.get(task.agent ?? '')
-    if (task.agent && free !== undefined) left.set(task.agent, minus(free, task))
+    if (task.agent && free !== undefined) left.set(task.agent, subtractResources(free, task))
   }
   const roomy = agentsFor(rival.next, left)
-  const part = { id: 'room', label: `Leave ${words(rival.next)} for ${rival.name}’s task` } as const
+  const part = { id: 'room', label: `Leave ${formatResources(rival.next)} for ${rival.name}’s task` } as const
   return roomy.length === 0
     ? { ...part, status: 'violated', feedback: `${rival.name}’s task fits on no agent and must wait.` }
     : {
         ...part,
         status: statusOfProgress(tasks),
-        feedback: `${rival.name}’s task fits on ${shortList(roomy)}.`,
+        feedback: `${rival.name}’s task fits on ${formatShortList(roomy)}.`,
       }
 }

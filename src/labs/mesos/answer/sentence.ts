@@ -1,6 +1,6 @@
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { shortList } from '../../../protocols/mesos/messages.ts'
-import { KIND_WORDS, words } from '../../../protocols/mesos/resources.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { formatResources, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import type { OpenAnswer } from '../picture/answers.ts'
 import { agentsFor, type Draft, effectOf, leftOf, taskOf } from './draft.ts'
 
@@ -16,9 +16,9 @@ export function sentenceOf(
   if (held === undefined) {
     const placed = Object.entries(places).map(([task, agent]) => `${labelOf(task)} on ${agent}`)
     if (placed.length > 0 && feedback !== undefined)
-      return say`You will launch ${shortList(placed)}. ${changeSegment(feedback)}`
+      return say`You will launch ${formatShortList(placed)}. ${changeSegment(feedback)}`
     if (placed.length > 0)
-      return say`${you} You will launch ${changeSegment(shortList(placed))} and decline the rest of the offer.`
+      return say`${you} You will launch ${changeSegment(formatShortList(placed))} and decline the rest of the offer.`
     return answer.waiting.length === 0
       ? say`${you} You have no waiting tasks, so decline the offer and let other frameworks use the resources.`
       : say`${you} Place tasks on the offered agents. Resources that you do not use return to the master.`
@@ -29,18 +29,18 @@ export function sentenceOf(
     const { [held]: _, ...others } = places
     const agents = agentsFor(task, leftOf(answer, others))
     return agents.length === 0
-      ? say`${you} ${name} needs ${words(task)} and ${changeSegment('fits on none of the offered agents')}.`
-      : say`${you} ${name} needs ${words(task)} and fits on ${shortList(agents)}.`
+      ? say`${you} ${name} needs ${formatResources(task)} and ${changeSegment('fits on none of the offered agents')}.`
+      : say`${you} ${name} needs ${formatResources(task)} and fits on ${formatShortList(agents)}.`
   }
   const { isPossible, left, spent, stranded, others } = effectOf(answer, places, held, over)
   if (!isPossible)
-    return say`${you} ${name} needs ${words(task)}, but agent ${over} has only ${changeSegment(words(left))} left.`
+    return say`${you} ${name} needs ${formatResources(task)}, but agent ${over} has only ${changeSegment(formatResources(left))} left.`
   const takes =
     spent.length === 0
-      ? `that agent has ${words(left)} left`
-      : `that agent has no ${spent.map((kind) => KIND_WORDS[kind]).join(' or ')} left`
+      ? `that agent has ${formatResources(left)} left`
+      : `that agent has no ${spent.map((kind) => RESOURCE_LABELS[kind]).join(' or ')} left`
   if (stranded.length === 0) return say`${you} If you place ${name} on ${over}, ${takes}.`
   const verb = stranded.length === 1 ? 'fits' : 'fit'
-  const loss = say`${you} If you place ${name} on ${over}, ${takes}, and ${changeSegment(`${shortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
-  return others.length === 0 ? loss : say`${loss} You could use ${shortList(others)} instead.`
+  const loss = say`${you} If you place ${name} on ${over}, ${takes}, and ${changeSegment(`${formatShortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
+  return others.length === 0 ? loss : say`${loss} You could use ${formatShortList(others)} instead.`
 }

@@ -1,17 +1,22 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { bookOf, leaderOf } from '../../../protocols/mesos/leader.ts'
-import { shortList } from '../../../protocols/mesos/messages.ts'
-import { amountOf, type Kind, type Resources, words } from '../../../protocols/mesos/resources.ts'
+import { leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import {
+  formatResources,
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+} from '../../../protocols/mesos/resources.ts'
 import {
   type AgentEntry,
   type AgentState,
-  type BookedTask,
+  type AllocatedTask,
   type FrameworkState,
-  type MasterState,
+  isSameAttempt,
+  type MesosMasterState,
   type MesosState,
-  sameAttempt,
 } from '../../../protocols/mesos/state.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import type { Box } from '../../../scene/geometry.ts'
@@ -34,7 +39,7 @@ export interface Segment {
 }
 
 export interface BarMark {
-  readonly kind: Kind
+  readonly kind: ResourceKind
   readonly box: Box
   readonly segments: readonly Segment[]
   /** The label for the free amount. Undefined if it does not fit. */
@@ -72,9 +77,9 @@ export function agentMarks(
   withFiles: boolean,
 ): AgentMark[] {
   const world = frame as World<MesosState>
-  const master = bookOf(world)
-  const change = changeOf(focus, leaderOf(world), 'agents')
-  const before = (change?.before ?? master.agents) as MasterState['agents']
+  const master = leadingMasterState(world)
+  const change = changeOf(focus, mesosLeaderOf(world), 'agents')
+  const before = (change?.before ?? master.agents) as MesosMasterState['agents']
   const files = withFiles ? filesOf(world) : new Map<string, string>()
   const inFocus = new Set(focus.nodes)
   return layout.agents.map((place) => {
@@ -82,8 +87,8 @@ export function agentMarks(
     const state = world.state(name) as AgentState
     const known = master.agents[name]
     const entry = known?.state === 'active' ? known : undefined
-    const isFresh = (task: BookedTask) =>
-      before[name]?.tasks.some((one) => sameAttempt(one, task) && one.state === task.state) !== true
+    const isFresh = (task: AllocatedTask) =>
+      before[name]?.tasks.some((one) => isSameAttempt(one, task) && one.state === task.state) !== true
     const isUp = world.status(name) === 'up'
     const earlierExecutors = changeOf(focus, name, 'executors')?.before ?? state.executors
     const executors = isUp ? executorMarks(state, earlierExecutors as AgentState['executors'], identities) : []
@@ -94,7 +99,7 @@ export function agentMarks(
       status: !isUp ? 'down' : entry === undefined ? 'joining' : 'member',
       active: inFocus.has(name),
       selected: name === selected,
-      lines: [words(state.total), ...(executors.length > 0 ? [] : [formatStatus(entry, isUp)])],
+      lines: [formatResources(state.total), ...(executors.length > 0 ? [] : [formatStatus(entry, isUp)])],
       executors,
       file: files.get(name),
     }
@@ -103,16 +108,16 @@ export function agentMarks(
 
 /** Builds the bar of one resource from the master's entry for an agent. */
 export function barOf(
-  kind: Kind,
+  kind: ResourceKind,
   box: Box,
   total: Resources,
   entry: AgentEntry | undefined,
   identities: ReadonlyMap<string, Identity>,
   layout: Pick<StageLayout, 'large' | 'zoom'>,
-  isFresh: (task: BookedTask) => boolean,
+  isFresh: (task: AllocatedTask) => boolean,
 ): BarMark {
   if (entry === undefined) return { kind, box, segments: [], free: undefined }
-  const perUnit = box.height / amountOf(total, kind)
+  const perUnit = box.height / resourceAmount(total, kind)
   const roomy = (height: number) => layout.large && height >= 17 * layout.zoom
   let floor = box.y + box.height
   const stack = (amount: number): Box => {
@@ -121,10 +126,10 @@ export function barOf(
     return { ...box, y: floor, height }
   }
   const segments = entry.tasks
-    .filter((task) => amountOf(task, kind) > 0)
+    .filter((task) => resourceAmount(task, kind) > 0)
     .map((task): Segment => {
       const identity = identities.get(task.framework)
-      const place = stack(amountOf(task, kind))
+      const place = stack(resourceAmount(task, kind))
       return {
         id: `${task.framework} ${task.task}`,
         kind: 'task',
@@ -135,7 +140,7 @@ export function barOf(
         fresh: isFresh(task),
       }
     })
-  const offered = amountOf(entry.offered, kind)
+  const offered = resourceAmount(entry.offered, kind)
   if (offered > 0) {
     const place = stack(offered)
     // The label must fit inside the dashed outline.
@@ -150,7 +155,7 @@ export function barOf(
       fresh: false,
     })
   }
-  const free = amountOf(entry.free, kind)
+  const free = resourceAmount(entry.free, kind)
   const height = free * perUnit
   return {
     kind,
@@ -180,5 +185,5 @@ export function filesOf(world: World<MesosState>): Map<string, string> {
       }
     }
   }
-  return new Map([...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : shortList([...names])]))
+  return new Map([...jobs].map(([agent, names]) => [agent, names.size === 0 ? 'input' : formatShortList([...names])]))
 }

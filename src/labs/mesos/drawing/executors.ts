@@ -1,4 +1,4 @@
-import { formatAmounts } from '../../../protocols/mesos/resources.ts'
+import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
 import type { AgentState } from '../../../protocols/mesos/state.ts'
 import { fillOf, type Identity, taskLabel } from '../identity.ts'
 
@@ -28,7 +28,7 @@ export function executorMarks(
       framework,
       letters: identity?.letters ?? framework.slice(0, 1),
       fill: identity === undefined ? 'var(--band-b)' : fillOf(identity),
-      tasks: only?.job === null ? `${labels}: ${formatAmounts(only)}` : labels || 'idle',
+      tasks: only?.job === null ? `${labels}: ${formatResourceAmounts(only)}` : labels || 'idle',
       isNew: before[framework] === undefined,
     }
   })

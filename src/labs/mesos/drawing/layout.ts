@@ -1,4 +1,10 @@
-import { amountOf, type Kind, kindsOf, type Resources, sum } from '../../../protocols/mesos/resources.ts'
+import {
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+  resourceKindsOf,
+  sumResources,
+} from '../../../protocols/mesos/resources.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { type AgentGrid, gridOf } from '../agents/grid.ts'
@@ -7,7 +13,7 @@ import { type AgentGrid, gridOf } from '../agents/grid.ts'
 export interface AgentPlace {
   readonly name: string
   /** One bar for each resource that the agent has. */
-  readonly bars: readonly { readonly kind: Kind; readonly box: Box }[]
+  readonly bars: readonly { readonly kind: ResourceKind; readonly box: Box }[]
   /** The bounding box of all bars. */
   readonly frame: Box
   /** The point at the top center where messages arrive. */
@@ -91,7 +97,7 @@ export function layOut(cast: Cast, size: Size, zoom: number, below: number): Sta
     width: Math.min(narrow ? width : 486 * zoom, width * share),
     height: masterHeight,
   }
-  const kinds = kindsOf(sum(cast.agents.map(({ total }) => total)))
+  const kinds = resourceKindsOf(sumResources(cast.agents.map(({ total }) => total)))
   const ticketWidth = Math.min((252 + 66 * (kinds.length - 2)) * zoom, width - master.width - beside)
   const ticket = {
     x: narrow ? size.width - side - ticketWidth : master.x + master.width + beside,
@@ -191,7 +197,7 @@ export function largeAgents(
   captions: 'wide' | 'narrow' | 'none',
 ): AgentPlace[] {
   const column = area.width / Math.max(1, agents.length)
-  const kinds = kindsOf(sum(agents.map(({ total }) => total)))
+  const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
   const gaps = kinds.length - 1
   const beside = captions !== 'none' && column >= BESIDE.tight * zoom
   const isTight = column < BESIDE.roomy * zoom
@@ -203,7 +209,7 @@ export function largeAgents(
   const hasTags = hasNameBelow && area.height >= 100 * zoom
   const under = (hasTags ? 42 : hasNameBelow ? 20 : 0) * zoom
   const highest = Math.max(24, area.height - caption - under)
-  const most = (kind: Kind) => Math.max(1, ...agents.map(({ total }) => amountOf(total, kind)))
+  const most = (kind: ResourceKind) => Math.max(1, ...agents.map(({ total }) => resourceAmount(total, kind)))
   const scale = new Map(kinds.map((kind) => [kind, highest / most(kind)]))
   const width = kinds.length * bar + gaps * between
   const floor = area.y + highest
@@ -212,7 +218,7 @@ export function largeAgents(
   return agents.map(({ name, total }, i) => {
     const x = area.x + i * column
     const bars = kinds.flatMap((kind, place) => {
-      const amount = amountOf(total, kind)
+      const amount = resourceAmount(total, kind)
       const height = Math.max(14, amount * (scale.get(kind) as number))
       const box = { x: x + place * (bar + between), y: floor - height, width: bar, height }
       return amount === 0 ? [] : [{ kind, box }]
@@ -265,7 +271,7 @@ function smallAgents(agents: Cast['agents'], area: Box, zoom: number): AgentPlac
     height: Math.min(120 * zoom, area.height / Math.ceil(count / columns)),
   }
   if (cell.width < named.width || cell.height < named.height) return undefined
-  const kinds = kindsOf(sum(agents.map(({ total }) => total)))
+  const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
   const bar = Math.min(16 * zoom, (cell.width * 0.64) / kinds.length)
   const width = kinds.length * bar + (kinds.length - 1) * SMALL_GAP
   const height = cell.height - 24
@@ -277,7 +283,7 @@ function smallAgents(agents: Cast['agents'], area: Box, zoom: number): AgentPlac
       name,
       bars: kinds.flatMap((kind, place) => {
         const box = { x: x + place * (bar + SMALL_GAP), y, width: bar, height }
-        return amountOf(total, kind) === 0 ? [] : [{ kind, box }]
+        return resourceAmount(total, kind) === 0 ? [] : [{ kind, box }]
       }),
       frame: { x, y, width, height },
       port: { x: middle, y: y - 3 },

@@ -1,10 +1,10 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { allocators } from '../../../protocols/mesos/allocator/modules.ts'
-import { leaderOf } from '../../../protocols/mesos/leader.ts'
-import { turnOf } from '../../../protocols/mesos/master/allocation.ts'
-import type { FrameworkState, MasterState, MesosState } from '../../../protocols/mesos/state.ts'
+import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
+import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
+import type { FrameworkState, MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
@@ -73,14 +73,16 @@ export function mesosMarks(
   layers: { readonly files: boolean },
 ): MesosMarks {
   const world = frame as World<MesosState>
-  const leader = leaderOf(world)
-  const master = world.state(leader) as MasterState
+  const leader = mesosLeaderOf(world)
+  const master = world.state(leader) as MesosMasterState
   const identities = identitiesOf(world)
   const inFocus = new Set<Address>(focus.nodes)
   const tickets = ticketMarks(frame, layout)
   const rows = shareRows(master, focus, identities)
   const shortScheduling =
-    master.scheduler === undefined ? allocators[master.allocator].title : WORDS[master.scheduler.kind].nameInSentence
+    master.scheduler === undefined
+      ? ALLOCATION_MODULES[master.allocator].title
+      : WORDS[master.scheduler.kind].nameInSentence
   return {
     frameworks: [...layout.frameworks].map(([name, box]) => {
       const state = world.state(name) as FrameworkState
@@ -123,10 +125,10 @@ function withPicked(rows: readonly ShareRow[], most: number): readonly ShareRow[
  * Returns each framework's current share according to the allocation module. The framework with the latest open offer
  * is marked as picked.
  */
-function shareRows(master: MasterState, focus: Focus, identities: ReadonlyMap<string, Identity>): ShareRow[] {
-  const module = allocators[master.allocator]
+function shareRows(master: MesosMasterState, focus: Focus, identities: ReadonlyMap<string, Identity>): ShareRow[] {
+  const module = ALLOCATION_MODULES[master.allocator]
   const picked = master.offers.at(-1)?.framework
-  const turn = new Map(turnOf(master).map((standing) => [standing.framework, standing]))
+  const turn = new Map(rankFrameworks(master).map((standing) => [standing.framework, standing]))
   const old = new Map(standingsBefore(master, focus).map((standing) => [standing.framework, standing]))
   // Use registration order, so that rows keep their positions when shares change.
   return Object.keys(master.frameworks).flatMap((name) => {

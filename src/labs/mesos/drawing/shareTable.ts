@@ -1,11 +1,11 @@
 import { dominantShare } from '../../../protocols/mesos/allocator/modules.ts'
-import { clusterTotal } from '../../../protocols/mesos/master/book.ts'
-import { amountOf, type Kind, kindsOf, NOTHING } from '../../../protocols/mesos/resources.ts'
-import type { MasterState } from '../../../protocols/mesos/state.ts'
+import { totalClusterResources } from '../../../protocols/mesos/master/book.ts'
+import { NO_RESOURCES, type ResourceKind, resourceAmount, resourceKindsOf } from '../../../protocols/mesos/resources.ts'
+import type { MesosMasterState } from '../../../protocols/mesos/state.ts'
 import type { Identity } from '../identity.ts'
 
 export interface ResourceShare {
-  readonly kind: Kind
+  readonly kind: ResourceKind
   readonly held: number
   readonly total: number
   readonly isDominant: boolean
@@ -13,7 +13,7 @@ export interface ResourceShare {
 
 /** Each framework's share of each resource, and the largest of these shares. */
 export interface ShareTable {
-  readonly kinds: readonly Kind[]
+  readonly kinds: readonly ResourceKind[]
   readonly rows: readonly {
     readonly identity: Identity
     readonly shares: readonly ResourceShare[]
@@ -24,17 +24,20 @@ export interface ShareTable {
 }
 
 /** Undefined until an agent has registered. A framework that has not registered holds nothing. */
-export function shareTable(master: MasterState, identities: ReadonlyMap<string, Identity>): ShareTable | undefined {
-  const total = clusterTotal(master)
+export function shareTable(
+  master: MesosMasterState,
+  identities: ReadonlyMap<string, Identity>,
+): ShareTable | undefined {
+  const total = totalClusterResources(master)
   if (total.cpus === 0) return undefined
-  const kinds = kindsOf(total).filter((kind) => amountOf(total, kind) > 0)
+  const kinds = resourceKindsOf(total).filter((kind) => resourceAmount(total, kind) > 0)
   const rows = [...identities.values()].map((identity) => {
-    const allocated = master.frameworks[identity.name]?.allocated ?? NOTHING
+    const allocated = master.frameworks[identity.name]?.allocated ?? NO_RESOURCES
     const { dominant, resource } = dominantShare(allocated, total)
     const shares = kinds.map((kind) => ({
       kind,
-      held: amountOf(allocated, kind),
-      total: amountOf(total, kind),
+      held: resourceAmount(allocated, kind),
+      total: resourceAmount(total, kind),
       isDominant: dominant > 0 && kind === resource,
     }))
     return { identity, shares, dominant }

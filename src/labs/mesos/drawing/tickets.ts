@@ -2,7 +2,7 @@ import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
-import type { Part } from '../../../protocols/mesos/resources.ts'
+import type { AgentResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import type { Box, Point } from '../../../scene/geometry.ts'
 import { type MessageLook, type ShownMessage, shownMessages } from '../../../scene/messages.ts'
@@ -18,7 +18,7 @@ export interface TicketMark {
   /** The offer message. Undefined once the offer has arrived. */
   readonly message: MessageId | undefined
   readonly framework: string
-  readonly rows: readonly Part[]
+  readonly rows: readonly AgentResources[]
   /** The number of offered agents that do not fit on the card. */
   readonly more: number
   readonly box: Box
@@ -44,7 +44,7 @@ const isManual = (state: MesosState | undefined) => state?.role === 'framework' 
 /** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
 export function ticketMarks(frame: Frame<unknown>, layout: StageLayout): TicketMark[] {
   const marks: Omit<TicketMark, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
-  const parts: (readonly Part[])[] = []
+  const parts: (readonly AgentResources[])[] = []
   const world = frame as World<MesosState>
   for (const { record, look } of shownMessages(frame).filter(isTicket)) {
     const message = record.message as Extract<MesosMessage, { kind: 'offer' }>
@@ -73,7 +73,7 @@ export function ticketMarks(frame: Frame<unknown>, layout: StageLayout): TicketM
     }
   }
   return marks.slice(0, MOST_TICKETS).map((mark, i) => {
-    const all = parts[i] as readonly Part[]
+    const all = parts[i] as readonly AgentResources[]
     const shown = all.length > layout.ticketRows ? layout.ticketRows - 1 : layout.ticketRows
     return {
       ...mark,

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { UNITS } from '../../../protocols/mesos/resources.ts'
+import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import type { Box, Point } from '../../../scene/geometry.ts'
 import type { AgentMark, BarMark, Segment } from '../drawing/agentMarks.ts'
@@ -34,7 +34,7 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
       {large &&
         bars.map(({ kind, box }) => (
           <text key={kind} className={styles.unit} x={box.x + box.width / 2} y={floor + 16 * zoom} fontSize={13 * zoom}>
-            {UNITS[kind]}
+            {RESOURCE_UNITS[kind]}
           </text>
         ))}
       {place.textArea && <Words mark={mark} area={{ ...place.textArea, width: place.maxTextWidth }} zoom={zoom} />}

@@ -1,4 +1,4 @@
-import { KIND_WORDS, percent } from '../../../protocols/mesos/resources.ts'
+import { formatResourceShare, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import type { ResourceShare, ShareTable } from '../drawing/shareTable.ts'
@@ -21,7 +21,7 @@ export function DominantShares({ table, box, zoom }: { table: ShareTable; box: B
     <g data-dominant-shares="" data-equal={isEqual} fontSize={13 * zoom}>
       {kinds.map((kind, i) => (
         <text key={kind} className={styles.words} x={left + i * column} y={top - 7 * zoom}>
-          {KIND_WORDS[kind].replace(/^./, (letter) => letter.toUpperCase())}
+          {RESOURCE_LABELS[kind].replace(/^./, (letter) => letter.toUpperCase())}
         </text>
       ))}
       <text className={styles.title} x={right} y={top - 7 * zoom} fontSize={14 * zoom}>
@@ -46,7 +46,7 @@ export function DominantShares({ table, box, zoom }: { table: ShareTable; box: B
               />
             ))}
             <text className={styles.title} x={right} {...middle} fontSize={21 * zoom}>
-              {percent(dominant)}
+              {formatResourceShare(dominant)}
             </text>
           </g>
         )
@@ -80,7 +80,7 @@ function ShareBar({ share, fill, box, zoom }: { share: ResourceShare; fill: stri
   return (
     <>
       <text className={isDominant ? styles.title : styles.words} x={box.x} y={track.y - 4 * zoom}>
-        {`${fraction}${percent(held / total)}`}
+        {`${fraction}${formatResourceShare(held / total)}`}
       </text>
       <rect className={styles.track} {...track} />
       <rect {...track} width={(box.width * held) / total} fill={fill} />

@@ -1,14 +1,14 @@
 import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import {
-  amountOf,
-  formatAmounts,
-  type Kind,
-  kindsOf,
-  kindWords,
+  formatResourceAmount,
+  formatResourceAmounts,
+  RESOURCE_UNITS,
+  type ResourceKind,
   type Resources,
-  sum,
-  UNITS,
+  resourceAmount,
+  resourceKindsOf,
+  sumResources,
 } from '../../../protocols/mesos/resources.ts'
 import { fitText, textWidth } from '../../../scene/fitText.ts'
 import { easeTravel, lerp, type Point } from '../../../scene/geometry.ts'
@@ -143,7 +143,7 @@ function Ways({ mark: { box, start, end, tone }, zoom }: { mark: TicketMark; zoo
 function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: number; title: string; at: Point }) {
   const { width, height } = mark.box
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
-  const kinds = kindsOf(sum(mark.rows))
+  const kinds = resourceKindsOf(sumResources(mark.rows))
   const room = height - fold - 8 * zoom
   // With GPUs or bandwidth, an agent takes two lines if they fit, and otherwise smaller text.
   const isWrapped = kinds.length > 2 && mark.more === 0 && mark.rows.length * 40 * zoom <= room
@@ -158,7 +158,7 @@ function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: nu
     const ends = columnEnds(group, mark.rows)
     return group.map((kind, place) => ({ kind, line, end: ends[place] as number }))
   })
-  const characters = Math.max(0, ...mark.rows.map((row) => formatAmounts(row).length))
+  const characters = Math.max(0, ...mark.rows.map((row) => formatResourceAmounts(row).length))
   const rowText = kinds.length > 2 && !isWrapped ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text
   return (
     <>
@@ -178,7 +178,7 @@ function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: nu
           </text>
           {cells.map(({ kind, line, end }) => (
             <text key={kind} className={styles.amount} x={column(0.28 + 0.64 * end)} y={lineY(i, line)} dy="0.35em">
-              <tspan className={styles.number}>{amountOf(part, kind)}</tspan> {UNITS[kind]}
+              <tspan className={styles.number}>{resourceAmount(part, kind)}</tspan> {RESOURCE_UNITS[kind]}
             </text>
           ))}
         </g>
@@ -193,9 +193,9 @@ function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: nu
 }
 
 /** Returns the right edge of each amount column, from 0 to 1. Column widths are proportional to their longest text. */
-function columnEnds(kinds: readonly Kind[], rows: readonly Resources[]): number[] {
+function columnEnds(kinds: readonly ResourceKind[], rows: readonly Resources[]): number[] {
   const widths = kinds.map((kind) =>
-    Math.max(...rows.map((part) => textWidth(kindWords(kind, amountOf(part, kind)), 15))),
+    Math.max(...rows.map((part) => textWidth(formatResourceAmount(kind, resourceAmount(part, kind)), 15))),
   )
   const all = widths.reduce((sum, width) => sum + width, 0)
   return widths.map((_, i) => widths.slice(0, i + 1).reduce((sum, width) => sum + width, 0) / all)

@@ -1,6 +1,6 @@
 import { FRAMEWORKS, LOADS } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
-import { partitioned } from '../../../protocols/mesos/schedulers/partition.ts'
+import { partitionAgents } from '../../../protocols/mesos/schedulers/partition.ts'
 import { WORDS, wordsOf } from './architectures.ts'
 import { type Moment, momentOf } from './moment.ts'
 
@@ -29,7 +29,7 @@ function wasteOf(outcomes: readonly Outcome[], now_us: number, at: ReadonlyMap<S
   const partition = outcomes.find(({ scheduler }) => scheduler === 'static')
   if (partition === undefined) return undefined
   const { machines, tasks } = partition
-  const owners = partitioned(machines, FRAMEWORKS)
+  const owners = partitionAgents(machines, FRAMEWORKS)
   const busy = new Set(
     tasks.filter(({ from_us, to_us }) => from_us <= now_us && now_us < to_us).map(({ machine }) => machine),
   )

@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { bookOf } from '../../../protocols/mesos/leader.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { useSession } from '../../../store/session.ts'
 import { CodePane } from '../../../ui/CodePane.tsx'
@@ -18,7 +18,7 @@ export function CodeOrLedger() {
   const world = frame as World<MesosState> | undefined
   const answer = world && answeredBy(draft, world)
   if (world === undefined || answer === undefined) return <CodePane />
-  const { ledger, allocator } = bookOf(world)
+  const { ledger, allocator } = leadingMasterState(world)
   const decision = ledger.findLast(({ picked }) => picked === answer.framework)
   if (decision === undefined) return <CodePane />
   return (

@@ -1,8 +1,8 @@
-import { allocators, type Candidate } from '../../../protocols/mesos/allocator/modules.ts'
+import { ALLOCATION_MODULES, type AllocationCandidate } from '../../../protocols/mesos/allocator/modules.ts'
 import type { AllocatorName } from '../../../protocols/mesos/config.ts'
-import { agentList } from '../../../protocols/mesos/messages.ts'
-import { sum, words } from '../../../protocols/mesos/resources.ts'
-import type { Decision } from '../../../protocols/mesos/state.ts'
+import { formatAgentList } from '../../../protocols/mesos/messages.ts'
+import { formatResources, sumResources } from '../../../protocols/mesos/resources.ts'
+import type { AllocationDecision } from '../../../protocols/mesos/state.ts'
 import { fillOf, type Identity } from '../identity.ts'
 import { withRoles } from '../picture/ledgerRows.ts'
 import { PASSED, reasonWords } from '../words.ts'
@@ -14,15 +14,15 @@ export function Ledger({
   allocator,
   identities,
 }: {
-  decision: Decision
+  decision: AllocationDecision
   allocator: AllocatorName
   identities: ReadonlyMap<string, Identity>
 }) {
   const { picked, parts, standings, passed } = decision
   const rows = withRoles(standings)
-  const module = allocators[allocator]
+  const module = ALLOCATION_MODULES[allocator]
   const isWeighed = allocator !== 'priority' && rows.some(({ weight }) => weight !== 1)
-  const figureOf = ({ figure, weight }: Candidate) =>
+  const figureOf = ({ figure, weight }: AllocationCandidate) =>
     isWeighed
       ? `${module.formatSortKey(figure * weight)}/${weight} = ${module.formatSortKey(figure)}`
       : module.formatSortKey(figure)
@@ -66,7 +66,8 @@ export function Ledger({
       <p className={styles.reason}>
         {rows.some(({ isRole }) => isRole) &&
           'Roles are compared first, then the frameworks in the chosen role. A role is a group of frameworks; the default role is *. '}
-        {reasonWords(decision, allocator)} {picked} was offered {words(sum(parts))} on {agentList(parts)}.
+        {reasonWords(decision, allocator)} {picked} was offered {formatResources(sumResources(parts))} on{' '}
+        {formatAgentList(parts)}.
       </p>
     </>
   )

@@ -1,18 +1,18 @@
 import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Standing } from '../../../protocols/mesos/allocator/modules.ts'
-import { bookOf } from '../../../protocols/mesos/leader.ts'
-import { turnOf } from '../../../protocols/mesos/master/allocation.ts'
-import { clusterTotal } from '../../../protocols/mesos/master/book.ts'
+import type { FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
+import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
+import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
+import { totalClusterResources } from '../../../protocols/mesos/master/book.ts'
 import {
-  amountOf,
-  KIND_WORDS,
-  type Kind,
-  kindsOf,
-  percent,
+  formatResourceShare,
+  RESOURCE_LABELS,
+  type ResourceKind,
   type Resources,
+  resourceAmount,
+  resourceKindsOf,
 } from '../../../protocols/mesos/resources.ts'
-import type { MasterState, MesosState } from '../../../protocols/mesos/state.ts'
+import type { MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
 import { type Focus, focusOf } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -38,8 +38,8 @@ export function SharesPane() {
   )
   if (opened === undefined || recording === undefined || identities === undefined) return null
   const { frame, cursor } = opened
-  const master = bookOf(frame as World<MesosState>)
-  const total = clusterTotal(master)
+  const master = leadingMasterState(frame as World<MesosState>)
+  const total = totalClusterResources(master)
   const chart = { points, places: recording, length, cursor, identities }
   return (
     <section className={styles.pane} aria-label="Shares">
@@ -77,13 +77,13 @@ function Shares({
   focus,
   identities,
 }: {
-  master: MasterState
+  master: MesosMasterState
   total: Resources
   focus: Focus
   identities: ReadonlyMap<string, Identity>
 }) {
-  const byName = (all: readonly Standing[]) => new Map(all.map((one) => [one.framework, one]))
-  const now = byName(turnOf(master))
+  const byName = (all: readonly FrameworkShare[]) => new Map(all.map((one) => [one.framework, one]))
+  const now = byName(rankFrameworks(master))
   const before = byName(standingsBefore(master, focus))
   const names = Object.keys(master.frameworks).filter((name) => now.has(name) && identities.has(name))
   const isWeighed = master.allocator === 'drf' && names.some((name) => now.get(name)?.weight !== 1)
@@ -95,9 +95,9 @@ function Shares({
         <thead>
           <tr>
             <th scope="col">Share</th>
-            {kindsOf(total).map((kind) => (
+            {resourceKindsOf(total).map((kind) => (
               <th key={kind} scope="col">
-                {KIND_WORDS[kind]}
+                {RESOURCE_LABELS[kind]}
               </th>
             ))}
             <th scope="col">{isWeighed ? 'dominant share' : 'dominant'}</th>
@@ -107,7 +107,7 @@ function Shares({
           {names.map((name) => (
             <ShareRow
               key={name}
-              ranking={now.get(name) as Standing}
+              ranking={now.get(name) as FrameworkShare}
               before={before.get(name)}
               total={total}
               isWeighted={isWeighed}
@@ -116,7 +116,7 @@ function Shares({
           ))}
           {names.length === 0 && (
             <tr>
-              <td className={styles.none} colSpan={kindsOf(total).length + 2}>
+              <td className={styles.none} colSpan={resourceKindsOf(total).length + 2}>
                 No frameworks have registered.
               </td>
             </tr>
@@ -134,17 +134,17 @@ function ShareRow({
   isWeighted,
   identity,
 }: {
-  ranking: Standing
-  before: Standing | undefined
+  ranking: FrameworkShare
+  before: FrameworkShare | undefined
   total: Resources
   /** Whether any framework has a weight other than 1. Shares are then divided by weight before they are compared. */
   isWeighted: boolean
   identity: Identity
 }) {
-  const old = before === undefined ? undefined : percent(before.dominant)
-  const kinds = kindsOf(total)
+  const old = before === undefined ? undefined : formatResourceShare(before.dominant)
+  const kinds = resourceKindsOf(total)
   /** Whether there is space for "4/32 =" before the percentage. */
-  const isWritten = !isWeighted && kinds.length === 2 && kinds.every((kind) => amountOf(total, kind) < 1000)
+  const isWritten = !isWeighted && kinds.length === 2 && kinds.every((kind) => resourceAmount(total, kind) < 1000)
   return (
     <tr data-shares={framework}>
       <th scope="row">
@@ -162,15 +162,15 @@ function ShareRow({
         </td>
       ))}
       <td>
-        {old === undefined || old === percent(dominant) ? (
-          <b>{percent(dominant)}</b>
+        {old === undefined || old === formatResourceShare(dominant) ? (
+          <b>{formatResourceShare(dominant)}</b>
         ) : (
-          <Diff before={old} after={percent(dominant)} />
+          <Diff before={old} after={formatResourceShare(dominant)} />
         )}
         {weight !== 1 && isWeighted && (
           <>
             {` / weight ${weight} = `}
-            <b>{percent(figure)}</b>
+            <b>{formatResourceShare(figure)}</b>
           </>
         )}
       </td>
@@ -178,5 +178,5 @@ function ShareRow({
   )
 }
 
-const shareText = (part: Resources, total: Resources, kind: Kind) =>
-  percent(amountOf(total, kind) === 0 ? 0 : amountOf(part, kind) / amountOf(total, kind))
+const shareText = (part: Resources, total: Resources, kind: ResourceKind) =>
+  formatResourceShare(resourceAmount(total, kind) === 0 ? 0 : resourceAmount(part, kind) / resourceAmount(total, kind))

@@ -1,7 +1,7 @@
 import { scaleLinear } from 'd3-scale'
 import { area, curveStepAfter, stack } from 'd3-shape'
 import { useId, useMemo } from 'react'
-import { type Kind, percent } from '../../../protocols/mesos/resources.ts'
+import { formatResourceShare, type ResourceKind } from '../../../protocols/mesos/resources.ts'
 import { fillOf, type Identity } from '../identity.ts'
 import type { UsagePoint } from '../picture/usage.ts'
 import styles from './UsageChart.module.css'
@@ -25,7 +25,7 @@ export function UsageChart({
   identities,
 }: {
   title: string
-  kind: Kind
+  kind: ResourceKind
   points: readonly UsagePoint[]
   places: Places
   length: number
@@ -41,7 +41,7 @@ export function UsageChart({
     <path key={name} className={styles.area} d={path} fill={fillOf(identities.get(name) as Identity)} />
   ))
   const current = points.findLast(({ step }) => step <= cursor)?.shares[kind] ?? {}
-  const words = names.map((name) => `${name} ${percent(current[name] ?? 0)}`).join(', ')
+  const words = names.map((name) => `${name} ${formatResourceShare(current[name] ?? 0)}`).join(', ')
   return (
     <figure className={styles.chart}>
       <figcaption>{title}</figcaption>
@@ -54,7 +54,7 @@ export function UsageChart({
           <g key={share}>
             <line className={styles.grid} x1={SIZE.left} x2={SIZE.width - SIZE.right} y1={y(share)} y2={y(share)} />
             <text className={styles.tick} x={SIZE.left - 5} y={y(share)} dy="0.34em">
-              {percent(share)}
+              {formatResourceShare(share)}
             </text>
           </g>
         ))}
@@ -86,7 +86,7 @@ function xScale(places: Places, length: number): (step: number) => number {
 /** Returns one stacked area for each framework. An area keeps its height until the next change. */
 function areasOf(
   points: readonly UsagePoint[],
-  kind: Kind,
+  kind: ResourceKind,
   names: readonly string[],
   length: number,
   x: (step: number) => number,

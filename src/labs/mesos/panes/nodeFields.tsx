@@ -1,7 +1,12 @@
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { AllocatorName } from '../../../protocols/mesos/config.ts'
-import type { AgentState, Decision, FrameworkState, MasterState } from '../../../protocols/mesos/state.ts'
+import type {
+  AgentState,
+  AllocationDecision,
+  FrameworkState,
+  MesosMasterState,
+} from '../../../protocols/mesos/state.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { Field } from '../../../ui/Inspector.tsx'
@@ -56,7 +61,13 @@ export function FrameworkFields({ name, state, focus }: { name: Address; state: 
 }
 
 /** The inspector field for the master's offer log, which explains why each offer went to its framework. */
-export function MasterFields({ state, identities }: { state: MasterState; identities: ReadonlyMap<string, Identity> }) {
+export function MasterFields({
+  state,
+  identities,
+}: {
+  state: MesosMasterState
+  identities: ReadonlyMap<string, Identity>
+}) {
   const [open, setOpen] = useState(false)
   const [last, ...earlier] = state.ledger.toReversed()
   return (
@@ -100,7 +111,7 @@ const showWhole = (opened: HTMLElement | null) => opened?.scrollIntoView({ block
 
 /** A one-line summary of an earlier offer. A click shows the ranking at the time of that offer. */
 function EarlierOffer(offer: {
-  decision: Decision
+  decision: AllocationDecision
   allocator: AllocatorName
   identities: ReadonlyMap<string, Identity>
 }) {

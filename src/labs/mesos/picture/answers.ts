@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { plus, type Resources } from '../../../protocols/mesos/resources.ts'
-import type { MesosState, ReceivedOffer, Task } from '../../../protocols/mesos/state.ts'
+import { addResources, type Resources } from '../../../protocols/mesos/resources.ts'
+import type { FrameworkTask, MesosState, ReceivedOffer } from '../../../protocols/mesos/state.ts'
 
 /** The open offers of a manual framework, which the user can answer. */
 export interface OpenAnswer {
@@ -11,7 +11,7 @@ export interface OpenAnswer {
   /** The combined resources of the offers, by agent. */
   readonly offered: ReadonlyMap<string, Resources>
   /** The waiting tasks, in queue order. */
-  readonly waiting: readonly (readonly [name: string, task: Task])[]
+  readonly waiting: readonly (readonly [name: string, task: FrameworkTask])[]
   /** The default time, in seconds, for which declined resources are not offered to the framework again. */
   readonly refuse_s: number
 }
@@ -32,14 +32,14 @@ export function openAnswers(world: World<MesosState>): OpenAnswer[] {
     const offered = new Map<string, Resources>()
     for (const { agent, ...part } of offers.flatMap(({ parts }) => parts)) {
       const before = offered.get(agent)
-      offered.set(agent, before === undefined ? part : plus(before, part))
+      offered.set(agent, before === undefined ? part : addResources(before, part))
     }
     return [
       {
         framework: String(address),
         offers: offers.map(({ id }) => id).join(' '),
         offered,
-        waiting: state.queue.map((name) => [name, state.tasks[name] as Task] as const),
+        waiting: state.queue.map((name) => [name, state.tasks[name] as FrameworkTask] as const),
         refuse_s: state.refuse_us / 1e6,
       },
     ]

@@ -1,12 +1,12 @@
-import type { Candidate, Standing } from '../../../protocols/mesos/allocator/modules.ts'
+import type { AllocationCandidate, FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
 
-export type LedgerRow = Candidate & { readonly isRole: boolean }
+export type LedgerRow = AllocationCandidate & { readonly isRole: boolean }
 
 /**
  * Returns the frameworks in ranking order, each under its roles, because roles are compared first. If all frameworks
  * share one role, that role decides nothing and is omitted.
  */
-export function withRoles(standings: readonly Standing[]): LedgerRow[] {
+export function withRoles(standings: readonly FrameworkShare[]): LedgerRow[] {
   const roles = new Set<string>()
   const rows = standings.flatMap((one): LedgerRow[] => {
     const first = one.roles.filter((role) => !roles.has(role.name))

@@ -1,12 +1,12 @@
 import type { Recording } from '../../../engine/record/recording.ts'
-import { clusterTotal } from '../../../protocols/mesos/master/book.ts'
-import { amountOf, KINDS, type Kind } from '../../../protocols/mesos/resources.ts'
-import type { MasterState, MesosState } from '../../../protocols/mesos/state.ts'
+import { totalClusterResources } from '../../../protocols/mesos/master/book.ts'
+import { RESOURCE_KINDS, type ResourceKind, resourceAmount } from '../../../protocols/mesos/resources.ts'
+import type { MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
 
 /** Each framework's share of the cluster, from 0 to 1, starting at one step. */
 export interface UsagePoint {
   readonly step: number
-  readonly shares: Readonly<Record<Kind, Readonly<Record<string, number>>>>
+  readonly shares: Readonly<Record<ResourceKind, Readonly<Record<string, number>>>>
 }
 
 /** The points found so far, so that a growing recording is not scanned again from the start. */
@@ -39,20 +39,22 @@ export function usageOf(recording: Recording<unknown>, length: number): readonly
   return history.points
 }
 
-function sharesOf(master: MasterState | undefined): UsagePoint['shares'] {
-  const total = master && clusterTotal(master)
-  const of = (kind: Kind) =>
+function sharesOf(master: MesosMasterState | undefined): UsagePoint['shares'] {
+  const total = master && totalClusterResources(master)
+  const of = (kind: ResourceKind) =>
     Object.fromEntries(
       Object.entries(master?.frameworks ?? {}).map(([name, { allocated }]) => [
         name,
-        total === undefined || amountOf(total, kind) === 0 ? 0 : amountOf(allocated, kind) / amountOf(total, kind),
+        total === undefined || resourceAmount(total, kind) === 0
+          ? 0
+          : resourceAmount(allocated, kind) / resourceAmount(total, kind),
       ]),
     )
   return { cpus: of('cpus'), mem_gb: of('mem_gb'), gpus: of('gpus'), net_mbps: of('net_mbps') }
 }
 
 function isSame(a: UsagePoint['shares'], b: UsagePoint['shares'] | undefined): boolean {
-  return KINDS.every((kind) => {
+  return RESOURCE_KINDS.every((kind) => {
     const names = Object.keys(a[kind])
     return (
       names.length === Object.keys(b?.[kind] ?? {}).length && names.every((name) => a[kind][name] === b?.[kind][name])

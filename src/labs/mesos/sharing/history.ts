@@ -1,6 +1,6 @@
 import { ScenarioRun } from '../../../engine/run/run.ts'
-import { mesos } from '../../../protocols/mesos/protocol.ts'
-import type { Description } from '../../../protocols/mesos/result.ts'
+import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
+import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
 import type { AgentCell } from '../agents/cells.ts'
 import { AGENTS, type Applied, END_s, HADOOP, HADOOP_COUNT, NOTEBOOKS, sharingScenario } from './load.ts'
 
@@ -28,12 +28,12 @@ export async function historyOf(
   applied: readonly Applied[],
   rest: () => Promise<boolean>,
 ): Promise<History | undefined> {
-  const run = new ScenarioRun(mesos, sharingScenario(applied))
+  const run = new ScenarioRun(mesosProtocol, sharingScenario(applied))
   while (!run.toEnd(run.kernel.steps + SLICE)) if (!(await rest())) return undefined
   const rows = emptyRows()
   const starts: number[] = []
   for (const { description, invoked_us, returned_us } of run.kernel.operations) {
-    const told = description as Description
+    const told = description as MesosOperationDescription
     const first_s = Math.floor(invoked_us / 1e6)
     if (told.of === 'task') {
       const end_s = Math.min(END_s + 1, Math.ceil((returned_us ?? Number.POSITIVE_INFINITY) / 1e6))

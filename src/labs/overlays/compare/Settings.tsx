@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { titleOf } from '../../../experiments/overlays/contenders.ts'
-import { identifierLookalike } from '../../../protocols/dht/identifierLookalikes.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import { findIdentifierLookalike } from '../../../protocols/dht/identifierLookalikes.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isNumeral } from '../../../protocols/dht/naming.ts'
 import { linkToRun } from '../../../store/linkToRun.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -88,7 +88,7 @@ function NameField({
 }: {
   label: string
   text: string
-  id: Id | undefined
+  id: DhtId | undefined
   nodes: number
   onText(text: string): void
 }) {
@@ -97,7 +97,7 @@ function NameField({
   const need = draft === undefined ? undefined : needOf(draft.trim(), nodes)
   // The page itself suggests names such as "node 2" and "key 1", so they need no warning.
   const isClear = isNumeral(text) || /^(?:node|key) \d+$/.test(text)
-  const lookalike = isClear ? undefined : identifierLookalike(text, { bits: workloadFor(nodes).bits })
+  const lookalike = isClear ? undefined : findIdentifierLookalike(text, { bits: workloadFor(nodes).bits })
   const intended = lookalike?.intended?.text
   return (
     <div className={styles.name}>

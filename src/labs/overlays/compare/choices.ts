@@ -1,28 +1,28 @@
-import { ascending, type Id } from '../../../protocols/dht/identifiers.ts'
-import { type PastryState, pastryHop } from '../../../protocols/overlays/pastry/routing.ts'
-import { digitAt } from '../../../protocols/overlays/prefix/digits.ts'
-import type { PrefixPeer } from '../../../protocols/overlays/prefix/repair.ts'
-import { placeOf } from '../../../protocols/overlays/prefix/table.ts'
+import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { getPastryNextHop, type PastryState } from '../../../protocols/overlays/pastry/routing.ts'
+import { getIdDigit } from '../../../protocols/overlays/prefix/digits.ts'
+import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
+import { getPrefixSlot } from '../../../protocols/overlays/prefix/table.ts'
 import { type Leg, reachedBy, type Trip } from './race.ts'
 
 /** The part of a Pastry or Tapestry node's routing state from which the next hop was chosen. */
 export interface Choice {
   readonly title: string
   /** The node in each entry. Undefined means that the entry is empty. */
-  readonly cells: readonly (Id | undefined)[]
+  readonly cells: readonly (DhtId | undefined)[]
 }
 
 export function choiceOf(trip: Trip, { from, to, step }: Leg): Choice {
   const { name, testbed, queries, key, workload } = trip
-  const n = testbed.tables.get(from) as PrefixPeer
+  const n = testbed.tables.get(from) as PrefixRoutingPeer
   if (name === 'pastry') {
     const dead = queries.filter((leg) => leg.isUnanswered && leg.step < step).map((leg) => leg.to)
-    const { by } = pastryHop(n as PastryState, from, key, dead, reachedBy(trip, step - 1).slice(0, -1))
-    if (by === 'leaves') return { title: 'leaf set', cells: ascending((n as PastryState).leaves) }
+    const { by } = getPastryNextHop(n as PastryState, from, key, dead, reachedBy(trip, step - 1).slice(0, -1))
+    if (by === 'leaves') return { title: 'leaf set', cells: sortIdsAscending((n as PastryState).leaves) }
     if (by === 'rare') return { title: 'closer node', cells: [to] }
   }
-  const { row } = placeOf(from, to, workload)
-  const own = digitAt(from, row, workload)
+  const { row } = getPrefixSlot(from, to, workload)
+  const own = getIdDigit(from, row, workload)
   const cells = (n.table[row] ?? []).map((entry, digit) => (digit === own ? from : entry.includes(to) ? to : entry[0]))
   return { title: `row ${row}`, cells }
 }

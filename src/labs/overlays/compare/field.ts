@@ -5,19 +5,19 @@ import { type Tables, tablesOf } from '../../../experiments/overlays/tables.ts'
 import { Testbed } from '../../../experiments/overlays/testbed.ts'
 import { lookupsOf, nodesOf, type Workload } from '../../../experiments/overlays/workload.ts'
 import { mean } from '../../../experiments/statistics.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { workloadFor } from './sizes.ts'
 
 /** The five DHTs, built from the same nodes and with the same failed nodes. */
 export interface Field {
   readonly workload: Workload
   readonly fail: number
-  readonly live: readonly Id[]
+  readonly live: readonly DhtId[]
   readonly testbeds: readonly Testbed[]
 }
 
 /** The routing tables for the most recently requested network size. They do not depend on which nodes fail. */
-let kept: { readonly nodes: number; readonly ids: readonly Id[]; readonly tables: Tables[] } | undefined
+let kept: { readonly nodes: number; readonly ids: readonly DhtId[]; readonly tables: Tables[] } | undefined
 
 export async function fieldOf(nodes: number, fail: number, rest: Rest): Promise<Field> {
   const workload = workloadFor(nodes)

@@ -1,5 +1,5 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import { idOfName, isNumeral } from '../../../protocols/dht/naming.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { hashNameToId, isNumeral } from '../../../protocols/dht/naming.ts'
 import { FAILURES, SIZES, workloadFor } from './sizes.ts'
 
 /** The state of the comparison page, which is stored in the URL. */
@@ -17,7 +17,8 @@ export interface Place {
 export const FIRST: Place = { nodes: 16, fail: 0, key: 'tulip', from: 'node 2', step: 0 }
 export const LONGEST_NAME = 40
 
-export const idOfText = (text: string, bits: number): Id => (isNumeral(text) ? Number(text) : idOfName(text, bits))
+export const idOfText = (text: string, bits: number): DhtId =>
+  isNumeral(text) ? Number(text) : hashNameToId(text, bits)
 
 /**
  * Checks the text of a key or a start node. Returns a description of the expected input, or undefined if the text is

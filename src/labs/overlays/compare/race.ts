@@ -1,14 +1,14 @@
 import type { Name } from '../../../experiments/overlays/contenders.ts'
 import type { Outcome, Sent, Testbed } from '../../../experiments/overlays/testbed.ts'
 import type { Lookup, Workload } from '../../../experiments/overlays/workload.ts'
-import { type Id, ownerOf } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { Field } from './field.ts'
 import { idOfText, type Place } from './place.ts'
 
 /** A message that carries the lookup's query to a node. */
 export interface Leg {
-  readonly from: Id
-  readonly to: Id
+  readonly from: DhtId
+  readonly to: DhtId
   /** The step number, starting at 1. Only Kademlia sends several queries in one step. */
   readonly step: number
   readonly isUnanswered: boolean
@@ -38,7 +38,7 @@ export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
   const { workload, live, testbeds } = field
   // The old networks remain on the page while larger networks are built, so an ID may exceed their ID space.
   const idOf = (text: string) => idOfText(text, workload.bits) % 2 ** workload.bits
-  const lookup = { key: idOf(asked.key), from: ownerOf(idOf(asked.from), live) as Id }
+  const lookup = { key: idOf(asked.key), from: findKeyOwner(idOf(asked.from), live) as DhtId }
   const trips = testbeds.map((testbed): Trip => {
     const outcome = testbed.lookup(lookup)
     const legs = legsOf(outcome.sent, testbed.failed)
@@ -51,7 +51,7 @@ export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
 /**
  * Assigns each query to a step. A Kademlia query comes one step after the query whose reply or timeout triggered it.
  */
-function legsOf(sent: readonly Sent[], failed: ReadonlySet<Id>): Leg[] {
+function legsOf(sent: readonly Sent[], failed: ReadonlySet<DhtId>): Leg[] {
   const steps = new Map<number | undefined, number>()
   return sent
     .filter(({ message }) => ['query', 'route', 'find_node'].includes(message.kind))
@@ -65,7 +65,7 @@ function legsOf(sent: readonly Sent[], failed: ReadonlySet<Id>): Leg[] {
 export const legsAt = ({ queries }: Trip, step: number): Leg[] => queries.filter((leg) => leg.step === step)
 
 /** Returns the nodes that have received the query by the end of a step, beginning with the start node. */
-export const reachedBy = ({ from, queries }: Trip, step: number): Id[] => [
+export const reachedBy = ({ from, queries }: Trip, step: number): DhtId[] => [
   from,
   ...queries.filter((leg) => leg.step <= step && !leg.isUnanswered).map(({ to }) => to),
 ]

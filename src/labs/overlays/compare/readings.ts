@@ -1,10 +1,10 @@
 import type { Name } from '../../../experiments/overlays/contenders.ts'
 import type { Workload } from '../../../experiments/overlays/workload.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanState } from '../../../protocols/overlays/can/state.ts'
-import { distanceTo, pointOf } from '../../../protocols/overlays/can/zones.ts'
-import { xor } from '../../../protocols/overlays/kademlia/buckets.ts'
-import { inDigits, sharedDigits } from '../../../protocols/overlays/prefix/digits.ts'
+import { distanceToZones, getCanPoint } from '../../../protocols/overlays/can/zones.ts'
+import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
+import { formatIdDigits, sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 import { reachedBy, type Trip } from './race.ts'
 
 /** Describes one DHT for the page, including how it formats a key and measures distance. */
@@ -15,17 +15,17 @@ interface Reading {
   readonly lessonPath: string
   readonly measure: string
   rule(workload: Workload): string
-  keyText(key: Id, workload: Workload): string
+  keyText(key: DhtId, workload: Workload): string
   /** Returns the distance to the key at the end of a step, in this DHT's own metric. */
   distance(trip: Trip, step: number): number
 }
 
-const holder = (trip: Trip, step: number): Id => reachedBy(trip, step).at(-1) as Id
+const holder = (trip: Trip, step: number): DhtId => reachedBy(trip, step).at(-1) as DhtId
 
 const BY_PREFIX: Pick<Reading, 'measure' | 'keyText' | 'distance'> = {
   measure: 'Shared digits',
-  keyText: inDigits,
-  distance: (trip, step) => sharedDigits(holder(trip, step), trip.key, trip.workload),
+  keyText: formatIdDigits,
+  distance: (trip, step) => sharedPrefixLength(holder(trip, step), trip.key, trip.workload),
 }
 
 export const READINGS: Readonly<Record<Name, Reading>> = {
@@ -47,12 +47,12 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
     measure: 'Distance',
     rule: () => 'Go to the neighbor whose zone is closest to the key.',
     keyText: (key, workload) =>
-      `(${pointOf(key, workload)
+      `(${getCanPoint(key, workload)
         .map((at) => Number(at.toFixed(1)))
         .join(', ')})`,
     distance(trip, step) {
       const { zones } = trip.testbed.tables.get(holder(trip, step)) as CanState
-      return Number(distanceTo(zones, pointOf(trip.key, trip.workload)).toFixed(1))
+      return Number(distanceToZones(zones, getCanPoint(trip.key, trip.workload)).toFixed(1))
     },
   },
   pastry: {
@@ -72,7 +72,7 @@ export const READINGS: Readonly<Record<Name, Reading>> = {
     lessonPath: '/overlays/overlays-kademlia-lookup',
     measure: 'XOR distance',
     rule: ({ k, alpha }) => `Query ${alpha} nodes at a time until the ${k} closest have replied.`,
-    keyText: (key, { bits }) => inDigits(key, { bits, digitBits: 1 }),
-    distance: (trip, step) => Math.min(...reachedBy(trip, step).map((id) => xor(id, trip.key))),
+    keyText: (key, { bits }) => formatIdDigits(key, { bits, digitBits: 1 }),
+    distance: (trip, step) => Math.min(...reachedBy(trip, step).map((id) => xorDistance(id, trip.key))),
   },
 }

@@ -1,8 +1,8 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import type { Zone } from '../../../protocols/overlays/can/zones.ts'
-import { holds, pointOf, SIDE } from '../../../protocols/overlays/can/zones.ts'
-import type { Peer } from '../../../protocols/overlays/peer.ts'
-import { storedKeys } from '../../../protocols/overlays/peer.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
+import { CAN_SIDE_LENGTH, getCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import type { Box, Point } from '../../../scene/geometry.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -11,7 +11,7 @@ import { isInBox, LINE, SMALL } from './plan.ts'
 import { spotIn } from './torus.ts'
 
 export interface KeySpot {
-  readonly key: Id
+  readonly key: DhtId
   readonly at: Point
 }
 
@@ -21,14 +21,14 @@ const MOST_NAMED = 12
 export function keySpots(
   { frame, rules, request }: Picture,
   square: Box,
-  tiles: readonly { id: Id; zone: Zone; isDead: boolean }[],
+  tiles: readonly { id: DhtId; zone: CanZone; isDead: boolean }[],
 ): KeySpot[] {
-  const held = tiles.flatMap(({ id, isDead }) => (isDead ? [] : storedKeys(frame.state(id) as Peer)))
+  const held = tiles.flatMap(({ id, isDead }) => (isDead ? [] : getPeerKeys(frame.state(id) as OverlayPeer)))
   return [...new Set(request ? [request.task.key, ...held] : held)].flatMap((key) => {
-    const point = pointOf(key, rules)
+    const point = getCanPoint(key, rules)
     // In one dimension the nodes occupy the center line, so keys are drawn below it.
-    const [x = 0, y = SIDE / 10] = point
-    return rules.dimensions <= 2 || tiles.some(({ zone }) => holds(zone, point))
+    const [x = 0, y = CAN_SIDE_LENGTH / 10] = point
+    return rules.dimensions <= 2 || tiles.some(({ zone }) => zoneContains(zone, point))
       ? { key, at: spotIn(square, [x, y]) }
       : []
   })

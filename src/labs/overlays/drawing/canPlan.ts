@@ -1,9 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanState } from '../../../protocols/overlays/can/state.ts'
-import type { Zone } from '../../../protocols/overlays/can/zones.ts'
-import { anyTouch, pointOf, zoneOf } from '../../../protocols/overlays/can/zones.ts'
-import type { Peer } from '../../../protocols/overlays/peer.ts'
+import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
+import { anyZonesTouch, getCanPoint, zoneFromCode } from '../../../protocols/overlays/can/zones.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import type { Box, Curve, Point } from '../../../scene/geometry.ts'
 import { distance } from '../../../scene/geometry.ts'
 import type { Way, Wrapped } from '../../../scene/way.ts'
@@ -17,8 +17,8 @@ import { isInBox, keptApart, LINE, NARROW, peerMark } from './plan.ts'
 import { centreOf, roundTorus, zoneBox } from './torus.ts'
 
 export interface Tile {
-  readonly id: Id
-  readonly zone: Zone
+  readonly id: DhtId
+  readonly zone: CanZone
   readonly box: Box
   readonly isDead: boolean
 }
@@ -43,9 +43,10 @@ const BOWS = [0, 36, -36, 50, -50] as const
 const STRIP_BOWS = [26, 36, 46, -36] as const
 const SAMPLES = 24
 
-export const zonesOf = (state: Peer | undefined): readonly Zone[] => (state as CanState | undefined)?.zones ?? []
+export const zonesOf = (state: OverlayPeer | undefined): readonly CanZone[] =>
+  (state as CanState | undefined)?.zones ?? []
 
-export const isInSlice = ({ low, high }: Zone, slice: readonly number[]): boolean =>
+export const isInSlice = ({ low, high }: CanZone, slice: readonly number[]): boolean =>
   slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
 
 /** @param margin The area beside the square, for nodes that have no zone in it. */
@@ -61,9 +62,9 @@ export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
     .sort((a, b) => Number(b.isDead) - Number(a.isDead))
   const height = allIds.length > 40 || square.width < 300 ? 22 : square.width < 400 ? 28 : 32
   const important = new Set(request ? [...featured, request.origin] : featured)
-  const talking = new Set(frame.inFlight.flatMap(({ from, to }) => [from, to] as Id[]))
+  const talking = new Set(frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[]))
   const seats = new Set<string>()
-  const outside: Id[] = []
+  const outside: DhtId[] = []
   const marks = [...new Set([...important, ...ids])].flatMap((id) => {
     const seat = seatOf(frame, id, slice)
     if (seat === undefined || seats.has(seat.code)) {
@@ -92,7 +93,7 @@ export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
     pathBetween(from, to, bend) {
       // A reply goes directly to the requester's network address, so it does not wrap around the coordinate space.
       const abut =
-        anyTouch(zonesOf(frame.state(from.id)), zonesOf(frame.state(to.id))) ||
+        anyZonesTouch(zonesOf(frame.state(from.id)), zonesOf(frame.state(to.id))) ||
         request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
       const wraps = abut && isInBox(square, from.at) && isInBox(square, to.at)
       const ways = (rules.dimensions === 1 ? STRIP_BOWS : BOWS).map((bow) => {
@@ -118,8 +119,8 @@ function crosses(way: Way, marks: readonly PeerMark[]): boolean {
  * the zone includes that point.
  */
 function sliceOf({ after, focusedNode, request, rules }: Picture): number[] {
-  const [zone = zoneOf('', rules.dimensions)] = zonesOf(after)
-  return pointOf(request?.task.key ?? focusedNode, rules)
+  const [zone = zoneFromCode('', rules.dimensions)] = zonesOf(after)
+  return getCanPoint(request?.task.key ?? focusedNode, rules)
     .map((at, axis) => {
       const [low, high] = [zone.low[axis] as number, zone.high[axis] as number]
       return at >= low && at < high ? at : low + (3 / 8) * (high - low)
@@ -131,20 +132,20 @@ function sliceOf({ after, focusedNode, request, rules }: Picture): number[] {
  * Returns the part of a node's zone that the node owns throughout the run. The node is drawn there, so a split or a
  * takeover does not move it.
  */
-function seatOf(frame: Frame<Peer>, id: Id, slice: readonly number[]): Zone | undefined {
+function seatOf(frame: Frame<OverlayPeer>, id: DhtId, slice: readonly number[]): CanZone | undefined {
   const at = (cursor: number) => zonesOf(frame.recording.stateAt(id, cursor))
   const now = at(frame.cursor)
   const ever = [...at(0), ...(frame.revealsFuture ? at(Number.POSITIVE_INFINITY) : []), ...now].filter(
     (zone) => isInSlice(zone, slice) && (now.length === 0 || now.some(({ code }) => zone.code.startsWith(code))),
   )
   return ever.reduce(
-    (seat: Zone | undefined, zone) => (zone.code.startsWith(seat?.code ?? '') ? zone : seat),
+    (seat: CanZone | undefined, zone) => (zone.code.startsWith(seat?.code ?? '') ? zone : seat),
     undefined,
   )
 }
 
 /** Lines up as many nodes as fit below the margin's heading, along the margin's longer side. */
-function linedUp(ids: readonly Id[], margin: Box): PeerMark[] {
+function linedUp(ids: readonly DhtId[], margin: Box): PeerMark[] {
   const { width } = peerMark(Math.max(0, ...ids), margin, 24)
   const step = margin.height < 80 ? { x: width + 16, y: 0 } : { x: 0, y: 52 }
   return ids

@@ -1,6 +1,6 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import type { Digits } from '../../../protocols/overlays/prefix/digits.ts'
-import { inDigits, sharedDigits } from '../../../protocols/overlays/prefix/digits.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { IdDigitFormat } from '../../../protocols/overlays/prefix/digits.ts'
+import { formatIdDigits, sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 
 /** One digit of an ID, compared with the same digit of a key. */
 export interface DigitBox {
@@ -14,10 +14,10 @@ export interface DigitBox {
  * Returns the digits of an ID from left to right. If there are more than `maxBoxes` digits, the last box is an
  * ellipsis.
  */
-export function digitBoxes(id: Id, key: Id, digits: Digits, most: number): DigitBox[] {
-  const wanted = inDigits(key, digits)
-  const shared = sharedDigits(id, key, digits)
-  const boxes = Array.from(inDigits(id, digits), (digit, i) => ({
+export function digitBoxes(id: DhtId, key: DhtId, digits: IdDigitFormat, most: number): DigitBox[] {
+  const wanted = formatIdDigits(key, digits)
+  const shared = sharedPrefixLength(id, key, digits)
+  const boxes = Array.from(formatIdDigits(id, digits), (digit, i) => ({
     digit,
     isPrefix: i < shared,
     differs: digit !== wanted[i],

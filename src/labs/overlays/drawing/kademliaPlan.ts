@@ -1,8 +1,8 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import { ascending } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
-import { bucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
-import { countIn, isIn } from '../../../protocols/overlays/ranges.ts'
+import { getBucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
+import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/ranges.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import type { Picture } from '../picture/picture.ts'
 import type { PeerMark, Plan } from './plan.ts'
@@ -44,7 +44,7 @@ export function kademliaPlan(
     rules.bits,
     box,
     request?.task.key,
-    Math.min(box.width / 2, peerMark(rows.at(-1) as Id, box, 22).width / 2 + 2),
+    Math.min(box.width / 2, peerMark(rows.at(-1) as DhtId, box, 22).width / 2 + 2),
   )
   const known = new Set([focusedNode, ...buckets.flat()])
   const marks = new Map(
@@ -53,19 +53,19 @@ export function kademliaPlan(
       { ...peerMark(id, at, Math.min(30, tree.pitch - 2)), isUnknown: !known.has(id) },
     ]),
   )
-  const isLive = (id: Id) => frame.status(id) === 'up'
+  const isLive = (id: DhtId) => frame.status(id) === 'up'
   const live = ids.filter(isLive)
   const bands = buckets.flatMap((contacts, bucket) => {
-    const range = bucketRange(focusedNode, bucket)
-    const first = rows.findIndex((id) => isIn(id, range))
+    const range = getBucketRange(focusedNode, bucket)
+    const first = rows.findIndex((id) => isInIdRange(id, range))
     if (first < 0) return []
     const old = (picture.before as KademliaState).buckets[bucket] ?? []
     return {
       bucket,
-      box: { ...room, y: room.y + first * tree.pitch + 1, height: countIn(rows, range) * tree.pitch - 2 },
+      box: { ...room, y: room.y + first * tree.pitch + 1, height: countIdsInRange(rows, range) * tree.pitch - 2 },
       known: contacts.filter(isLive).length,
-      live: countIn(live, range),
-      isChanged: ascending(old).join() !== ascending(contacts).join(),
+      live: countIdsInRange(live, range),
+      isChanged: sortIdsAscending(old).join() !== sortIdsAscending(contacts).join(),
     }
   })
   return {
@@ -87,18 +87,18 @@ export function kademliaPlan(
  * Chooses the nodes that get a row. If not all nodes fit, prefers the nodes involved in the event, then the closest
  * candidates, then contacts from each bucket.
  */
-function rowsOf({ allIds, featured, after, frame }: Picture, most: number): readonly Id[] {
+function rowsOf({ allIds, featured, after, frame }: Picture, most: number): readonly DhtId[] {
   if (allIds.length <= most) return allIds
   const buckets = (after as KademliaState).buckets.toReversed()
   const wanted = new Set([
     ...featured.slice(0, 3),
-    ...frame.inFlight.slice(0, most >> 2).flatMap(({ from, to }) => [from, to] as Id[]),
+    ...frame.inFlight.slice(0, most >> 2).flatMap(({ from, to }) => [from, to] as DhtId[]),
     ...featured.slice(0, Math.ceil(most * 0.6)),
-    ...buckets.flatMap((bucket) => ascending(bucket).slice(0, 1)),
+    ...buckets.flatMap((bucket) => sortIdsAscending(bucket).slice(0, 1)),
     ...featured,
-    ...buckets.flatMap(ascending),
+    ...buckets.flatMap(sortIdsAscending),
   ])
-  return ascending([...wanted].slice(0, most))
+  return sortIdsAscending([...wanted].slice(0, most))
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import type { Box, Curve, Point } from '../../../scene/geometry.ts'
 import type { Wrapped } from '../../../scene/way.ts'
@@ -11,7 +11,7 @@ export interface Patch extends Size {
 
 /** The shape of a node: a circle, a pill if its ID is long, or a dot if there is no space for its ID. */
 export interface PeerMark extends Patch {
-  readonly id: Id
+  readonly id: DhtId
   readonly isNamed: boolean
   /** Whether the node is missing from the focused node's routing table. */
   readonly isUnknown?: boolean
@@ -19,7 +19,7 @@ export interface PeerMark extends Patch {
 
 /** The layout data that the CAN, prefix and Kademlia figures share. Lengths are in pixels before zoom. */
 export interface Plan {
-  readonly marks: ReadonlyMap<Id, PeerMark>
+  readonly marks: ReadonlyMap<DhtId, PeerMark>
   /** Points that message capsules must not cover, the most important first. */
   readonly spots?: readonly { readonly at: Point }[]
   /** The area in which message capsules may be placed. */
@@ -27,7 +27,7 @@ export interface Plan {
   /** @param variant 0 for the most direct path, or 1 to 3 for detours that make space for a message capsule. */
   pathBetween(from: PeerMark, to: PeerMark, bend: number): Curve | Wrapped
   /** Returns the node to select when the user points outside all node shapes. */
-  nodeAt?(point: Point): Id | undefined
+  nodeAt?(point: Point): DhtId | undefined
 }
 
 /** The smallest font size in a figure, in pixels. The next constant is its line height. */
@@ -37,7 +37,7 @@ export const LINE = 19
 /** Below this width, the explanatory panels go below the figure instead of beside it. */
 export const NARROW = 520
 
-export function peerMark(id: Id, at: Point, height: number): PeerMark {
+export function peerMark(id: DhtId, at: Point, height: number): PeerMark {
   return {
     id,
     at,
@@ -50,7 +50,7 @@ export function peerMark(id: Id, at: Point, height: number): PeerMark {
 export const nameSize = (height: number): number => (height >= 28 ? 15 : SMALL)
 
 /** Takes node shapes in order of importance, and shrinks a shape to a dot if it would overlap an earlier shape. */
-export function keptApart(wanted: readonly PeerMark[]): Map<Id, PeerMark> {
+export function keptApart(wanted: readonly PeerMark[]): Map<DhtId, PeerMark> {
   const named: PeerMark[] = []
   const covers = (a: PeerMark, b: PeerMark) => {
     const reach = (a.height + b.height) / 2
@@ -67,7 +67,7 @@ export function keptApart(wanted: readonly PeerMark[]): Map<Id, PeerMark> {
   )
 }
 
-export function pointedAt(plan: Plan, point: Point): Id | undefined {
+export function pointedAt(plan: Plan, point: Point): DhtId | undefined {
   const hit = [...plan.marks.values()].find(
     ({ at, width, height }) => Math.abs(at.x - point.x) <= width / 2 && Math.abs(at.y - point.y) <= height / 2,
   )

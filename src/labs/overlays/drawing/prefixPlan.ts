@@ -1,5 +1,5 @@
 import { least } from 'd3-array'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import { distance, lerp } from '../../../scene/geometry.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
@@ -18,7 +18,7 @@ export interface PrefixPlan extends Plan {
    */
   readonly spread: (id: number) => number
   /** The nodes that are drawn only as ticks, because there are too many to give each a shape. */
-  readonly crowd: readonly Id[]
+  readonly crowd: readonly DhtId[]
 }
 
 /** @param inset The margin around the ring, in pixels. */
@@ -32,11 +32,11 @@ export function prefixPlan(
   const radius = Math.max(30, Math.min(room.width - (isLong ? 36 : 0), room.height) / 2 - inset)
   const ring = { centre: centreOf(room), radius, size, zoom: 1 }
   const height = radius >= 135 && allIds.length <= 20 && size <= 1024 ? 30 : 22
-  const gap = ((peerMark(allIds.at(-1) as Id, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
+  const gap = ((peerMark(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
   const hasRoom = gap * allIds.length <= size
   const spread = hasRoom ? spreading(allIds, gap, size) : (id: number) => id
-  const spotOf = (id: Id) => polar(ring, angleOf(ring, spread(id)))
-  const talking = frame.inFlight.flatMap(({ from, to }) => [from, to] as Id[])
+  const spotOf = (id: DhtId) => polar(ring, angleOf(ring, spread(id)))
+  const talking = frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[])
   // On a crowded ring, long labels would hide the short final hops. The table shows these IDs instead.
   const named = new Set(hasRoom ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
   const marks = keptApart(
@@ -76,7 +76,7 @@ export function prefixPlan(
 const ROUNDS = 120
 
 /** Pushes adjacent nodes on a circle apart until they are `gap` apart. Returns the mapping from ID to position. */
-function spreading(sorted: readonly Id[], gap: number, size: number): (id: number) => number {
+function spreading(sorted: readonly DhtId[], gap: number, size: number): (id: number) => number {
   const { length } = sorted
   const around = (list: readonly number[], i: number) => (list.at(i % length) as number) + Math.floor(i / length) * size
   let places = sorted

@@ -1,5 +1,5 @@
-import type { Zone } from '../../../protocols/overlays/can/zones.ts'
-import { SIDE } from '../../../protocols/overlays/can/zones.ts'
+import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
+import { CAN_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
 import type { Box, Curve, Point } from '../../../scene/geometry.ts'
 import { pointAt } from '../../../scene/geometry.ts'
 import type { Wrapped } from '../../../scene/way.ts'
@@ -9,16 +9,19 @@ import { firstWhere, mapCurve } from './curves.ts'
  * Maps a point in CAN's coordinate space into a box, with x to the right and y upward. A one-dimensional point lies on
  * the center line.
  */
-export function spotIn(box: Box, [x = 0, y = SIDE / 2]: readonly number[]): Point {
-  return { x: box.x + (x / SIDE) * box.width, y: box.y + (1 - y / SIDE) * box.height }
+export function spotIn(box: Box, [x = 0, y = CAN_SIDE_LENGTH / 2]: readonly number[]): Point {
+  return { x: box.x + (x / CAN_SIDE_LENGTH) * box.width, y: box.y + (1 - y / CAN_SIDE_LENGTH) * box.height }
 }
 
 /** Maps the first two axes of a zone into a box. A one-dimensional zone takes the full height. */
-export function zoneBox(box: Box, { low: [left = 0, bottom = 0], high: [right = SIDE, top = SIDE] }: Zone): Box {
+export function zoneBox(
+  box: Box,
+  { low: [left = 0, bottom = 0], high: [right = CAN_SIDE_LENGTH, top = CAN_SIDE_LENGTH] }: CanZone,
+): Box {
   return {
     ...spotIn(box, [left, top]),
-    width: ((right - left) / SIDE) * box.width,
-    height: ((top - bottom) / SIDE) * box.height,
+    width: ((right - left) / CAN_SIDE_LENGTH) * box.width,
+    height: ((top - bottom) / CAN_SIDE_LENGTH) * box.height,
   }
 }
 

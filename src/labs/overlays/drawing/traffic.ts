@@ -1,6 +1,6 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
-import { label, shortLabel } from '../../../protocols/overlays/messages.ts'
+import { formatOverlayMessage, formatShortOverlayMessage } from '../../../protocols/overlays/messages.ts'
 import type { CapsulePlace } from '../../../scene/capsules.ts'
 import { CAPSULE, placeCapsules } from '../../../scene/capsules.ts'
 import type { Curve, Point } from '../../../scene/geometry.ts'
@@ -72,7 +72,7 @@ export function capsuleMarks(
     .sort((a, b) => byImportance(a.look, b.look))
     .slice(0, MOST)
     .flatMap(({ record, look }) => {
-      const [from, to] = [plan.marks.get(record.from as Id), plan.marks.get(record.to as Id)]
+      const [from, to] = [plan.marks.get(record.from as DhtId), plan.marks.get(record.to as DhtId)]
       if (from === undefined || to === undefined) return []
       const message = record.message as OverlayMessage
       const words = shortened(message, plan.area.width)
@@ -146,8 +146,8 @@ export function coveredBy(hops: readonly HopMark[], messages: readonly DrawnMess
  * the arguments.
  */
 function shortened(message: OverlayMessage, room: number): string {
-  const words = label(message)
-  return words.length * CAPSULE.character < Math.min(150, room / 5) ? words : shortLabel(message)
+  const words = formatOverlayMessage(message)
+  return words.length * CAPSULE.character < Math.min(150, room / 5) ? words : formatShortOverlayMessage(message)
 }
 
 function loopAt({ at: { x, y }, height }: PeerMark): Curve {

@@ -1,5 +1,5 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import { sharedDigits } from '../../../protocols/overlays/prefix/digits.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 import type { Box, Point } from '../../../scene/geometry.ts'
 import { pair, round } from '../../../scene/geometry.ts'
 
@@ -15,7 +15,7 @@ export interface TreeEdge {
 /** The layout of Kademlia's binary tree of IDs, with the root on the left and one row per node. */
 export interface Tree {
   readonly edges: readonly TreeEdge[]
-  readonly leaves: ReadonlyMap<Id, Point>
+  readonly leaves: ReadonlyMap<DhtId, Point>
   /** The height of a row. `level` is the width of one tree level. */
   readonly pitch: number
   readonly level: number
@@ -30,15 +30,15 @@ export interface Tree {
  * @param ids At least one ID, in ascending order.
  * @param gutter The width to the left of the leaves that is kept free of branch points.
  */
-export function treeOf(ids: readonly Id[], bits: number, box: Box, key?: Id, gutter = 0): Tree {
-  const shared = (a: Id, b: Id) => sharedDigits(a, b, { bits, digitBits: 1 })
-  const levels = ids.slice(1).reduce((most, id, i) => Math.max(most, shared(id, ids[i] as Id) + 1), 1)
+export function treeOf(ids: readonly DhtId[], bits: number, box: Box, key?: DhtId, gutter = 0): Tree {
+  const shared = (a: DhtId, b: DhtId) => sharedPrefixLength(a, b, { bits, digitBits: 1 })
+  const levels = ids.slice(1).reduce((most, id, i) => Math.max(most, shared(id, ids[i] as DhtId) + 1), 1)
   const pitch = box.height / ids.length
   const level = (box.width - gutter) / (levels + 1)
   const xOf = (depth: number) => box.x + Math.min(depth, levels) * level
   const yOf = (row: number) => box.y + (row + 0.5) * pitch
   const edges: TreeEdge[] = []
-  const leaves = new Map<Id, Point>()
+  const leaves = new Map<DhtId, Point>()
   let way: Tree['key']
 
   /**
@@ -46,8 +46,8 @@ export function treeOf(ids: readonly Id[], bits: number, box: Box, key?: Id, gut
    * branch.
    */
   function grow(first: number, last: number, depth: number): Point {
-    const low = ids[first] as Id
-    const parting = shared(low, ids[last] as Id)
+    const low = ids[first] as DhtId
+    const parting = shared(low, ids[last] as DhtId)
     const common = key === undefined ? -1 : shared(low, key)
     let at = { x: box.x + box.width, y: yOf(first) }
     if (first === last) leaves.set(low, at)

@@ -1,5 +1,5 @@
-import { pointOf, pointText, SIDE } from '../../../protocols/overlays/can/zones.ts'
-import type { Rules } from '../../../protocols/overlays/rules.ts'
+import { CAN_SIDE_LENGTH, formatCanPoint, getCanPoint } from '../../../protocols/overlays/can/zones.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import { LINE, lastThatFit, SMALL } from '../drawing/plan.ts'
@@ -18,15 +18,15 @@ export function CanDistances({
   box: { x, y, width, height },
 }: {
   request: Quest
-  rules: Rules
+  rules: OverlaySettings
   box: Box
 }) {
   const { task, hops } = request
   const top = y + 3 * LINE + 22
   const { shown, earlier } = lastThatFit(hops, (y + height - top + 16) / PITCH)
   const names = textWidth(String(2 ** rules.bits - 1), SMALL) + 12
-  const scale = Math.max(0, width - names - 36) / ((SIDE / 2) * Math.sqrt(rules.dimensions))
-  const point = pointOf(task.key, rules)
+  const scale = Math.max(0, width - names - 36) / ((CAN_SIDE_LENGTH / 2) * Math.sqrt(rules.dimensions))
+  const point = getCanPoint(task.key, rules)
   return (
     <>
       <Words x={x} y={y + 8} tone="ofKey">
@@ -35,9 +35,9 @@ export function CanDistances({
       <Words x={x} y={y + 8 + LINE} maxWidth={width}>
         {firstFitting(
           width,
-          `maps to ${pointText(point)}`,
-          `at ${pointText(point)}`,
-          `≈ ${pointText(point.map(Math.round))}`,
+          `maps to ${formatCanPoint(point)}`,
+          `at ${formatCanPoint(point)}`,
+          `≈ ${formatCanPoint(point.map(Math.round))}`,
         )}
       </Words>
       {shown.length > 0 && (

@@ -1,4 +1,4 @@
-import { AXES, SIDE } from '../../../protocols/overlays/can/zones.ts'
+import { CAN_AXES, CAN_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import type { CanPlan } from '../drawing/canPlan.ts'
@@ -19,9 +19,9 @@ export function CanRim({ plan: { square, tiles, slice }, dimensions }: { plan: C
   const beyond = tiles.flatMap(({ id, zone: { low, high }, box, isDead }) =>
     [
       low[0] === 0 && { ...box, x: x + width, width: RIM },
-      high[0] === SIDE && { ...box, x: x - RIM, width: RIM },
+      high[0] === CAN_SIDE_LENGTH && { ...box, x: x - RIM, width: RIM },
       low[1] === 0 && { ...box, y: y - RIM, height: RIM },
-      high[1] === SIDE && { ...box, y: y + height, height: RIM },
+      high[1] === CAN_SIDE_LENGTH && { ...box, y: y + height, height: RIM },
     ].flatMap((cell) => (cell && !isDead ? { id, cell } : [])),
   )
   return (
@@ -39,18 +39,18 @@ export function CanRim({ plan: { square, tiles, slice }, dimensions }: { plan: C
       {(width < 160 ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map((part) => (
         <g key={part}>
           <Words x={x + part * width} y={y + height + (isStrip ? 0 : RIM) + 12} anchor="middle" tone="faint">
-            {part === 1 ? `x = ${SIDE}` : part * SIDE}
+            {part === 1 ? `x = ${CAN_SIDE_LENGTH}` : part * CAN_SIDE_LENGTH}
           </Words>
           {!isStrip && (
             <Words x={x - RIM - 5} y={y + (1 - part) * height} anchor="end" tone="faint">
-              {part * SIDE}
+              {part * CAN_SIDE_LENGTH}
             </Words>
           )}
         </g>
       ))}
       {slice.length > 0 && (
         <Words x={x + width / 2} y={y - RIM - 13} anchor="middle" tone="strong">
-          {`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${AXES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
+          {`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${CAN_AXES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
         </Words>
       )}
     </>

@@ -1,7 +1,7 @@
-import { neighbourIds } from '../../../protocols/overlays/can/neighbours.ts'
+import { getCanNeighborIds } from '../../../protocols/overlays/can/neighbours.ts'
 import type { CanState } from '../../../protocols/overlays/can/state.ts'
-import type { Zone } from '../../../protocols/overlays/can/zones.ts'
-import { carved } from '../../../protocols/overlays/can/zones.ts'
+import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
+import { subtractZone } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import type { CanPlan, Tile } from '../drawing/canPlan.ts'
@@ -30,8 +30,8 @@ export function CanZones({
 }) {
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
-  const beside = neighbours ? neighbourIds(frame.state(focusedNode) as CanState) : []
-  const drawn = (zones: readonly Zone[]) =>
+  const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanState) : []
+  const drawn = (zones: readonly CanZone[]) =>
     outlines(zones.filter((zone) => isInSlice(zone, slice)).map((zone) => ({ box: zoneBox(square, zone) })))
   const onTheirWay = (frame.messagesInFlight() as OverlayMessage[]).flatMap((one) =>
     one.kind === 'zone' ? one.zone : [],
@@ -52,8 +52,8 @@ export function CanZones({
   )
 }
 
-const without = (zones: readonly Zone[], others: readonly Zone[]): readonly Zone[] =>
-  others.reduce((left, other) => left.flatMap((zone) => carved(zone, other)), zones)
+const without = (zones: readonly CanZone[], others: readonly CanZone[]): readonly CanZone[] =>
+  others.reduce((left, other) => left.flatMap((zone) => subtractZone(zone, other)), zones)
 
 /** A node that owns several zones is drawn in only one of them. This component labels its other zones in a corner. */
 export function FurtherZones({ plan: { tiles, marks } }: { plan: CanPlan }) {

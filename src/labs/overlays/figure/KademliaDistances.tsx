@@ -1,6 +1,6 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import { xor } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { Rules } from '../../../protocols/overlays/rules.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import { digitBoxes } from '../drawing/digitBoxes.ts'
@@ -24,7 +24,7 @@ export function KademliaDistances({
   box,
 }: {
   request: Quest
-  rules: Rules
+  rules: OverlaySettings
   tree: Tree
   box: Box
 }) {
@@ -40,7 +40,7 @@ export function KademliaDistances({
   const room = box.width - 6 - sums - states
   const pitch = Math.max(14, Math.min(25, room / bits))
   const most = Math.floor(room / pitch + 0.01)
-  const row = (id: Id, y: number, marks: 'prefix' | 'difference') =>
+  const row = (id: DhtId, y: number, marks: 'prefix' | 'difference') =>
     most >= 4 && (
       <DigitRow
         x={box.x}
@@ -71,7 +71,7 @@ export function KademliaDistances({
               {row(one.id, y, 'difference')}
               {sums > 0 && (
                 <Words x={right - states} y={y} anchor="end" tone={best.includes(one) ? 'strong' : 'faint'}>
-                  {xor(one.id, key)}
+                  {xorDistance(one.id, key)}
                 </Words>
               )}
               {states > 0 && (

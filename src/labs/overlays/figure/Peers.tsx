@@ -1,4 +1,4 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { pair } from '../../../scene/geometry.ts'
 import { crossPath } from '../../../scene/spaceTime.ts'
@@ -29,7 +29,7 @@ export function Peers({ picture, plan, badges }: { picture: Picture; plan: Plan;
 
 type Badge = 'stored' | 'pointer' | undefined
 
-function badgeOf({ frame, request }: Picture, id: Id): Badge {
+function badgeOf({ frame, request }: Picture, id: DhtId): Badge {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryState>
   const has = (record: object) =>
     request && seeksKey(request) ? request.task.key in record : Object.keys(record).length > 0

@@ -1,4 +1,4 @@
-import { baseOf, inDigits } from '../../../protocols/overlays/prefix/digits.ts'
+import { formatIdDigits, getDigitBase } from '../../../protocols/overlays/prefix/digits.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import { LINE } from '../drawing/plan.ts'
 import { centreOf } from '../drawing/torus.ts'
@@ -26,7 +26,7 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
   )
   const shown = rows.slice(first, first + most)
   const pitch = Math.min(38, room / (shown.length + 1))
-  const base = baseOf(rules)
+  const base = getDigitBase(rules)
   const name = `Table of node ${focusedNode}`
   const part = shown.length < rows.length ? `, ${shown.length} of ${rows.length} rows` : ''
   return (
@@ -34,8 +34,8 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
       <Words x={x} y={y + 10} tone="strong">
         {firstFitting(
           width,
-          `Routing table of node ${focusedNode} = ${inDigits(focusedNode, rules)}${part}`,
-          `${name} = ${inDigits(focusedNode, rules)}${part}`,
+          `Routing table of node ${focusedNode} = ${formatIdDigits(focusedNode, rules)}${part}`,
+          `${name} = ${formatIdDigits(focusedNode, rules)}${part}`,
           name + part,
         )}
       </Words>

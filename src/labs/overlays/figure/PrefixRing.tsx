@@ -1,6 +1,6 @@
 import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
-import { leafRange } from '../../../protocols/overlays/pastry/routing.ts'
-import { baseOf, inDigits } from '../../../protocols/overlays/prefix/digits.ts'
+import { getLeafSetRange } from '../../../protocols/overlays/pastry/routing.ts'
+import { formatIdDigits, getDigitBase } from '../../../protocols/overlays/prefix/digits.ts'
 import { distance, pair } from '../../../scene/geometry.ts'
 import { angleOf, arcPath, polar } from '../../../scene/ring.ts'
 import type { PrefixPlan } from '../drawing/prefixPlan.ts'
@@ -22,9 +22,9 @@ export function PrefixRing({
   leaves: boolean
 }) {
   const spotOf = (id: number, offset = 0) => polar(ring, angleOf(ring, spread(id)), offset)
-  const part = ring.size / baseOf(rules)
-  const firsts = Array.from({ length: baseOf(rules) }, (_, digit) => digit * part)
-  const range = leaves && rules.overlay === 'pastry' ? leafRange(after as PastryState) : undefined
+  const part = ring.size / getDigitBase(rules)
+  const firsts = Array.from({ length: getDigitBase(rules) }, (_, digit) => digit * part)
+  const range = leaves && rules.overlay === 'pastry' ? getLeafSetRange(after as PastryState) : undefined
   const ticks = (isUp: boolean) =>
     crowd
       .filter((id) => (frame.status(id) === 'up') === isUp)
@@ -53,7 +53,9 @@ export function PrefixRing({
           (sought === undefined || distance(at, sought) > 20) &&
           [...marks.values()].every((one) => one.width < 34 || distance(one.at, at) > one.width / 2 + 14)
         return (
-          isFree && <Words key={first} {...at} anchor="middle" tone="faint">{`${inDigits(first, rules)[0]}…`}</Words>
+          isFree && (
+            <Words key={first} {...at} anchor="middle" tone="faint">{`${formatIdDigits(first, rules)[0]}…`}</Words>
+          )
         )
       })}
       {request && sought && <Sought request={request} at={sought} />}

@@ -1,6 +1,6 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import { baseOf, digitCount } from '../../../protocols/overlays/prefix/digits.ts'
-import type { Rules } from '../../../protocols/overlays/rules.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { getDigitBase, getIdDigitCount } from '../../../protocols/overlays/prefix/digits.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import type { Box } from '../../../scene/geometry.ts'
 import { digitBoxes } from '../drawing/digitBoxes.ts'
@@ -19,7 +19,7 @@ export function PrefixWay({
   box: { x, y, width, height },
 }: {
   request: Quest
-  rules: Rules
+  rules: OverlaySettings
   box: Box
 }) {
   const { task, hops } = request
@@ -27,11 +27,11 @@ export function PrefixWay({
   const { shown, earlier } = lastThatFit(hops, height / line - 1)
   const names = textWidth(`key ${2 ** rules.bits - 1}`, SMALL) + 14
   const room = Math.max(60, width - names - 116)
-  const pitch = Math.max(15, Math.min(line - 4, room / digitCount(rules)))
-  const most = Math.min(digitCount(rules), Math.floor(room / pitch + 0.01))
+  const pitch = Math.max(15, Math.min(line - 4, room / getIdDigitCount(rules)))
+  const most = Math.min(getIdDigitCount(rules), Math.floor(room / pitch + 0.01))
   const reasons = x + names + most * pitch + 10
   const yOf = (row: number) => y + (row + 0.5) * line
-  const digits = (id: Id, row: number) => (
+  const digits = (id: DhtId, row: number) => (
     <DigitRow
       x={x + names}
       y={yOf(row)}
@@ -47,7 +47,7 @@ export function PrefixWay({
         {soughtText(request)}
       </Words>
       {digits(task.key, 0)}
-      <Words x={reasons} y={yOf(0)} tone="faint">{`in base ${baseOf(rules)}`}</Words>
+      <Words x={reasons} y={yOf(0)} tone="faint">{`in base ${getDigitBase(rules)}`}</Words>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
       {earlier > 0 && (
         <Words x={x} y={yOf(1)} tone="faint">{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</Words>

@@ -1,5 +1,5 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import type { Peer } from '../../../protocols/overlays/peer.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { useView } from '../../../store/view.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
@@ -20,7 +20,7 @@ import styles from './OverlayInspector.module.css'
 const DIGITS = 20
 const MOST_LINES = 16
 
-const valuesText = (keys: Peer['keys']): string =>
+const valuesText = (keys: OverlayPeer['keys']): string =>
   Object.entries(keys)
     .map(([key, { value }]) => `${key}: ${value}`)
     .join(', ')
@@ -73,10 +73,10 @@ export function OverlayInspector() {
 }
 
 /** Lists the nodes in a routing entry, and highlights the nodes that were added or removed. */
-function Contacts({ before, after }: { before: readonly Id[]; after: readonly Id[] }) {
+function Contacts({ before, after }: { before: readonly DhtId[]; after: readonly DhtId[] }) {
   const toneOf = useNodeTone()
   const all = [...new Set([...after, ...before])]
-  const stays = (id: Id) => before.includes(id) && after.includes(id)
+  const stays = (id: DhtId) => before.includes(id) && after.includes(id)
   const most = Math.floor(DIGITS / (String(Math.max(...all)).length + 0.5))
   const shown = all.filter((id, i) => i < most || !stays(id))
   return (

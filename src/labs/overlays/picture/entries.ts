@@ -1,21 +1,21 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanState } from '../../../protocols/overlays/can/state.ts'
-import { zoneText } from '../../../protocols/overlays/can/zones.ts'
+import { formatCanZone } from '../../../protocols/overlays/can/zones.ts'
 import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
-import type { Peer } from '../../../protocols/overlays/peer.ts'
-import { inDigits } from '../../../protocols/overlays/prefix/digits.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import { formatIdDigits } from '../../../protocols/overlays/prefix/digits.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 
 /** One line of a node's routing state, such as a k-bucket, a table row or the leaf set. */
 export interface Entry {
   readonly id: string
   readonly label: string
-  readonly nodes: readonly Id[]
+  readonly nodes: readonly DhtId[]
 }
 
 /** Returns a node's routing state line by line, omitting empty lines. */
-export function entriesOf(state: Peer): Entry[] {
+export function entriesOf(state: OverlayPeer): Entry[] {
   const {
     neighbours = [],
     buckets = [],
@@ -37,15 +37,16 @@ export function entriesOf(state: Peer): Entry[] {
 }
 
 /** Orders a leaf set clockwise from the farthest smaller leaf, as in the Pastry paper. */
-export function leavesInOrder(leaves: readonly Id[]): Id[] {
+export function leavesInOrder(leaves: readonly DhtId[]): DhtId[] {
   const half = Math.ceil(leaves.length / 2)
   return [...leaves.slice(half), ...leaves.slice(0, half)]
 }
 
 /** Describes a node's position in its overlay: its zones, or its ID in digits or bits. */
-export function whereabouts(id: Id, state: Peer): { readonly label: string; readonly text: string } {
+export function whereabouts(id: DhtId, state: OverlayPeer): { readonly label: string; readonly text: string } {
   const { overlay, bits } = state.rules
-  if (overlay === 'can') return { label: 'zone', text: (state as CanState).zones.map(zoneText).join('; ') || 'none' }
-  if (overlay === 'kademlia') return { label: 'binary ID', text: inDigits(id, { bits, digitBits: 1 }) }
-  return { label: `base-${2 ** state.rules.digitBits} ID`, text: inDigits(id, state.rules) }
+  if (overlay === 'can')
+    return { label: 'zone', text: (state as CanState).zones.map(formatCanZone).join('; ') || 'none' }
+  if (overlay === 'kademlia') return { label: 'binary ID', text: formatIdDigits(id, { bits, digitBits: 1 }) }
+  return { label: `base-${2 ** state.rules.digitBits} ID`, text: formatIdDigits(id, state.rules) }
 }

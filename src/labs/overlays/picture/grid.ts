@@ -1,8 +1,8 @@
-import type { Id } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
-import { baseOf, digitAt, digitCount, inDigits } from '../../../protocols/overlays/prefix/digits.ts'
-import type { PrefixPeer } from '../../../protocols/overlays/prefix/repair.ts'
-import { entryAt } from '../../../protocols/overlays/prefix/table.ts'
+import { formatIdDigits, getDigitBase, getIdDigit, getIdDigitCount } from '../../../protocols/overlays/prefix/digits.ts'
+import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
+import { getPrefixEntry } from '../../../protocols/overlays/prefix/table.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { leavesInOrder } from './entries.ts'
 import type { Picture } from './picture.ts'
@@ -32,8 +32,13 @@ export function gridOf({ frame, rules, focusedNode, before, after, request, focu
   const station = request?.hops.findLast(({ id }) => id === focusedNode)
   const isDeciding = station === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
   const source = request && station && isDeciding ? reasonOf(station, request.task).source : undefined
-  const next = station?.forwarded?.to as Id
-  const cell = (from: Reason['source'], now: readonly Id[], old: readonly Id[], word: (id: Id) => string[]): Cell => {
+  const next = station?.forwarded?.to as DhtId
+  const cell = (
+    from: Reason['source'],
+    now: readonly DhtId[],
+    old: readonly DhtId[],
+    word: (id: DhtId) => string[],
+  ): Cell => {
     const isUsed = from !== undefined && from === source && now.includes(next)
     const id = isUsed ? next : now[0]
     return {
@@ -42,16 +47,17 @@ export function gridOf({ frame, rules, focusedNode, before, after, request, focu
       isDead: id !== undefined && frame.status(id) !== 'up',
     }
   }
-  const { table } = after as PrefixPeer
-  const rows = Array.from({ length: Math.max(table.length, Math.min(3, digitCount(rules))) }, (_, row) => ({
+  const { table } = after as PrefixRoutingPeer
+  const rows = Array.from({ length: Math.max(table.length, Math.min(3, getIdDigitCount(rules))) }, (_, row) => ({
     id: `${row}`,
     label: `row ${row}`,
     isUsed: row === source,
-    cells: Array.from({ length: baseOf(rules) }, (_, digit): Cell => {
-      if (digit === digitAt(focusedNode, row, rules)) return { labels: ['itself', ''], look: 'itself', isDead: false }
-      const entry = entryAt(table, row, digit)
-      return cell(row, entry, entryAt((before as PrefixPeer).table, row, digit), (id) => {
-        const digits = inDigits(id, rules)
+    cells: Array.from({ length: getDigitBase(rules) }, (_, digit): Cell => {
+      if (digit === getIdDigit(focusedNode, row, rules))
+        return { labels: ['itself', ''], look: 'itself', isDead: false }
+      const entry = getPrefixEntry(table, row, digit)
+      return cell(row, entry, getPrefixEntry((before as PrefixRoutingPeer).table, row, digit), (id) => {
+        const digits = formatIdDigits(id, rules)
         if (rules.bits > 16) return [`${digits.slice(0, row + 3)}…`, `${digits.slice(0, row + 1)}…`]
         const backups = entry.filter((other) => other !== id)
         if (rules.overlay === 'pastry') return [`${id} = ${digits}`, `${id}`]
@@ -72,7 +78,7 @@ export function gridOf({ frame, rules, focusedNode, before, after, request, focu
     return { rows, more: { id: 'leaves', label: 'leaf set', cells, isUsed: source === 'leaves' } }
   }
   const { pointers } = after as TapestryState
-  const isSought = (key: Id) => key === request?.task.key
+  const isSought = (key: DhtId) => key === request?.task.key
   const cells = Object.keys(pointers)
     .map(Number)
     .sort((a, b) => Number(isSought(b)) - Number(isSought(a)))

@@ -1,11 +1,11 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import { ascending } from '../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { Peer } from '../../../protocols/overlays/peer.ts'
-import type { Rules } from '../../../protocols/overlays/rules.ts'
+import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import type { Focus } from '../../../scene/focus.ts'
 import { focusOf } from '../../../scene/focus.ts'
 import type { Quest } from './quest.ts'
@@ -13,38 +13,38 @@ import { questOf } from './quest.ts'
 
 /** The data needed to draw one frame of any of the four overlays. */
 export interface Picture {
-  readonly frame: Frame<Peer>
-  readonly rules: Rules
+  readonly frame: Frame<OverlayPeer>
+  readonly rules: OverlaySettings
   readonly focus: Focus
   /** The nodes that exist in this frame, in ascending order. */
-  readonly ids: readonly Id[]
+  readonly ids: readonly DhtId[]
   /**
    * All nodes of the run, including nodes that join later. Their positions are reserved, so that no node moves when
    * they join.
    */
-  readonly allIds: readonly Id[]
+  readonly allIds: readonly DhtId[]
   readonly request: Quest | undefined
-  readonly chosen: Id | undefined
+  readonly chosen: DhtId | undefined
   /** The node whose routing tables are shown. */
-  readonly focusedNode: Id
+  readonly focusedNode: DhtId
   /** The focused node's state before and after the event. */
-  readonly before: Peer
-  readonly after: Peer
+  readonly before: OverlayPeer
+  readonly after: OverlayPeer
   /** The nodes that must be visible, the most important first. */
-  readonly featured: readonly Id[]
+  readonly featured: readonly DhtId[]
 }
 
-export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
-  const ids = ascending(frame.addresses as Id[])
-  const { rules } = frame.state(ids[0] as Id) as Peer
+export function pictureOf(frame: Frame<OverlayPeer>, selected?: Address): Picture {
+  const ids = sortIdsAscending(frame.addresses as DhtId[])
+  const { rules } = frame.state(ids[0] as DhtId) as OverlayPeer
   const focus = focusOf(frame)
   const quest = questOf(frame, rules)
-  const exists = (id: Address | null | undefined): id is Id => id != null && frame.status(id) !== undefined
+  const exists = (id: Address | null | undefined): id is DhtId => id != null && frame.status(id) !== undefined
   const chosen = exists(selected) ? selected : undefined
-  const subject = [chosen, actorOf(focus, quest, rules), ...focus.nodes, ids[0]].find(exists) as Id
-  const state = frame.state(subject) as Peer
+  const subject = [chosen, actorOf(focus, quest, rules), ...focus.nodes, ids[0]].find(exists) as DhtId
+  const state = frame.state(subject) as OverlayPeer
   const event = focus.lastStep
-  const own = event?.node === subject ? (event as Step<Peer>) : undefined
+  const own = event?.node === subject ? (event as Step<OverlayPeer>) : undefined
   const sought = [...(quest?.hops.toReversed() ?? []), ...(quest?.candidates ?? [])].map(({ id }) => id)
   return {
     frame,
@@ -54,7 +54,7 @@ export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
     request: quest,
     chosen,
     focusedNode: subject,
-    allIds: ascending(frame.recording.addressesAt(Number.POSITIVE_INFINITY) as Id[]),
+    allIds: sortIdsAscending(frame.recording.addressesAt(Number.POSITIVE_INFINITY) as DhtId[]),
     before: own?.before ?? state,
     after: own?.after ?? state,
     featured: [...new Set([subject, ...focus.nodes, quest?.origin, ...sought].filter(exists))],
@@ -68,7 +68,7 @@ export function pictureOf(frame: Frame<Peer>, selected?: Address): Picture {
 function actorOf(
   { lastStep, changes }: Focus,
   quest: Quest | undefined,
-  { overlay }: Rules,
+  { overlay }: OverlaySettings,
 ): Address | null | undefined {
   if (overlay === 'kademlia' && quest) return quest.origin
   const last = quest?.hops.at(-1)

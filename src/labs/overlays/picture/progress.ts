@@ -1,14 +1,14 @@
 import type { CanState } from '../../../protocols/overlays/can/state.ts'
-import { distanceTo, pointOf } from '../../../protocols/overlays/can/zones.ts'
-import type { Candidate } from '../../../protocols/overlays/kademlia/buckets.ts'
-import { xor } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { Errand } from '../../../protocols/overlays/peer.ts'
-import { sharedDigits } from '../../../protocols/overlays/prefix/digits.ts'
-import type { Rules } from '../../../protocols/overlays/rules.ts'
+import { distanceToZones, getCanPoint } from '../../../protocols/overlays/can/zones.ts'
+import type { KademliaCandidate } from '../../../protocols/overlays/kademlia/buckets.ts'
+import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { OverlayTask } from '../../../protocols/overlays/peer.ts'
+import { sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 import type { Quest, Station } from './quest.ts'
 import { reasonOf } from './reason.ts'
 
-export const STATUS_WORDS: Readonly<Record<Candidate['status'], string>> = {
+export const STATUS_WORDS: Readonly<Record<KademliaCandidate['status'], string>> = {
   heard: 'not queried',
   asked: 'queried',
   answered: 'replied',
@@ -16,8 +16,8 @@ export const STATUS_WORDS: Readonly<Record<Candidate['status'], string>> = {
 }
 
 /** Returns the distance from the zones of a node on the path to the target point. */
-export const distanceLeft = ({ state }: Station, { key }: Errand): number =>
-  distanceTo((state as CanState).zones, pointOf(key, state.rules))
+export const distanceLeft = ({ state }: Station, { key }: OverlayTask): number =>
+  distanceToZones((state as CanState).zones, getCanPoint(key, state.rules))
 
 export const distanceText = (left: number): string =>
   left >= 1 ? left.toFixed(1) : String(Number(left.toPrecision(1)))
@@ -25,14 +25,14 @@ export const distanceText = (left: number): string =>
 /** Returns the progress of a request as a table, with column titles and one row per node. */
 export function progressOf(
   { task, hops, candidates, origin }: Quest,
-  rules: Rules,
+  rules: OverlaySettings,
 ): { titles: string[]; rows: (string | number)[][] } {
   if (rules.overlay === 'kademlia')
     return {
       titles: ['Node', 'XOR distance', 'Learned from', 'Status'],
       rows: candidates.map(({ id, via, status }) => [
         id,
-        xor(id, task.key),
+        xorDistance(id, task.key),
         via,
         id === origin ? 'asks' : STATUS_WORDS[status],
       ]),
@@ -46,7 +46,7 @@ export function progressOf(
     titles: ['Node', 'Shared digits', 'Reason', 'Next hop'],
     rows: hops.map((one) => [
       one.id,
-      sharedDigits(one.id, task.key, rules),
+      sharedPrefixLength(one.id, task.key, rules),
       reasonOf(one, task).label,
       one.forwarded?.to ?? '',
     ]),

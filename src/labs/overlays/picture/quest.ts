@@ -1,45 +1,45 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { hasReceived } from '../../../protocols/dht/duplicateSuppression.ts'
-import type { Id } from '../../../protocols/dht/identifiers.ts'
-import type { Candidate, KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { Message, OverlayCommand, OverlayMessage } from '../../../protocols/overlays/messages.ts'
-import type { Errand, Peer, Query } from '../../../protocols/overlays/peer.ts'
-import type { Rules } from '../../../protocols/overlays/rules.ts'
+import { hasReceivedSequence } from '../../../protocols/dht/duplicateSuppression.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { KademliaCandidate, KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { OverlayCommand, OverlayMessage, OverlayMessageOf } from '../../../protocols/overlays/messages.ts'
+import type { OverlayPeer, OverlayQuery, OverlayTask } from '../../../protocols/overlays/peer.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
 
 /** A node that a query has visited. */
 export interface Station {
-  readonly id: Id
+  readonly id: DhtId
   /** The node's state when it made its routing decision. */
-  readonly state: Peer
+  readonly state: OverlayPeer
   /** The query as the node forwarded it, and its receiver. Undefined if the node did not forward the query. */
-  readonly forwarded?: { readonly query: Query; readonly to: Id }
+  readonly forwarded?: { readonly query: OverlayQuery; readonly to: DhtId }
 }
 
 /** The request that a frame shows, and its progress up to that frame. */
 export interface Quest {
-  readonly task: Errand
-  readonly origin: Id
+  readonly task: OverlayTask
+  readonly origin: DhtId
   /** The nodes visited by a query that is forwarded from node to node. Empty for Kademlia. */
   readonly hops: readonly Station[]
   /** The candidates of a Kademlia lookup, the closest first. */
-  readonly candidates: readonly Candidate[]
+  readonly candidates: readonly KademliaCandidate[]
 }
 
 /** The effects of a request follow within this many steps. Searching further back would slow down every step. */
 const LOOK_BACK = 64
 
-export function questOf(frame: Frame<Peer>, { overlay }: Rules): Quest | undefined {
+export function questOf(frame: Frame<OverlayPeer>, { overlay }: OverlaySettings): Quest | undefined {
   if (frame.last === undefined) return frame.next && askedIn(frame.next)
   if (overlay === 'kademlia') return searchAt(frame)
   const flying = frame.inFlight.find(({ message }) => queryIn(message) !== undefined)
   return queryAt(frame, frame.last) ?? (flying && queryAt(frame, frame.recording.step(flying.sentStep)))
 }
 
-function askedIn({ kind, input, node }: Step<Peer>): Quest | undefined {
+function askedIn({ kind, input, node }: Step<OverlayPeer>): Quest | undefined {
   const command = input as OverlayCommand
   if (kind !== 'command' || command.do === 'repair') return undefined
-  const origin = node as Id
+  const origin = node as DhtId
   return {
     task: { do: command.do, key: command.do === 'join' ? origin : command.key },
     origin,
@@ -48,19 +48,27 @@ function askedIn({ kind, input, node }: Step<Peer>): Quest | undefined {
   }
 }
 
-const queryIn = (message: unknown): Query | undefined => (message as Partial<Message<'route'>> | null)?.query
+const queryIn = (message: unknown): OverlayQuery | undefined =>
+  (message as Partial<OverlayMessageOf<'route'>> | null)?.query
 
-function passedIn({ recording }: Frame<Peer>, { sent }: Step<Peer>, origin?: Query): Station['forwarded'] {
+function passedIn(
+  { recording }: Frame<OverlayPeer>,
+  { sent }: Step<OverlayPeer>,
+  origin?: OverlayQuery,
+): Station['forwarded'] {
   for (const id of sent) {
     const record = recording.message(id)
     const query = queryIn(record?.message)
-    if (query && (origin === undefined || origin.request === query.request)) return { query, to: record?.to as Id }
+    if (query && (origin === undefined || origin.request === query.request)) return { query, to: record?.to as DhtId }
   }
   return undefined
 }
 
 /** Yields a step, then the step that caused it, and so on. */
-function* causes({ recording }: Frame<Peer>, first: Step<Peer> | undefined): Generator<Step<Peer>> {
+function* causes(
+  { recording }: Frame<OverlayPeer>,
+  first: Step<OverlayPeer> | undefined,
+): Generator<Step<OverlayPeer>> {
   for (let step = first; step !== undefined; ) {
     yield step
     const cause = step.messageId === null ? step.causedBy : recording.message(step.messageId)?.sentStep
@@ -68,19 +76,19 @@ function* causes({ recording }: Frame<Peer>, first: Step<Peer> | undefined): Gen
   }
 }
 
-function discardsDuplicate({ kind, before, input, from }: Step<Peer>): boolean {
+function discardsDuplicate({ kind, before, input, from }: Step<OverlayPeer>): boolean {
   if (kind !== 'message' || before === undefined) return false
   const { sequence } = input as OverlayMessage
-  return sequence !== undefined && hasReceived(before, from as Id, sequence)
+  return sequence !== undefined && hasReceivedSequence(before, from as DhtId, sequence)
 }
 
-function queryAt(frame: Frame<Peer>, last: Step<Peer> | undefined): Quest | undefined {
+function queryAt(frame: Frame<OverlayPeer>, last: Step<OverlayPeer> | undefined): Quest | undefined {
   const stations: Station[] = []
-  let query: Query | undefined
+  let query: OverlayQuery | undefined
   for (const step of causes(frame, last)) {
     // A node that discards a duplicate forwards nothing, and would otherwise be drawn as the owner of the key.
     if (discardsDuplicate(step)) continue
-    const id = step.node as Id
+    const id = step.node as DhtId
     const passed = passedIn(frame, step, query)
     query ??= passed?.query ?? (step.kind === 'message' ? queryIn(step.input) : undefined)
     if (query === undefined) {
@@ -97,10 +105,10 @@ function queryAt(frame: Frame<Peer>, last: Step<Peer> | undefined): Quest | unde
   return query && { task: query.errand, origin: query.origin, hops: stations, candidates: [] }
 }
 
-function searchAt({ recording, cursor }: Frame<Peer>): Quest | undefined {
-  const latest = (state: Peer | undefined) => (state as KademliaState | undefined)?.underWay?.at(-1)
+function searchAt({ recording, cursor }: Frame<OverlayPeer>): Quest | undefined {
+  const latest = (state: OverlayPeer | undefined) => (state as KademliaState | undefined)?.underWay?.at(-1)
   for (let index = cursor; index > Math.max(0, cursor - LOOK_BACK); index--) {
-    const step = recording.step(index) as Step<Peer>
+    const step = recording.step(index) as Step<OverlayPeer>
     const running = latest(step.after)
     const search = running ?? latest(step.before)
     if (search === undefined && step.kind === 'command') return askedIn(step)
@@ -111,10 +119,10 @@ function searchAt({ recording, cursor }: Frame<Peer>): Quest | undefined {
       (one) => !step.after?.waiting?.some(({ request }) => request === one.request),
     )
     const candidates = search.candidates.map(
-      (one): Candidate =>
+      (one): KademliaCandidate =>
         running || one.id !== ended?.to ? one : { ...one, status: step.kind === 'timer' ? 'silent' : 'answered' },
     )
-    return { task: search.errand, origin: step.node as Id, hops: [], candidates }
+    return { task: search.errand, origin: step.node as DhtId, hops: [], candidates }
   }
   return undefined
 }

@@ -1,8 +1,8 @@
 import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
-import { pastryHop } from '../../../protocols/overlays/pastry/routing.ts'
-import type { Errand } from '../../../protocols/overlays/peer.ts'
-import { digitAt } from '../../../protocols/overlays/prefix/digits.ts'
-import { placeOf } from '../../../protocols/overlays/prefix/table.ts'
+import { getPastryNextHop } from '../../../protocols/overlays/pastry/routing.ts'
+import type { OverlayTask } from '../../../protocols/overlays/peer.ts'
+import { getIdDigit } from '../../../protocols/overlays/prefix/digits.ts'
+import { getPrefixSlot } from '../../../protocols/overlays/prefix/table.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
 import type { Station } from './quest.ts'
 
@@ -13,7 +13,7 @@ export interface Reason {
   readonly source?: number | 'leaves' | 'pointers'
 }
 
-export function reasonOf({ id, state, forwarded }: Station, errand: Errand): Reason {
+export function reasonOf({ id, state, forwarded }: Station, errand: OverlayTask): Reason {
   const { rules } = state
   const isPastry = rules.overlay === 'pastry'
   if (forwarded === undefined) {
@@ -22,9 +22,9 @@ export function reasonOf({ id, state, forwarded }: Station, errand: Errand): Rea
     return { label: errand.do === 'join' ? 'the surrogate' : 'the root' }
   }
   const { to, query } = forwarded
-  const { row, digit } = placeOf(id, to, rules)
+  const { row, digit } = getPrefixSlot(id, to, rules)
   if (isPastry) {
-    const { by } = pastryHop(state as PastryState, id, errand.key, query.dead, query.path)
+    const { by } = getPastryNextHop(state as PastryState, id, errand.key, query.dead, query.path)
     if (by === 'table') return { label: `row ${row}`, source: row }
     if (by === 'leaves') return { label: 'leaf set', source: 'leaves' }
     return { label: 'closer node', source: (state as PastryState).leaves.includes(to) ? 'leaves' : row }
@@ -32,7 +32,7 @@ export function reasonOf({ id, state, forwarded }: Station, errand: Errand): Rea
   if (errand.do === 'get' && (state as TapestryState).pointers[errand.key]?.includes(to))
     return { label: 'pointer', source: 'pointers' }
   return {
-    label: digit === digitAt(errand.key, row, rules) ? `row ${row}` : `row ${row}, next digit`,
+    label: digit === getIdDigit(errand.key, row, rules) ? `row ${row}` : `row ${row}, next digit`,
     source: row,
   }
 }

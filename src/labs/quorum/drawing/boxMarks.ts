@@ -1,8 +1,8 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { ClientState, Name } from '../../../protocols/quorum/messages.ts'
-import { outcomeOf } from '../../../protocols/quorum/result.ts'
+import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { getQuorumOutcome } from '../../../protocols/quorum/result.ts'
 import type { OutcomeLabel } from '../picture/outcomeLabel.ts'
 import { lastOf, type ShownGet, type ShownPut } from '../picture/shown.ts'
 import { missedBy, whereText } from '../picture/staleness.ts'
@@ -12,7 +12,7 @@ import type { Scene } from './replicaMarks.ts'
 
 /** A client's box, showing its latest operation. */
 export interface BoxMark extends BoxPlace {
-  readonly name: Name
+  readonly name: QuorumNodeName
   /** The name, truncated to fit. */
   readonly shortName: string
   readonly title: string
@@ -32,7 +32,7 @@ export interface BoxMark extends BoxPlace {
   readonly selected: boolean
 }
 
-export function boxMark(name: Name, place: BoxPlace, scene: Scene): BoxMark {
+export function boxMark(name: QuorumNodeName, place: BoxPlace, scene: Scene): BoxMark {
   const { frame, shown, focus, selected, cast, labelled = false } = scene
   const isDown = frame.status(name) === 'crashed'
   const asked = lastOf(frame, name, shown.key)
@@ -41,7 +41,7 @@ export function boxMark(name: Name, place: BoxPlace, scene: Scene): BoxMark {
   const missed = last === undefined || isPut(last) ? undefined : missedBy(frame, last)
   const isStale = missed !== undefined
   const operation = last && findOperationById(frame.operations, last.id)
-  const label = (labelled && operation && outcomeOf(operation)) || undefined
+  const label = (labelled && operation && getQuorumOutcome(operation)) || undefined
   const letters = lettersIn(place)
   const most = last === undefined ? letters : Math.max(LEAST_NAME, Math.floor(letters / 2))
   const shortName = cut(name, Math.min(letters, most))
@@ -131,6 +131,6 @@ function outcomeWords(one: Asked): string {
 
 /** Whether the client's operation returned in this step. */
 function hasReturned({ before, after }: Step<unknown>, id: OperationId): boolean {
-  const last = (state: unknown) => (state as Partial<ClientState> | undefined)?.returned?.at(-1)
+  const last = (state: unknown) => (state as Partial<QuorumClientState> | undefined)?.returned?.at(-1)
   return last(after) === id && last(before) !== id
 }

@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import type { Name, QuorumMessage } from '../../../protocols/quorum/messages.ts'
+import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type Curve, pointAt } from '../../../scene/geometry.ts'
 import { byImportance, shownMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
@@ -36,7 +36,7 @@ export function capsules(
   const shown = shownMessages(frame)
   const first = shown.map(({ look }) => look).sort(byImportance)[0]
   const drawn = shown.flatMap(({ record, look }): DrawnMessage[] => {
-    const curve = wayBetween(record.from as Name, record.to as Name, layout)
+    const curve = wayBetween(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
     if (curve === undefined) return []
     const label = shortLabel(record.message as QuorumMessage, read)
     const width = (label.length * CAPSULE.character + CAPSULE.padding) * layout.zoom
@@ -124,7 +124,7 @@ function cutPart(curve: Curve, layout: StageLayout): number | undefined {
 function restOf(layout: StageLayout, record: MessageRecord, curve: Curve, before: number): number {
   if (!isAsked(record, layout)) return Math.max(LEAST, 0.5 - ((before * BEHIND) % 0.5))
   const back = (before * BEHIND) % REST
-  const isSent = layout.boxes.has(record.from as Name)
+  const isSent = layout.boxes.has(record.from as QuorumNodeName)
   const part = isSent ? REST : 1 - REST
   // A dense layout has no quorum outlines to avoid.
   const clearOfLabel = layout.dense ? part : clearPart(curve, part, replicaOf(record, layout), layout, HEIGHT / 2 - 1)

@@ -1,4 +1,4 @@
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
 import type { StageLayout } from './layout.ts'
 
@@ -15,16 +15,19 @@ export function groupsBeside(
   from: Point,
   to: Point,
   { positions, boxes }: Pick<StageLayout, 'positions' | 'boxes'>,
-  clients: readonly Name[],
-): [Name[], Name[]] | undefined {
+  clients: readonly QuorumNodeName[],
+): [QuorumNodeName[], QuorumNodeName[]] | undefined {
   if (distance(from, to) < SHORTEST) return undefined
   // Orient the line downward, so that the first group is on the left.
   const [top, end] = from.y <= to.y ? [from, to] : [to, from]
   const isLeft = ({ x, y }: Point) => (end.x - top.x) * (y - top.y) - (end.y - top.y) * (x - top.x) >= 0
-  const nodes: [Name, Point][] = [...positions, ...[...boxes].map(([name, { at }]): [Name, Point] => [name, at])]
+  const nodes: [QuorumNodeName, Point][] = [
+    ...positions,
+    ...[...boxes].map(([name, { at }]): [QuorumNodeName, Point] => [name, at]),
+  ]
   const hidden = clients.filter((name) => !boxes.has(name))
   const left = nodes.flatMap(([name, at]) => (isLeft(at) ? [name] : []))
   const right = nodes.flatMap(([name, at]) => (isLeft(at) ? [] : [name]))
-  const hasReplica = (names: readonly Name[]) => names.some((name) => positions.has(name))
+  const hasReplica = (names: readonly QuorumNodeName[]) => names.some((name) => positions.has(name))
   return hasReplica(left) && hasReplica(right) ? [[...left, ...hidden], right] : undefined
 }

@@ -1,5 +1,5 @@
-import type { Hint } from '../../../protocols/quorum/messages.ts'
-import { valueText } from '../../../protocols/quorum/messages.ts'
+import type { HandoffHint } from '../../../protocols/quorum/messages.ts'
+import { formatReplicaValue } from '../../../protocols/quorum/messages.ts'
 import { cut } from '../words.ts'
 import type { StageLayout } from './layout.ts'
 
@@ -18,10 +18,10 @@ const PADDING = 22
 const LEAST = 60
 
 /** Returns the ticket for a node's hints, or undefined if it has none. */
-export function hintMark(hints: readonly Hint[], { spacing, dense, zoom }: StageLayout): HintMark | undefined {
+export function hintMark(hints: readonly HandoffHint[], { spacing, dense, zoom }: StageLayout): HintMark | undefined {
   const [first] = hints
   if (first === undefined) return undefined
-  const all = hints.map(({ home, copy }) => `${valueText(copy)} for ${home}`)
+  const all = hints.map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
   const more = hints.length > 1 ? ` +${hints.length - 1}` : ''
   const room = Math.floor((spacing / zoom - PADDING) / LETTER) - more.length
   const isSmall = dense || spacing < LEAST * zoom

@@ -1,4 +1,4 @@
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { type Cast, rowOf, rowPlaces, xOf, type Zone, zones } from '../picture/row.ts'
 import { outermost } from './setReach.ts'
@@ -31,11 +31,11 @@ export interface StageLayout {
   /** Whether there is little vertical space between the replicas and the client boxes. */
   readonly low: boolean
   /** All storage nodes, from left to right. */
-  readonly row: readonly Name[]
+  readonly row: readonly QuorumNodeName[]
   /** The x coordinates of the lines between the sides of the current partition, from left to right. */
   readonly partitionXs: readonly number[]
-  readonly positions: ReadonlyMap<Name, Point>
-  readonly boxes: ReadonlyMap<Name, BoxPlace>
+  readonly positions: ReadonlyMap<QuorumNodeName, Point>
+  readonly boxes: ReadonlyMap<QuorumNodeName, BoxPlace>
 }
 
 /** If the replicas would be closer together than this, they are split into several rows. */
@@ -128,7 +128,7 @@ export function layOut(cast: Cast, width: number, height: number, zoom: number, 
 }
 
 /** Returns the spacing at which a status label fits beside the longest name. */
-function besideFrom(names: readonly Name[]): number {
+function besideFrom(names: readonly QuorumNodeName[]): number {
   const longest = Math.max(0, ...names.map((name) => name.length))
   return Math.max(ROOMY, longest * LETTER + WORD)
 }
@@ -154,7 +154,11 @@ function gridOf(count: number, usable: number, room: number, closest: number): G
   return { columns, rows, spacing, pitch: Math.min(room / rows, spacing * 1.25) }
 }
 
-function gridPlaces(names: readonly Name[], { columns, rows, spacing, pitch }: Grid, middle: Point): Map<Name, Point> {
+function gridPlaces(
+  names: readonly QuorumNodeName[],
+  { columns, rows, spacing, pitch }: Grid,
+  middle: Point,
+): Map<QuorumNodeName, Point> {
   return new Map(
     names.map((name, i) => {
       const row = Math.floor(i / columns)
@@ -170,12 +174,12 @@ function gridPlaces(names: readonly Name[], { columns, rows, spacing, pitch }: G
 }
 
 function boxRow(
-  names: readonly Name[],
+  names: readonly QuorumNodeName[],
   { left, right }: Pick<Zone, 'left' | 'right'>,
   y: number,
   height: number,
   zoom: number,
-): [Name, BoxPlace][] {
+): [QuorumNodeName, BoxPlace][] {
   const gap = BOX.gap * zoom
   const each = Math.min(BOX.width * zoom, (right - left - 16) / names.length - gap)
   const whole = names.length * each + (names.length - 1) * gap

@@ -1,4 +1,4 @@
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import { schemeNotes } from '../picture/schemeNotes.ts'
 import { latestVersions, readSet, writeSet } from '../picture/shown.ts'
@@ -45,7 +45,7 @@ export function quorumMarks(scene: Scene, layers: Layers): QuorumMarks {
   const latest = latestVersions(frame, shown.key)
   const missed = missedBy(frame, shown.get)
   const notes = schemeNotes(frame, scheme, cast.replicas, shown.key)
-  const ringsOf = (name: Name): ReplicaMark['rings'] => {
+  const ringsOf = (name: QuorumNodeName): ReplicaMark['rings'] => {
     if (!layers.sets || !layout.dense) return []
     return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
   }

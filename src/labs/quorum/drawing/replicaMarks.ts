@@ -1,8 +1,8 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { type Name, type ReplicaState, valueText } from '../../../protocols/quorum/messages.ts'
-import { type Copy, type Version, versionsIn } from '../../../protocols/quorum/versions.ts'
+import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { listVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import { changeOf, type Focus } from '../../../scene/focus.ts'
 import type { Point } from '../../../scene/geometry.ts'
@@ -16,7 +16,7 @@ import { type HintMark, hintMark } from './hintMarks.ts'
 import type { StageLayout } from './layout.ts'
 
 export interface ReplicaMark {
-  readonly name: Name
+  readonly name: QuorumNodeName
   /** The name, truncated to fit. */
   readonly label: string
   readonly title: string
@@ -73,14 +73,14 @@ export interface Scene {
 }
 
 export function replicaMark(
-  name: Name,
+  name: QuorumNodeName,
   { frame, focus, shown, cast, layout, selected, scheme }: Scene,
-  latest: readonly Version[],
+  latest: readonly WriteVersion[],
   missed: MissedPut | undefined,
   note: SchemeNote | undefined,
 ): Omit<ReplicaMark, 'rings'> {
   const { key } = shown
-  const state = frame.state(name) as ReplicaState | undefined
+  const state = frame.state(name) as QuorumReplicaState | undefined
   const isOther = !cast.replicas.includes(name)
   const isDown = frame.status(name) === 'crashed'
   const copy = key === undefined ? undefined : state?.copies[key]
@@ -88,7 +88,7 @@ export function replicaMark(
   const age = ageOf(copy, latest)
   const isMissed = standing?.isMissed ?? false
   const change = isOther ? undefined : changeOf(focus, name, 'copies')
-  const old = key === undefined ? undefined : (change?.before as Record<string, Copy> | undefined)?.[key]
+  const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
   const hint = hintMark(state?.hints ?? [], layout)
   const fitted = (value: string) => fitText(value, VALUE_WIDTH * layout.radius, SMALLEST * Math.max(1, layout.zoom))
   const noteLetters = Math.max(6, Math.floor(layout.spacing / (NOTE_LETTER * layout.zoom)))
@@ -96,18 +96,18 @@ export function replicaMark(
     name,
     label: fitText(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
     title: [
-      `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : valueText(copy)}`,
+      `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : formatReplicaValue(copy)}`,
       ...(isMissed ? ['not in the read quorum'] : []),
       ...(note && note.text !== '' ? [note.text] : []),
       ...(hint ? [hint.title] : []),
     ].join(', '),
     at: layout.positions.get(name) as Point,
     radius: isOther ? layout.radius * 0.62 : layout.radius,
-    value: fitted(valueText(copy)),
+    value: fitted(formatReplicaValue(copy)),
     lines: linesOf(copy, fitted),
     hint,
     note: note && !layout.dense && !isDown ? { ...note, text: cut(note.text, noteLetters) } : undefined,
-    before: change && versionsIn(copy).length < 2 ? fitted(valueText(old)) : undefined,
+    before: change && listVersions(copy).length < 2 ? fitted(formatReplicaValue(old)) : undefined,
     changed: change !== undefined,
     look: isDown ? 'down' : isOther ? 'other' : copy === undefined ? 'nil' : 'value',
     word: isDown
@@ -137,8 +137,8 @@ export function replicaMark(
 const MOST_LINES = 2
 
 /** Returns one line for each sibling. If there are too many, the last line is a count such as "+2". */
-function linesOf(copy: Copy | undefined, fitted: (value: string) => string): string[] {
-  const values = versionsIn(copy).map(({ value }) => fitted(value))
+function linesOf(copy: ReplicaValue | undefined, fitted: (value: string) => string): string[] {
+  const values = listVersions(copy).map(({ value }) => fitted(value))
   if (values.length === 0) return ['NIL']
   return values.length <= MOST_LINES
     ? values

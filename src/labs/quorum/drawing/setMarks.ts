@@ -1,4 +1,4 @@
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { readSet, type Shown, type ShownGet, type ShownPut } from '../picture/shown.ts'
 import type { StageLayout } from './layout.ts'
@@ -30,14 +30,14 @@ export interface OverlapMark {
 /** Returns the outlines of the write quorum and the read quorum. A quorum without members is omitted. */
 export function setMarks(
   { put, get }: Shown,
-  inWrite: ReadonlySet<Name>,
-  inRead: ReadonlySet<Name>,
+  inWrite: ReadonlySet<QuorumNodeName>,
+  inRead: ReadonlySet<QuorumNodeName>,
   layout: StageLayout,
 ): SetMark[] {
   // Fallback nodes can be members too, so the row includes all storage nodes.
   const row = layout.row.map((name) => layout.positions.get(name) as Point)
-  const outline = (kind: SetMark['kind'], members: ReadonlySet<Name>) =>
-    outlineOf(kind, row, (i) => members.has(layout.row[i] as Name), layout)
+  const outline = (kind: SetMark['kind'], members: ReadonlySet<QuorumNodeName>) =>
+    outlineOf(kind, row, (i) => members.has(layout.row[i] as QuorumNodeName), layout)
   const write = outline('write', inWrite)
   const read = outline('read', inRead)
   return [
@@ -148,19 +148,19 @@ function labelOf(
 /** Returns the shaded areas: the replicas of the write quorum at which the get has seen the put or may still see it. */
 export function overlapMarks(
   sets: readonly SetMark[],
-  inWrite: ReadonlySet<Name>,
-  met: ReadonlySet<Name>,
+  inWrite: ReadonlySet<QuorumNodeName>,
+  met: ReadonlySet<QuorumNodeName>,
   layout: StageLayout,
 ): OverlapMark[] {
   const write = sets.find(({ kind }) => kind === 'write')
   const read = sets.find(({ kind }) => kind === 'read')
   if (write === undefined || read === undefined) return []
   const { row } = layout
-  const isInBoth = (i: number) => inWrite.has(row[i] as Name) && met.has(row[i] as Name)
+  const isInBoth = (i: number) => inWrite.has(row[i] as QuorumNodeName) && met.has(row[i] as QuorumNodeName)
   const half = layout.spacing * 0.43
   return runsOf(row.length, isInBoth).map(([from, to]) => ({
-    left: (layout.positions.get(row[from] as Name) as Point).x - half,
-    right: (layout.positions.get(row[to] as Name) as Point).x + half,
+    left: (layout.positions.get(row[from] as QuorumNodeName) as Point).x - half,
+    right: (layout.positions.get(row[to] as QuorumNodeName) as Point).x + half,
     top: read.top,
     bottom: write.bottom,
   }))

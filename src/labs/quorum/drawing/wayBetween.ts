@@ -1,4 +1,4 @@
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type Curve, lerp, type Point, shortOf } from '../../../scene/geometry.ts'
 import type { BoxPlace, StageLayout } from './layout.ts'
 
@@ -6,7 +6,7 @@ import type { BoxPlace, StageLayout } from './layout.ts'
  * Returns the path of a message from its sender to its receiver: between a client and a replica, or between two
  * replicas.
  */
-export function wayBetween(from: Name, to: Name, layout: StageLayout): Curve | undefined {
+export function wayBetween(from: QuorumNodeName, to: QuorumNodeName, layout: StageLayout): Curve | undefined {
   const { positions, boxes } = layout
   const [start, end] = [positions.get(from), positions.get(to)]
   if (start !== undefined && end !== undefined) return arcBetween(start, end, layout)

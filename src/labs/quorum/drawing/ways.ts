@@ -2,7 +2,7 @@ import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import type { Name, QuorumMessage } from '../../../protocols/quorum/messages.ts'
+import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type Curve, type Point, pointAt } from '../../../scene/geometry.ts'
 import { messagesOf } from '../picture/operationMessages.ts'
 import type { Shown } from '../picture/shown.ts'
@@ -63,7 +63,7 @@ export function wayMarks(
   const marks = new Map<string, WayMark>()
   for (const record of records) {
     const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
-    const curve = wayBetween(record.from as Name, record.to as Name, layout)
+    const curve = wayBetween(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
     if (curve === undefined || marks.has(name) || busy.has(endsOf(record)) || !isAsked(record, layout)) continue
     // Hide a message that was sent before the partition, because it would appear to cross the partition.
     if (record.lost !== 'partition' && cutOn(curve, layout) !== undefined) continue
@@ -122,7 +122,7 @@ function thinOut(marks: Map<string, WayMark>, layout: StageLayout, taken: readon
 
 /** Whether a message is between a client and a replica. */
 export const isAsked = ({ from, to }: MessageRecord, { boxes }: StageLayout): boolean =>
-  boxes.has(from as Name) || boxes.has(to as Name)
+  boxes.has(from as QuorumNodeName) || boxes.has(to as QuorumNodeName)
 
 /** Returns a key for the two ends of a message that is the same in both directions. */
 export const endsOf = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
@@ -166,7 +166,7 @@ function lostMark(record: MessageRecord, curve: Curve, layout: StageLayout, isWo
 }
 
 /** Returns the point on the path at the fraction that `fractionClearOfOutlines` computes. */
-function clearOfOutline(curve: Curve, part: number, replica: Name, layout: StageLayout): Point {
+function clearOfOutline(curve: Curve, part: number, replica: QuorumNodeName, layout: StageLayout): Point {
   return pointAt(curve, clearPart(curve, part, replica, layout))
 }
 
@@ -177,7 +177,7 @@ function clearOfOutline(curve: Curve, part: number, replica: Name, layout: Stage
 export function clearPart(
   { from, to }: Curve,
   part: number,
-  replica: Name,
+  replica: QuorumNodeName,
   { positions, radius, below, zoom, low }: StageLayout,
   half: number = WORDS,
 ): number {
@@ -191,7 +191,7 @@ export function clearPart(
 }
 
 export const replicaOf = ({ from, to }: MessageRecord, { positions }: StageLayout) =>
-  (positions.has(to as Name) ? to : from) as Name
+  (positions.has(to as QuorumNodeName) ? to : from) as QuorumNodeName
 
 /**
  * Returns the arrow for a write with its outcome, a request, or a response with its value. Other messages, such as
@@ -215,7 +215,7 @@ function arrivedMark(
     return {
       tone: 'plain',
       label,
-      labelAt: clearOfOutline(curve, ACK_AT, record.to as Name, layout),
+      labelAt: clearOfOutline(curve, ACK_AT, record.to as QuorumNodeName, layout),
       labelTone,
       ...(reply && { reply }),
       ...(isRepair ? { repairs: true as const } : {}),
@@ -224,7 +224,7 @@ function arrivedMark(
   if (message.kind === 'request')
     return { tone: 'plain', label: '', labelAt: pointAt(curve, ACK_AT), labelTone: 'plain' }
   if (message.kind !== 'answer' && message.kind !== 'reply') return undefined
-  const labelAt = clearOfOutline(curve, ANSWER_AT, record.from as Name, layout)
+  const labelAt = clearOfOutline(curve, ANSWER_AT, record.from as QuorumNodeName, layout)
   return { tone: 'plain', label: shortLabel(message), labelAt, labelTone: 'plain' }
 }
 

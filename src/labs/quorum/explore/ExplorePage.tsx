@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
-import { setMatrix } from '../../../protocols/quorum/subsets.ts'
+import { computeQuorumOverlapMatrix } from '../../../protocols/quorum/subsets.ts'
 import { useNotices } from '../../../store/notices.ts'
 import { useAddressState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
@@ -33,7 +33,10 @@ export function ExplorePage({ urlState, saveUrlState }: PageProps) {
   const staleShare = chanceText(figureOf('stale').of(choice))
   const overlap = w + r - n
   const table = figureOf(choice.figure)
-  const sets = useMemo(() => (n <= SIZES.listed ? setMatrix(n, w, r, lost) : undefined), [n, w, r, lost])
+  const sets = useMemo(
+    () => (n <= SIZES.listed ? computeQuorumOverlapMatrix(n, w, r, lost) : undefined),
+    [n, w, r, lost],
+  )
   return (
     <div className={styles.page} data-projected>
       <div className={styles.setup} data-aside>
@@ -80,7 +83,7 @@ export function ExplorePage({ urlState, saveUrlState }: PageProps) {
 const signed = (value: number) => (value < 0 ? `−${-value}` : String(value))
 
 /** Shows all quorum pairs, the selected pair on the replicas, and a link to step through that pair. */
-function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof setMatrix> | undefined }) {
+function Pairs({ choice, sets }: { choice: Choice; sets: ReturnType<typeof computeQuorumOverlapMatrix> | undefined }) {
   const { n, lost } = choice
   // Start with the smallest overlap: the first write quorum and the last read quorum.
   const [at, setAt] = useState<Cell>({ row: 0, column: (sets?.readSets.length ?? 1) - 1 })

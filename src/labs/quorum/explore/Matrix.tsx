@@ -1,5 +1,5 @@
 import { type KeyboardEvent, memo, type PointerEvent, useRef } from 'react'
-import { membersOf, type SetMatrix } from '../../../protocols/quorum/subsets.ts'
+import { maskToIndices, type QuorumOverlapMatrix } from '../../../protocols/quorum/subsets.ts'
 import { useSize } from '../../../ui/useSize.ts'
 import { type Cell, movedCell } from './grid.ts'
 import styles from './Matrix.module.css'
@@ -27,7 +27,7 @@ export function Matrix({
 }: {
   n: number
   lost: number
-  sets: SetMatrix
+  sets: QuorumOverlapMatrix
   at: Cell
   onChoose(cell: Cell): void
 }) {
@@ -122,7 +122,7 @@ const MatrixRow = memo(function MatrixRow({
         <Beads n={n} set={write} held={held} size={bead} />
       </div>
       {readSets.map((read, column) => {
-        const met = membersOf(held & read).length
+        const met = maskToIndices(held & read).length
         return (
           <div
             key={read}

@@ -1,4 +1,8 @@
-import { meanMissAfterLosses, missAfterLosses, type SetMatrix } from '../../../protocols/quorum/subsets.ts'
+import {
+  meanMissProbability,
+  type QuorumOverlapMatrix,
+  worstMissProbability,
+} from '../../../protocols/quorum/subsets.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { numberText } from '../../../ui/chart/picture.ts'
 import type { System } from './figures.ts'
@@ -8,7 +12,7 @@ import { DRAWN_PAIRS, type Drawing, useSubsets } from './useSubsets.ts'
 const PAIRS = DRAWN_PAIRS.toLocaleString('en')
 
 /** Compares the chance of a stale read as computed by exact counting, by formula and by simulation. */
-export function Staleness({ system, sets }: { system: System; sets: SetMatrix | undefined }) {
+export function Staleness({ system, sets }: { system: System; sets: QuorumOverlapMatrix | undefined }) {
   const { n, w, r, lost } = system
   const [drawing, start] = useSubsets(system)
   const summary = drawing.state === 'done' ? drawing.summary : undefined
@@ -33,7 +37,7 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
             <td>
               C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
             </td>
-            <td>{numberText(missAfterLosses(n, w, r, lost))}</td>
+            <td>{numberText(worstMissProbability(n, w, r, lost))}</td>
           </tr>
           <tr data-way="drawn">
             <th scope="row">Simulation</th>
@@ -62,7 +66,7 @@ export function Staleness({ system, sets }: { system: System; sets: SetMatrix | 
                 Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
                 every lost disk is in the write quorum.
               </td>
-              <td>{numberText(meanMissAfterLosses(n, w, r, lost))}</td>
+              <td>{numberText(meanMissProbability(n, w, r, lost))}</td>
             </tr>
           )}
         </tbody>

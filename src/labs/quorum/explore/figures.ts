@@ -1,6 +1,6 @@
 import { atLeast } from '../../../experiments/quorum/exponential.ts'
 import { meanOfRank } from '../../../experiments/quorum/orderStatistics.ts'
-import { missAfterLosses, survives } from '../../../protocols/quorum/subsets.ts'
+import { toleratedFailures, worstMissProbability } from '../../../protocols/quorum/subsets.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 
 /** The parameters of the quorum system on the Explore page. */
@@ -34,7 +34,7 @@ export const FIGURES = [
     name: 'Chance of a stale read',
     meaning:
       'The chance that a random read quorum has no replica with the latest write, assuming that the write reached exactly W replicas.',
-    of: ({ n, w, r, lost }) => missAfterLosses(n, w, r, Math.min(lost, w)),
+    of: ({ n, w, r, lost }) => worstMissProbability(n, w, r, Math.min(lost, w)),
     text: chanceText,
     short: (value) => (value === 0 ? '✓' : chanceText(Number(value.toPrecision(2)))),
   },
@@ -42,14 +42,14 @@ export const FIGURES = [
     id: 'putTolerates',
     name: 'Failures that writes tolerate',
     meaning: 'Writes still succeed with N − W replicas down.',
-    of: ({ n, w }) => survives(n, w),
+    of: ({ n, w }) => toleratedFailures(n, w),
     text: String,
   },
   {
     id: 'getTolerates',
     name: 'Failures that reads tolerate',
     meaning: 'Reads still succeed with N − R replicas down.',
-    of: ({ n, r }) => survives(n, r),
+    of: ({ n, r }) => toleratedFailures(n, r),
     text: String,
   },
   {

@@ -1,5 +1,5 @@
-import { membersOf, withoutLast } from '../../../protocols/quorum/subsets.ts'
-import { counted } from '../../../protocols/quorum/words.ts'
+import { clearHighestBits, maskToIndices } from '../../../protocols/quorum/subsets.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
 import type { System } from './figures.ts'
 
 /** One write quorum and one read quorum. Replicas are zero-based indices. */
@@ -18,8 +18,8 @@ export function leastOverlap({ n, w, r, lost }: Omit<System, 'p'>): SetPair {
 
 /** Converts two bitmasks to a pair. The last `lost` members of the write quorum have lost their data. */
 export function pairOf(write: number, read: number, lost: number): SetPair {
-  const held = withoutLast(write, lost)
-  return { write: membersOf(write), lost: membersOf(write ^ held), read: membersOf(read) }
+  const held = clearHighestBits(write, lost)
+  return { write: maskToIndices(write), lost: maskToIndices(write ^ held), read: maskToIndices(read) }
 }
 
 /** Returns the replicas that are in both quorums. */
@@ -62,7 +62,7 @@ export function systemText({ n, w, r, lost }: System, staleShare: string): strin
     const after = lost === 0 ? '' : ` with ${copies}`
     return `W + R ≤ N, so the quorums are not guaranteed to overlap. The chance of a stale read${after} is ${staleShare}.`
   }
-  const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${counted(least, 'replica')}`
+  const all = `W + R > N, so every read quorum overlaps every write quorum in at least ${formatQuorumCount(least, 'replica')}`
   if (lost === 0) return `${all}. A read sees every completed write, unless a replica loses its data.`
   if (lost < least)
     return `${all}. With ${copies}, the value survives on at least ${least - lost} of the shared replicas, so no read is stale.`

@@ -1,9 +1,9 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { type Name, valueText } from '../../../protocols/quorum/messages.ts'
-import { newest } from '../../../protocols/quorum/versions.ts'
-import { progress } from '../../../protocols/quorum/words.ts'
+import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
+import { formatReplyProgress } from '../../../protocols/quorum/words.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { messagesOf } from '../picture/operationMessages.ts'
 import type { Shown, ShownGet, ShownPut } from '../picture/shown.ts'
@@ -23,17 +23,25 @@ export function Answers({
   frame: Frame<unknown>
   shown: Shown
   /** The replicas that get a column even before they reply. */
-  replicas?: readonly Name[] | undefined
+  replicas?: readonly QuorumNodeName[] | undefined
 }) {
   const { put, get, current } = shown
   if (current === 'get' && get !== undefined) return <OfGet frame={frame} get={get} replicas={replicas} />
   return put === undefined ? null : <OfPut frame={frame} put={put} replicas={replicas} />
 }
 
-function OfGet({ frame, get, replicas }: { frame: Frame<unknown>; get: ShownGet; replicas: readonly Name[] }) {
+function OfGet({
+  frame,
+  get,
+  replicas,
+}: {
+  frame: Frame<unknown>
+  get: ShownGet
+  replicas: readonly QuorumNodeName[]
+}) {
   const copies = get.answers.map(({ copy }) => copy)
-  const best = valueText(newest(copies))
-  const before = valueText(newest(copies.slice(0, -1)))
+  const best = formatReplicaValue(mergeNewestVersions(copies))
+  const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
   const isNews = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
   const missed = missedBy(frame, get)
   // The get is writing the newest value to outdated replicas before it returns.
@@ -44,11 +52,11 @@ function OfGet({ frame, get, replicas }: { frame: Frame<unknown>; get: ShownGet;
       title="Response from"
       row="Value"
       replicas={replicas}
-      replies={get.answers.map(({ from, copy }) => ({ from, text: valueText(copy) }))}
+      replies={get.answers.map(({ from, copy }) => ({ from, text: formatReplicaValue(copy) }))}
       result={isRepairing ? 'Newest value on' : get.status === 'pending' ? 'Newest so far' : 'Read returns'}
       outcome={
         isRepairing ? (
-          <b>{progress(get.repair?.acks.length ?? 0, get.repair?.need ?? 0, 'replica')}</b>
+          <b>{formatReplyProgress(get.repair?.acks.length ?? 0, get.repair?.need ?? 0, 'replica')}</b>
         ) : missed ? (
           <b className={styles.stale}>{cut(best, 12)}, stale</b>
         ) : isNews ? (
@@ -61,13 +69,22 @@ function OfGet({ frame, get, replicas }: { frame: Frame<unknown>; get: ShownGet;
   )
 }
 
-function OfPut({ frame, put, replicas }: { frame: Frame<unknown>; put: ShownPut; replicas: readonly Name[] }) {
+function OfPut({
+  frame,
+  put,
+  replicas,
+}: {
+  frame: Frame<unknown>
+  put: ShownPut
+  replicas: readonly QuorumNodeName[]
+}) {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),
   ]
   const isNews = put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
-  const text = put.status === 'pending' ? progress(put.acks.length, put.need, 'ack') : outcomeText(put.status)
+  const text =
+    put.status === 'pending' ? formatReplyProgress(put.acks.length, put.need, 'ack') : outcomeText(put.status)
   return (
     <Replies
       title="Reply from"
@@ -98,8 +115,8 @@ function Replies({
 }: {
   title: string
   row: string
-  replicas: readonly Name[]
-  replies: readonly { readonly from: Name; readonly text: string }[]
+  replicas: readonly QuorumNodeName[]
+  replies: readonly { readonly from: QuorumNodeName; readonly text: string }[]
   result: string
   outcome: ReactNode
 }) {

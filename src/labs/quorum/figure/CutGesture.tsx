@@ -1,5 +1,5 @@
 import { type PointerEvent, useState } from 'react'
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type Point, pair } from '../../../scene/geometry.ts'
 import { perform } from '../../../store/perform.ts'
 import { useSession } from '../../../store/session.ts'
@@ -24,7 +24,7 @@ export function CutGesture({ layout }: { layout: StageLayout }) {
     const { frame } = useSession.getState().opened ?? {}
     setLine(undefined)
     if (line === undefined || frame === undefined) return
-    const clients = (frame.addresses as readonly Name[]).filter((name) => !layout.positions.has(name))
+    const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !layout.positions.has(name))
     const groups = groupsBeside(line.from, to, layout, clients)
     if (groups !== undefined) perform({ do: 'partition', groups })
     arm(false)

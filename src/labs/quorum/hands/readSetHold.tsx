@@ -6,7 +6,7 @@ import {
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { takeHold } from '../../../store/hand.ts'
 import { GhostLine, GhostRing } from '../../../ui/hands/Ghost.tsx'
@@ -20,7 +20,8 @@ import { setBeside, setPulled } from './readSets.ts'
 /** More replicas than this are shown as a count instead of by name. */
 const MOST_NAMED = 5
 const LIST = new Intl.ListFormat('en-GB')
-const listed = (names: readonly Name[]) => (names.length > MOST_NAMED ? `${names.length} replicas` : LIST.format(names))
+const listed = (names: readonly QuorumNodeName[]) =>
+  names.length > MOST_NAMED ? `${names.length} replicas` : LIST.format(names)
 
 /** The item in the reader's menu that starts moving the read quorum. */
 export const MOVE_READ_SET: MenuItem = {
@@ -35,14 +36,14 @@ export const MOVE_READ_SET: MenuItem = {
  */
 export function readSetHold(
   { get, put }: Shown,
-  replicas: readonly Name[],
+  replicas: readonly QuorumNodeName[],
   layout: StageLayout,
-): Hold<readonly Name[]> | undefined {
+): Hold<readonly QuorumNodeName[]> | undefined {
   const row = layout.row.filter((name) => replicas.includes(name))
   const start = row.filter((name) => readSet(get).includes(name))
   if (get === undefined || start.length < get.need || start.length === row.length) return undefined
   const { zoom, radius } = layout
-  const at = (name: Name) => layout.positions.get(name) as Point
+  const at = (name: QuorumNodeName) => layout.positions.get(name) as Point
   return {
     title: MOVE_READ_SET.label,
     start,
@@ -50,7 +51,7 @@ export function readSetHold(
       setPulled(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
     adjacentTarget: (set, side) => setBeside(row, set, side),
     preview(set) {
-      const isMember = (i: number) => set.includes(layout.row[i] as Name)
+      const isMember = (i: number) => set.includes(layout.row[i] as QuorumNodeName)
       const outline = layout.dense ? undefined : outlineOf('read', layout.row.map(at), isMember, layout)
       const ghost = (
         <>
@@ -75,7 +76,7 @@ export function readSetHold(
   }
 }
 
-function meeting(read: readonly Name[], write: readonly Name[]): Sentence {
+function meeting(read: readonly QuorumNodeName[], write: readonly QuorumNodeName[]): Sentence {
   if (write.length === 0) return []
   const both = read.filter((name) => write.includes(name))
   return both.length === 0

@@ -1,10 +1,14 @@
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 
 /**
  * Returns the next or previous quorum of the same size. Repeated calls visit each quorum once, from leftmost to
  * rightmost.
  */
-export function setBeside(row: readonly Name[], set: readonly Name[], side: -1 | 1): readonly Name[] {
+export function setBeside(
+  row: readonly QuorumNodeName[],
+  set: readonly QuorumNodeName[],
+  side: -1 | 1,
+): readonly QuorumNodeName[] {
   // The previous quorum is the complement of the quorum that follows this quorum's complement.
   const marks = row.map((name) => set.includes(name) === side > 0)
   const last = marks.findLastIndex((mark, i) => mark && marks[i + 1] === false)
@@ -18,13 +22,13 @@ export function setBeside(row: readonly Name[], set: readonly Name[], side: -1 |
  * size.
  */
 export function setPulled(
-  row: readonly Name[],
-  set: readonly Name[],
-  xOf: (name: Name) => number,
+  row: readonly QuorumNodeName[],
+  set: readonly QuorumNodeName[],
+  xOf: (name: QuorumNodeName) => number,
   from: number,
   to: number,
-): readonly Name[] {
-  const isPassed = (name: Name) => (xOf(name) - from) * (xOf(name) - to) <= 0
+): readonly QuorumNodeName[] {
+  const isPassed = (name: QuorumNodeName) => (xOf(name) - from) * (xOf(name) - to) <= 0
   const kept = row
     .filter((name) => set.includes(name) || isPassed(name))
     .sort((a, b) => Math.abs(xOf(a) - to) - Math.abs(xOf(b) - to))

@@ -1,5 +1,5 @@
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { label, type QuorumMessage } from '../../../protocols/quorum/messages.ts'
+import { formatQuorumMessage, type QuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumber } from '../../../ui/useStepNumber.ts'
@@ -40,7 +40,7 @@ export function OperationMessages({
             onPointerLeave={() => hoverMessage(undefined)}
           >
             <th scope="row">
-              <code>{cut(label(record.message as QuorumMessage), 10)}</code>
+              <code>{cut(formatQuorumMessage(record.message as QuorumMessage), 10)}</code>
             </th>
             <td>
               {cut(String(record.from), 9)} → {cut(String(record.to), 9)}

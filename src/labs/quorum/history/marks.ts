@@ -1,6 +1,6 @@
 import { linearizationPoints } from '../../../engine/check/linearizationPoints.ts'
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type IntervalLayout, layOutIntervals } from '../../../scene/intervals.ts'
 import { type HistoryOperation, type Standing, standingOf } from './operations.ts'
 import type { KeyVerdict } from './verdict.ts'
@@ -8,7 +8,7 @@ import type { KeyVerdict } from './verdict.ts'
 /** An operation in the history figure. */
 export interface OperationMark {
   readonly id: OperationId
-  readonly client: Name
+  readonly client: QuorumNodeName
   readonly label: string
   /** The description for screen readers, including the step numbers. */
   readonly title: string

@@ -1,14 +1,19 @@
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
-import { registerValue, returnedOk } from '../../../protocols/quorum/judgement.ts'
-import { type Asked, type GetResult, type Name, valueText } from '../../../protocols/quorum/messages.ts'
+import { getRegisterValue, hasReturnedOk } from '../../../protocols/quorum/judgement.ts'
+import {
+  formatReplicaValue,
+  type QuorumGetResult,
+  type QuorumNodeName,
+  type QuorumRequest,
+} from '../../../protocols/quorum/messages.ts'
 import { cut, ordinal } from '../words.ts'
 
 /** An operation of a recording, as an interval in the history of its key. */
 export interface HistoryOperation {
   readonly id: OperationId
-  readonly client: Name
+  readonly client: QuorumNodeName
   readonly key: string
   /** Only user-supplied histories can contain a compare-and-set. */
   readonly verb: 'put' | 'get' | 'cas'
@@ -50,7 +55,7 @@ function indexOf(recording: Recording<unknown>): Index['byKey'] {
   const { operationRecords } = recording
   for (; index.sorted < operationRecords.length; index.sorted++) {
     const record = operationRecords[index.sorted] as OperationRecord
-    const { key } = record.operation.description as Asked
+    const { key } = record.operation.description as QuorumRequest
     const known = index.byKey.get(key)
     if (known === undefined) index.byKey.set(key, [record])
     else known.push(record)
@@ -69,22 +74,22 @@ export function operationsOf(recording: Recording<unknown>, key: string): Histor
   const all = records.map(({ operation }) => operation)
   const places = placesOfGets(all)
   return records.map(({ operation, invokedStep, returnedStep }) => {
-    const asked = operation.description as Asked
-    const ok = returnedOk(operation)
-    const copy = (operation.result as Partial<GetResult> | undefined)?.copy
+    const asked = operation.description as QuorumRequest
+    const ok = hasReturnedOk(operation)
+    const copy = (operation.result as Partial<QuorumGetResult> | undefined)?.copy
     const call = asked.do === 'put' ? `put ${cut(asked.value, VALUE)}` : 'get'
     return {
       id: operation.id,
-      client: operation.node as Name,
+      client: operation.node as QuorumNodeName,
       key,
       verb: asked.do,
       place: places.get(operation.id),
-      value: asked.do === 'put' ? asked.value : registerValue(copy ?? null, all),
+      value: asked.do === 'put' ? asked.value : getRegisterValue(copy ?? null, all),
       call: invokedStep,
       end: returnedStep,
       ok,
       asked: call,
-      label: labelOf(call, operation, ok, asked.do === 'get' ? cut(valueText(copy), VALUE) : undefined),
+      label: labelOf(call, operation, ok, asked.do === 'get' ? cut(formatReplicaValue(copy), VALUE) : undefined),
     }
   })
 }
@@ -93,7 +98,7 @@ export function operationsOf(recording: Recording<unknown>, key: string): Histor
 function placesOfGets(operations: readonly UserOperation[]): Map<OperationId, string> {
   const gets = new Map<Address, OperationId[]>()
   for (const { id, node, description } of operations) {
-    if ((description as Asked).do !== 'get') continue
+    if ((description as QuorumRequest).do !== 'get') continue
     const known = gets.get(node)
     if (known === undefined) gets.set(node, [id])
     else known.push(id)
@@ -105,7 +110,7 @@ function placesOfGets(operations: readonly UserOperation[]): Map<OperationId, st
 function labelOf(call: string, operation: UserOperation, ok: boolean, answer: string | undefined): string {
   const { result } = operation
   if (result === undefined) return call
-  if (!ok) return `${call} ${(result as GetResult).status}`
+  if (!ok) return `${call} ${(result as QuorumGetResult).status}`
   return answer === undefined ? call : `${call} → ${answer}`
 }
 

@@ -1,7 +1,7 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { historyOf, LIVE_BOUND } from '../../../protocols/quorum/history.ts'
-import type { Asked } from '../../../protocols/quorum/messages.ts'
+import { checkQuorumHistory, MAX_LIVE_SEARCH_STATES } from '../../../protocols/quorum/history.ts'
+import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { recordsOf } from './operations.ts'
 
 /** The result of checking the history of one key. */
@@ -66,10 +66,12 @@ function judgeAt(recording: Recording<unknown>, key: string, step: number): KeyV
 }
 
 function judge(recording: Recording<unknown>, key: string, step: number): KeyVerdict {
-  const operations = recording.operationsAt(step).filter(({ description }) => (description as Asked).key === key)
-  const { verdict, witness } = historyOf(operations, LIVE_BOUND)
+  const operations = recording
+    .operationsAt(step)
+    .filter(({ description }) => (description as QuorumRequest).key === key)
+  const { verdict, witness } = checkQuorumHistory(operations, MAX_LIVE_SEARCH_STATES)
   const ids = witness.map(({ operation }) => operation.id)
-  if (verdict === null) return { linearizable: null, bound: LIVE_BOUND }
+  if (verdict === null) return { linearizable: null, bound: MAX_LIVE_SEARCH_STATES }
   return verdict ? { linearizable: true, order: ids } : { linearizable: false, violation: ids, since: step }
 }
 

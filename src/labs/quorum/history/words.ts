@@ -1,6 +1,6 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
-import { clientName } from '../../../protocols/quorum/words.ts'
+import { mentionClient } from '../../../protocols/quorum/words.ts'
 import type { StepPlaces } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { cut } from '../words.ts'
@@ -12,7 +12,7 @@ const LONGEST = 14
 
 const textOf = ({ value, valueText }: Named) => cut(valueText ?? value ?? 'NIL', LONGEST)
 
-const clientText = ({ client }: Named) => sentenceToText(clientName(cut(client, LONGEST)))
+const clientText = ({ client }: Named) => sentenceToText(mentionClient(cut(client, LONGEST)))
 
 type Named = Pick<ConflictOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
 

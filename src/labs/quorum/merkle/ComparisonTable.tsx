@@ -1,4 +1,4 @@
-import { levelOf } from '../../../protocols/quorum/sync/merkle.ts'
+import { getMerkleLevel } from '../../../protocols/quorum/sync/merkle.ts'
 import { TwinTable } from '../../../ui/TwinTable.tsx'
 import type { ShownComparison } from './comparison.ts'
 import { treeMarks } from './treeMarks.ts'
@@ -14,7 +14,9 @@ const OUTCOMES = {
 /** The table view of two Merkle trees. It lists each tree node with both hashes. */
 export function ComparisonTable({ shown }: { shown: ShownComparison }) {
   const nodes = treeMarks(shown, 0, 0).trees[0]?.nodes ?? []
-  const ordered = nodes.toSorted((a, b) => levelOf(a.path) - levelOf(b.path) || (a.path < b.path ? -1 : 1))
+  const ordered = nodes.toSorted(
+    (a, b) => getMerkleLevel(a.path) - getMerkleLevel(b.path) || (a.path < b.path ? -1 : 1),
+  )
   return (
     <TwinTable
       caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${spentText(shown)}, ${fullText(shown)}`}

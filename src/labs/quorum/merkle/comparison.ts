@@ -1,9 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { Name, QuorumState, ReplicaState } from '../../../protocols/quorum/messages.ts'
-import { placementOf } from '../../../protocols/quorum/placement.ts'
-import { leafOf } from '../../../protocols/quorum/sync/merkle.ts'
-import type { Comparison } from '../../../protocols/quorum/sync/messages.ts'
+import type { QuorumNodeName, QuorumReplicaState, QuorumState } from '../../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+import { getMerkleLeaf } from '../../../protocols/quorum/sync/merkle.ts'
+import type { MerkleComparison } from '../../../protocols/quorum/sync/messages.ts'
 
 /** The result of comparing one tree node. `asked`: its hash is in flight. `unseen`: it has not been compared. */
 export type NodeOutcome = 'same' | 'different' | 'asked' | 'unseen'
@@ -17,8 +17,8 @@ export interface ComparedKey {
 /** The view model of a Merkle tree comparison, combined from the states of both replicas. */
 export interface ShownComparison {
   /** The replica that started the comparison. */
-  readonly by: Name
-  readonly other: Name
+  readonly by: QuorumNodeName
+  readonly other: QuorumNodeName
   readonly depth: number
   readonly done: boolean
   readonly hashes: number
@@ -28,38 +28,43 @@ export interface ShownComparison {
   readonly keys: number
   outcome(path: string): NodeOutcome
   /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
-  hash(path: string, of: Name): string | undefined
+  hash(path: string, of: QuorumNodeName): string | undefined
   keysOf(leaf: string): readonly ComparedKey[]
 }
 
-type StoredByBoth = (key: string, a: Name, b: Name) => boolean
+type StoredByBoth = (key: string, a: QuorumNodeName, b: QuorumNodeName) => boolean
 
 /** Returns a function that tests whether two replicas both store a key. Only such keys are compared. */
 export function storedByBoth(config: QuorumConfig): StoredByBoth {
-  const replicasOf = placementOf(config)
+  const replicasOf = createReplicaPlacement(config)
   return (key, a, b) => [a, b].every((name) => replicasOf(key).includes(name))
 }
 
 /** Returns the comparison that the last step belongs to, or else the selected replica's latest comparison. */
 export function comparisonAt(
   frame: Frame<unknown>,
-  selected: Name | undefined,
+  selected: QuorumNodeName | undefined,
   storeBoth: StoredByBoth,
 ): ShownComparison | undefined {
   const { last } = frame
   const [before, after] = [comparisonsOf(last?.before), comparisonsOf(last?.after)]
   // Several comparisons can be active at once. A step belongs to the comparison that it changed.
   const news = after.findLast((one) => !before.includes(one))
-  const name = news === undefined ? selected : (last?.node as Name)
+  const name = news === undefined ? selected : (last?.node as QuorumNodeName)
   const mine = news ?? comparisonsOf(name && frame.state(name)).at(-1)
   return name === undefined || mine === undefined ? undefined : shown(frame, name, mine, storeBoth)
 }
 
-function comparisonsOf(state: unknown): readonly Comparison[] {
-  return (state as Partial<ReplicaState> | undefined)?.comparisons ?? []
+function comparisonsOf(state: unknown): readonly MerkleComparison[] {
+  return (state as Partial<QuorumReplicaState> | undefined)?.comparisons ?? []
 }
 
-function shown(frame: Frame<unknown>, name: Name, mine: Comparison, storeBoth: StoredByBoth): ShownComparison {
+function shown(
+  frame: Frame<unknown>,
+  name: QuorumNodeName,
+  mine: MerkleComparison,
+  storeBoth: StoredByBoth,
+): ShownComparison {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
     (one) => one.by === mine.by && one.round === mine.round && one.with === name,
   )
@@ -67,13 +72,13 @@ function shown(frame: Frame<unknown>, name: Name, mine: Comparison, storeBoth: S
   const latest = sides.reduce((a, b) => (b.spent.messages > a.spent.messages ? b : a))
   const by = mine.by
   const other = mine.by === name ? mine.with : name
-  const copies = (of: Name) => (frame.state(of) as QuorumState as ReplicaState).copies
+  const copies = (of: QuorumNodeName) => (frame.state(of) as QuorumState as QuorumReplicaState).copies
   const [left, right] = [copies(by), copies(other)]
   const keys = [...new Set([...Object.keys(left), ...Object.keys(right)])].filter((key) => storeBoth(key, by, other))
   const done = sides.every((side) => side.done)
   const leaves = new Map<string, string[]>()
   for (const key of keys.sort()) {
-    const leaf = leafOf(key, mine.depth)
+    const leaf = getMerkleLeaf(key, mine.depth)
     leaves.set(leaf, [...(leaves.get(leaf) ?? []), key])
   }
   return {

@@ -1,4 +1,4 @@
-import { childrenOf, levelOf, ROOT } from '../../../protocols/quorum/sync/merkle.ts'
+import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/sync/merkle.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { cut } from '../words.ts'
 import type { NodeOutcome, ShownComparison } from './comparison.ts'
@@ -49,12 +49,12 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
   const pitch = height / Math.max(1, rows.length)
   const radius = Math.max(3, Math.min(8, pitch * 0.38))
   const middle = Math.max(MIDDLE.least, width * MIDDLE.part)
-  const deepest = Math.max(1, ...rows.map(levelOf))
+  const deepest = Math.max(1, ...rows.map(getMerkleLevel))
   const step = ((width - middle) / 2 - EDGE - radius) / deepest
   const yOf = new Map(rows.map((path, i) => [path, (i + 0.5) * pitch]))
   const ys = heights(yOf)
   const placed = [...ys.keys()]
-  const xOf = (path: string) => EDGE + levelOf(path) * step
+  const xOf = (path: string) => EDGE + getMerkleLevel(path) * step
   const letters = Math.floor((middle - 2 * radius - 12) / LETTER)
   return {
     radius,
@@ -71,7 +71,7 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
           hash: shown.hash(path, name),
         })),
         edges: placed
-          .filter((path) => path !== ROOT)
+          .filter((path) => path !== MERKLE_ROOT_PATH)
           .map((path) => ({
             from: at(path.slice(0, -1)),
             to: at(path),
@@ -81,7 +81,7 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
     }),
     keys: rows.flatMap((path) => {
       const keys = pitch < WORDY ? [] : shown.keysOf(path)
-      if (keys.length === 0 || levelOf(path) < shown.depth) return []
+      if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
       const text = cut(keys.map(({ key }) => key).join(', '), letters)
       return [
         {
@@ -99,10 +99,10 @@ export function treeMarks(shown: ShownComparison, width: number, height: number)
 function rowsOf(shown: ShownComparison): string[] {
   const isWhole = shown.depth <= WHOLE
   const rowsUnder = (path: string): string[] => {
-    const isEnd = levelOf(path) === shown.depth || !(isWhole || shown.outcome(path) === 'different')
-    return isEnd ? [path] : childrenOf(path).flatMap(rowsUnder)
+    const isEnd = getMerkleLevel(path) === shown.depth || !(isWhole || shown.outcome(path) === 'different')
+    return isEnd ? [path] : getMerkleChildren(path).flatMap(rowsUnder)
   }
-  const rows = rowsUnder(ROOT)
+  const rows = rowsUnder(MERKLE_ROOT_PATH)
   if (rows.length <= MOST_ROWS) return rows
   // If there are too many rows, prefer those that differ.
   const different = rows.filter((path) => shown.outcome(path) === 'different')
@@ -112,9 +112,9 @@ function rowsOf(shown: ShownComparison): string[] {
 /** Returns the y coordinate of each node, centered on its children. */
 function heights(rows: ReadonlyMap<string, number>): Map<string, number> {
   const ys = new Map(rows)
-  const levels = Math.max(...[...rows.keys()].map(levelOf))
+  const levels = Math.max(...[...rows.keys()].map(getMerkleLevel))
   for (let level = levels; level > 0; level--) {
-    const here = [...ys.keys()].filter((path) => levelOf(path) === level)
+    const here = [...ys.keys()].filter((path) => getMerkleLevel(path) === level)
     for (const parent of new Set(here.map((path) => path.slice(0, -1)))) {
       const children = here.filter((path) => path.startsWith(parent))
       ys.set(parent, children.reduce((sum, path) => sum + (ys.get(path) as number), 0) / children.length)

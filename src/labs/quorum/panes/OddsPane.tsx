@@ -1,6 +1,6 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { survives } from '../../../protocols/quorum/subsets.ts'
-import { counted } from '../../../protocols/quorum/words.ts'
+import { toleratedFailures } from '../../../protocols/quorum/subsets.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
 import { useSession } from '../../../store/session.ts'
 import { editSizes } from '../editSizes.ts'
 import { missText } from '../picture/chances.ts'
@@ -28,7 +28,8 @@ export function OddsPane() {
             <StalenessGrid sizes={config} onChoose={editSizes} />
             <p className={styles.caption}>{missText(n, w, r)}</p>
             <p className={styles.caption}>
-              Writes tolerate {counted(survives(n, w), 'failure')}, and reads tolerate {survives(n, r)}.
+              Writes tolerate {formatQuorumCount(toleratedFailures(n, w), 'failure')}, and reads tolerate{' '}
+              {toleratedFailures(n, r)}.
             </p>
             <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>
           </div>

@@ -2,16 +2,16 @@ import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
-  type ClientState,
-  type GetState,
-  type Name,
-  type PutState,
+  formatReplicaValue,
+  type QuorumClientState,
+  type QuorumGetState,
+  type QuorumNodeName,
+  type QuorumPutState,
+  type QuorumReplicaState,
   type QuorumState,
-  type ReplicaState,
-  valueText,
 } from '../../../protocols/quorum/messages.ts'
-import { type Copy, isSameCopy, versionsIn } from '../../../protocols/quorum/versions.ts'
-import { counted, progress } from '../../../protocols/quorum/words.ts'
+import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
+import { formatQuorumCount, formatReplyProgress } from '../../../protocols/quorum/words.ts'
 import { changeOf, type Focus, focusOf } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -31,7 +31,7 @@ import { answerText, cut, outcomeText, versionText } from '../words.ts'
 /** Shows the state of one replica or client before and after the current event. */
 export function QuorumInspector() {
   const opened = useSession((session) => session.opened)
-  const name = useSelectedNode() as Name | undefined
+  const name = useSelectedNode() as QuorumNodeName | undefined
   // The inspector also follows the current event. Its buttons appear only for a node that the user has selected.
   const isChosen = useView((view) => view.selected !== undefined)
   if (opened === undefined) return null
@@ -69,7 +69,7 @@ export function QuorumInspector() {
 const TREES = { width: 330, height: 150 } as const
 
 /** Shows a replica's latest Merkle tree comparison when the stage is too narrow for it. */
-function NarrowTrees({ frame, config, name }: { frame: Frame<unknown>; config: QuorumConfig; name: Name }) {
+function NarrowTrees({ frame, config, name }: { frame: Frame<unknown>; config: QuorumConfig; name: QuorumNodeName }) {
   const found = comparisonAt(frame, name, storedByBoth(config))
   return found && <Trees shown={found} zoom={1} {...TREES} />
 }
@@ -79,24 +79,24 @@ const BUTTONS = 2
 /** More keys or operations than this would make the pane too tall. */
 const MOST = 2
 
-function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focus: Focus }) {
+function Replica({ name, state, focus }: { name: QuorumNodeName; state: QuorumReplicaState; focus: Focus }) {
   const change = changeOf(focus, name, 'copies')
-  const before = (change?.before ?? state.copies) as Record<string, Copy>
-  const after = (change?.after ?? state.copies) as Record<string, Copy>
+  const before = (change?.before ?? state.copies) as Record<string, ReplicaValue>
+  const after = (change?.after ?? state.copies) as Record<string, ReplicaValue>
   const keys = Object.keys(after)
-  const isChanged = (key: string) => change !== undefined && !isSameCopy(before[key], after[key])
+  const isChanged = (key: string) => change !== undefined && !haveSameVersions(before[key], after[key])
   const listed = [...keys.filter(isChanged), ...keys.filter((key) => !isChanged(key))].slice(0, MOST)
   return (
     <>
       {listed.map((key) => {
-        const copy = after[key] as Copy
+        const copy = after[key] as ReplicaValue
         return (
           <Field key={key} title={`Key ${cut(key, 8)}`} name={`copy ${key}`}>
             {isChanged(key) ? (
-              <Diff before={cut(valueText(before[key]), 10)} after={cut(valueText(copy), 14)} />
+              <Diff before={cut(formatReplicaValue(before[key]), 10)} after={cut(formatReplicaValue(copy), 14)} />
             ) : (
               <>
-                <b>{cut(valueText(copy), 14)}</b>
+                <b>{cut(formatReplicaValue(copy), 14)}</b>
                 <small className={pane.none}>{versionText(copy.version)}</small>
               </>
             )}
@@ -105,7 +105,7 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
       })}
       {keys.length > MOST && (
         <Field title="" name="more">
-          <span className={pane.none}>and {counted(keys.length - MOST, 'more key')}</span>
+          <span className={pane.none}>and {formatQuorumCount(keys.length - MOST, 'more key')}</span>
         </Field>
       )}
       {keys.length === 0 && (
@@ -114,9 +114,9 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
         </Field>
       )}
       {listed.flatMap((key) =>
-        (after[key] as Copy).siblings === undefined
+        (after[key] as ReplicaValue).siblings === undefined
           ? []
-          : versionsIn(after[key]).map(({ value, version }) => (
+          : listVersions(after[key]).map(({ value, version }) => (
               <Field key={`${key} ${version.writer} ${version.seq}`} title="" name={`sibling ${value}`}>
                 <b>{cut(value, 14)}</b>
                 <small className={pane.none}>{versionText(version)}</small>
@@ -126,21 +126,23 @@ function Replica({ name, state, focus }: { name: Name; state: ReplicaState; focu
       {state.hints.slice(0, MOST).map(({ home, key, copy, tries }) => (
         <Field key={`${home} ${key}`} title={`Hint for ${cut(home, 6)}`} name={`hint ${home}`}>
           <b>
-            {cut(key, 8)}: {cut(valueText(copy), 10)}
+            {cut(key, 8)}: {cut(formatReplicaValue(copy), 10)}
           </b>
-          <small className={pane.none}>{tries === 0 ? 'not sent yet' : `sent ${counted(tries, 'time')}`}</small>
+          <small className={pane.none}>
+            {tries === 0 ? 'not sent yet' : `sent ${formatQuorumCount(tries, 'time')}`}
+          </small>
         </Field>
       ))}
       {state.refusing > 0 && (
         <Field title="Will refuse" name="refusing">
-          <span>its next {state.refusing === 1 ? 'write' : counted(state.refusing, 'write')}</span>
+          <span>its next {state.refusing === 1 ? 'write' : formatQuorumCount(state.refusing, 'write')}</span>
         </Field>
       )}
     </>
   )
 }
 
-function Client({ state, frame }: { state: ClientState; frame: Frame<unknown> }) {
+function Client({ state, frame }: { state: QuorumClientState; frame: Frame<unknown> }) {
   const listed = state.operations.slice(-MOST).reverse()
   return (
     <>
@@ -163,12 +165,12 @@ function Client({ state, frame }: { state: ClientState; frame: Frame<unknown> })
   )
 }
 
-function Outcome({ one, frame }: { one: PutState | GetState; frame: Frame<unknown> }) {
+function Outcome({ one, frame }: { one: QuorumPutState | QuorumGetState; frame: Frame<unknown> }) {
   const isPut = one.do === 'put'
   const have = isPut ? one.acks.length : one.answers.length
-  const waiting = progress(Math.min(have, one.need), one.need, isPut ? 'ack' : 'answer')
+  const waiting = formatReplyProgress(Math.min(have, one.need), one.need, isPut ? 'ack' : 'answer')
   if (one.status === 'pending') return <span>{waiting}</span>
-  const result = findOperationById(frame.operations, one.id)?.result as { copy?: Copy | null } | undefined
+  const result = findOperationById(frame.operations, one.id)?.result as { copy?: ReplicaValue | null } | undefined
   const text = isPut ? outcomeText(one.status) : answerText(one.status, result?.copy)
   const missed = isPut ? undefined : missedBy(frame, one)
   return (
@@ -178,8 +180,8 @@ function Outcome({ one, frame }: { one: PutState | GetState; frame: Frame<unknow
         {missed
           ? `stale: ${whereText(missed)}`
           : isPut
-            ? `${cut(one.value, 10)}, ${counted(have, 'ack')}`
-            : counted(have, 'response')}
+            ? `${cut(one.value, 10)}, ${formatQuorumCount(have, 'ack')}`
+            : formatQuorumCount(have, 'response')}
       </small>
     </>
   )

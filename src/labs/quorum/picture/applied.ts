@@ -1,11 +1,11 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { type Name, type ReplicaState, valueText } from '../../../protocols/quorum/messages.ts'
-import { isSameCopy } from '../../../protocols/quorum/versions.ts'
+import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { haveSameVersions } from '../../../protocols/quorum/versions.ts'
 
 /** A change of a replica's value for a key. */
 interface Update {
   readonly step: number
-  readonly node: Name
+  readonly node: QuorumNodeName
   readonly key: string
   readonly value: string
 }
@@ -28,12 +28,12 @@ function updatesOf(frame: Frame<unknown>): readonly Update[] {
   while (index.seen < cursor) {
     index.seen++
     const step = recording.step(index.seen)
-    const after = step?.after as ReplicaState | undefined
-    const before = step?.before as ReplicaState | undefined
+    const after = step?.after as QuorumReplicaState | undefined
+    const before = step?.before as QuorumReplicaState | undefined
     if (after?.role !== 'replica' || after.copies === before?.copies) continue
     for (const [key, copy] of Object.entries(after.copies)) {
-      if (before?.copies[key] === copy || isSameCopy(before?.copies[key], copy)) continue
-      index.updates.push({ step: index.seen, node: step?.node as Name, key, value: valueText(copy) })
+      if (before?.copies[key] === copy || haveSameVersions(before?.copies[key], copy)) continue
+      index.updates.push({ step: index.seen, node: step?.node as QuorumNodeName, key, value: formatReplicaValue(copy) })
     }
   }
   return index.updates
@@ -42,8 +42,11 @@ function updatesOf(frame: Frame<unknown>): readonly Update[] {
 /**
  * Returns the values that each replica has stored for a key up to this frame, in the order in which it applied them.
  */
-export function appliedBy(frame: Frame<unknown>, key: string | undefined): ReadonlyMap<Name, readonly string[]> {
-  const applied = new Map<Name, string[]>()
+export function appliedBy(
+  frame: Frame<unknown>,
+  key: string | undefined,
+): ReadonlyMap<QuorumNodeName, readonly string[]> {
+  const applied = new Map<QuorumNodeName, string[]>()
   for (const update of updatesOf(frame)) {
     if (update.step > frame.cursor) break
     if (update.key !== key) continue
@@ -56,7 +59,7 @@ export function appliedBy(frame: Frame<unknown>, key: string | undefined): Reado
  * Returns the replicas that applied updates in a different order from most other replicas. Returns all of them if there
  * is no majority.
  */
-export function outOfOrder(applied: ReadonlyMap<Name, readonly string[]>): ReadonlySet<Name> {
+export function outOfOrder(applied: ReadonlyMap<QuorumNodeName, readonly string[]>): ReadonlySet<QuorumNodeName> {
   const all = [...applied]
   const conflicts = new Map(
     all.map(([name, mine]) => [name, all.filter(([, other]) => isOpposite(mine, other)).length]),

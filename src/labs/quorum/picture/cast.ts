@@ -1,9 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { Asked, Name, ReplicaState } from '../../../protocols/quorum/messages.ts'
-import { placementOf } from '../../../protocols/quorum/placement.ts'
-import { clientsOf } from '../../../protocols/quorum/population.ts'
+import type { QuorumNodeName, QuorumReplicaState, QuorumRequest } from '../../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+import { getPlannedQuorumClients } from '../../../protocols/quorum/population.ts'
 import type { Cast } from './row.ts'
 import { sidesOf } from './sides.ts'
 
@@ -20,7 +20,7 @@ export function castOf(
   key: string | undefined,
 ): Cast {
   const replicas = key === undefined ? config.nodes : replicasAt(frame, config, key)
-  const clients = (frame.addresses as readonly Name[]).filter((name) => !config.nodes.includes(name))
+  const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
   const writers = writersOf(frame, actions)
   const others = config.nodes.filter((name) => !replicas.includes(name))
   const isNamed = key !== undefined && config.placement[key] !== undefined
@@ -49,28 +49,30 @@ export function castOf(
  * Returns the replicas of the key's latest operation, and any other node that stores the key. If a ring places the
  * keys, the scenario alone does not determine the replicas.
  */
-function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly Name[] {
-  const last = frame.operations.findLast(({ description }) => (description as Asked).key === key)
-  if (last === undefined) return placementOf(config)(key)
-  const holders = config.nodes.filter((name) => Object.hasOwn((frame.state(name) as ReplicaState).copies, key))
-  return [...new Set([...(last.description as Asked).replicas, ...holders])]
+function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly QuorumNodeName[] {
+  const last = frame.operations.findLast(({ description }) => (description as QuorumRequest).key === key)
+  if (last === undefined) return createReplicaPlacement(config)(key)
+  const holders = config.nodes.filter((name) => Object.hasOwn((frame.state(name) as QuorumReplicaState).copies, key))
+  return [...new Set([...(last.description as QuorumRequest).replicas, ...holders])]
 }
 
 const plannedCut = (actions: readonly ScenarioAction[]) =>
-  actions.find((action) => action.do === 'partition')?.groups as Name[][] | undefined
+  actions.find((action) => action.do === 'partition')?.groups as QuorumNodeName[][] | undefined
 
 /** Returns the clients that write, either in the scenario or in user actions so far. */
-export function writersOf(frame: Frame<unknown>, actions: readonly ScenarioAction[]): ReadonlySet<Name> {
-  const byHand = frame.operations.flatMap(({ node, description }) => (isPut(description) ? [node as Name] : []))
-  return new Set([...clientsOf(actions).writers, ...byHand])
+export function writersOf(frame: Frame<unknown>, actions: readonly ScenarioAction[]): ReadonlySet<QuorumNodeName> {
+  const byHand = frame.operations.flatMap(({ node, description }) =>
+    isPut(description) ? [node as QuorumNodeName] : [],
+  )
+  return new Set([...getPlannedQuorumClients(actions).writers, ...byHand])
 }
 
 const isPut = (description: unknown) => (description as { do: string }).do === 'put'
 
 /** Returns the most recently active clients that fit in a row, in their original order. */
-function mostRecent(frame: Frame<unknown>, clients: readonly Name[]): Name[] {
+function mostRecent(frame: Frame<unknown>, clients: readonly QuorumNodeName[]): QuorumNodeName[] {
   if (clients.length <= MOST_BOXES) return [...clients]
-  const last = (name: Name) => frame.operations.findLastIndex(({ node }) => node === name)
+  const last = (name: QuorumNodeName) => frame.operations.findLastIndex(({ node }) => node === name)
   const chosen = new Set([...clients].sort((a, b) => last(b) - last(a)).slice(0, MOST_BOXES))
   return clients.filter((name) => chosen.has(name))
 }

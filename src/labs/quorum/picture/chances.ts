@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { countPairs, missProbability } from '../../../protocols/quorum/subsets.ts'
-import { counted } from '../../../protocols/quorum/words.ts'
+import { countQuorumPairs, quorumMissProbability } from '../../../protocols/quorum/subsets.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
 
 /** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
 const COUNTED = 7
@@ -22,15 +22,15 @@ export function conditionsOf({ config, actions }: Pick<Scenario, 'config' | 'act
 export function verdictText(n: number, w: number, r: number, conditions: readonly string[] = []): string {
   const shared = w + r - n
   if (shared > 0 && conditions.length > 0) return `W + R > N: reads see the latest write if ${LIST.format(conditions)}.`
-  if (shared > 0) return `W + R > N: the quorums overlap in at least ${counted(shared, 'replica')}.`
+  if (shared > 0) return `W + R > N: the quorums overlap in at least ${formatQuorumCount(shared, 'replica')}.`
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
 
 /** Explains the chance of a stale read with the count of non-overlapping quorum pairs and the formula. */
 export function missText(n: number, w: number, r: number): string {
-  const chance = percentText(missProbability(n, w, r))
+  const chance = percentText(quorumMissProbability(n, w, r))
   if (n > COUNTED) return `C(N − W, R) / C(N, R) = C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
-  const { pairs, apart } = countPairs(n, w, r)
+  const { pairs, apart } = countQuorumPairs(n, w, r)
   return `No overlap in ${apart.toLocaleString('en')} of ${pairs.toLocaleString('en')} quorum pairs: C(${n - w}, ${r}) / C(${n}, ${r}) = ${chance}`
 }
 

@@ -1,7 +1,7 @@
-import type { outcomeOf } from '../../../protocols/quorum/result.ts'
+import type { getQuorumOutcome } from '../../../protocols/quorum/result.ts'
 
 /** The outcome of a request, shown as a badge in runs with a network partition. */
-export type OutcomeLabel = NonNullable<ReturnType<typeof outcomeOf>>
+export type OutcomeLabel = NonNullable<ReturnType<typeof getQuorumOutcome>>
 
 /** The symbol before the badge's text. */
 export const OUTCOME_SIGNS: Readonly<Record<OutcomeLabel, string>> = {

@@ -1,10 +1,10 @@
 import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { type Judgement, versionOf } from '../../../protocols/quorum/judgement.ts'
-import type { Asked, PutResult, Reply } from '../../../protocols/quorum/messages.ts'
+import { getPutVersion, type QuorumOperationVerdict } from '../../../protocols/quorum/judgement.ts'
+import type { QuorumPutResult, QuorumReadResponse, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
-import { counted } from '../../../protocols/quorum/words.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
 import { cut } from '../words.ts'
 import { verdictText } from './chances.ts'
 import type { Shown } from './shown.ts'
@@ -46,7 +46,7 @@ export interface OverlapOutcome {
   /** The value of the put. */
   readonly value: string
   /** The replies to the get from replicas that had acknowledged the put, or held its value. */
-  readonly replies: readonly Reply[]
+  readonly replies: readonly QuorumReadResponse[]
 }
 
 /**
@@ -63,13 +63,13 @@ export function overlapOutcome(
     return { kind: 'putNotOk', value: drawn.value, replies: [] }
   }
   const operation = get && findOperationById(operations, get.id)
-  const judgement = (operation?.judgement as Judgement | undefined)?.get
+  const judgement = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || judgement === undefined || judgement.newest === null) return undefined
   const { newest } = judgement
-  const put = operations.find((one) => isPut(one) && isSamePut(versionOf(one), newest))
+  const put = operations.find((one) => isPut(one) && isSamePut(getPutVersion(one), newest))
   if (put === undefined) return undefined
-  const { acks } = put.result as PutResult
-  const { value } = put.description as Asked & { do: 'put' }
+  const { acks } = put.result as QuorumPutResult
+  const { value } = put.description as QuorumRequest & { do: 'put' }
   const both = get.answers.filter(({ from }) => acks.includes(from))
   if (both.length > 0) return { kind: 'overlap', value, replies: both }
   const late = get.answers.filter(({ copy }) => copy !== null && isSamePut(copy.version, newest))
@@ -90,18 +90,18 @@ export function formatOverlapOutcome(outcome: OverlapOutcome): string {
   }
 }
 
-const who = (replies: readonly Reply[]) =>
+const who = (replies: readonly QuorumReadResponse[]) =>
   replies.length > 2 ? `${replies.length} replicas` : listed(replies.map(({ from }) => from))
 
 /** A longer value would make the sentence exceed two lines. */
 const LETTERS = 8
 
-const isPut = ({ description }: UserOperation) => (description as Asked).do === 'put'
+const isPut = ({ description }: UserOperation) => (description as QuorumRequest).do === 'put'
 
 function leaderPromise(n: number, followers: number): SizesPromise {
   const on = `F = ${followers}`
   if (followers > 0) {
-    const text = `A completed write is on at least ${followers + 1} of ${counted(n, 'replica')}, so it survives a leader crash.`
+    const text = `A completed write is on at least ${followers + 1} of ${formatQuorumCount(n, 'replica')}, so it survives a leader crash.`
     return { on, text, kept: true }
   }
   const text =

@@ -1,22 +1,22 @@
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { type Side, sideOf } from './sides.ts'
 
 /** The nodes shown on the stage. */
 export interface Cast {
   /** The replicas of the key, in placement order. */
-  readonly replicas: readonly Name[]
+  readonly replicas: readonly QuorumNodeName[]
   /** Nodes that do not store the key. */
-  readonly others: readonly Name[]
+  readonly others: readonly QuorumNodeName[]
   /**
    * All storage nodes from left to right. They follow the key's explicit placement if it has one, and otherwise the
    * scenario's order.
    */
-  readonly order: readonly Name[]
+  readonly order: readonly QuorumNodeName[]
   /** The clients above the replicas: the writers. */
-  readonly top: readonly Name[]
+  readonly top: readonly QuorumNodeName[]
   /** The clients below the replicas: those that only read. */
-  readonly bottom: readonly Name[]
+  readonly bottom: readonly QuorumNodeName[]
   /** Whether each replica has a note below it. */
   readonly hasNotes: boolean
   /**
@@ -36,8 +36,8 @@ const CUT_GAP = 0.5
 
 /** The storage nodes in order, each with its slot. A node's center is at its slot plus 0.5. */
 export interface Row {
-  readonly names: readonly Name[]
-  readonly slotOf: ReadonlyMap<Name, number>
+  readonly names: readonly QuorumNodeName[]
+  readonly slotOf: ReadonlyMap<QuorumNodeName, number>
   readonly slots: number
   /** The slot coordinates of the boundaries between the sides of a partition. */
   readonly partitionSlots: readonly number[]
@@ -46,7 +46,7 @@ export interface Row {
 /** Orders the nodes by partition side. Within each side, the key's replicas come first. */
 export function rowOf({ replicas, order, sides }: Cast): Row {
   const groups = sides.length === 0 ? [undefined] : sides
-  const slotOf = new Map<Name, number>()
+  const slotOf = new Map<QuorumNodeName, number>()
   const cuts: number[] = []
   let slots = 0
   for (const side of groups) {
@@ -54,7 +54,7 @@ export function rowOf({ replicas, order, sides }: Cast): Row {
       cuts.push(slots + CUT_GAP / 2)
       slots += CUT_GAP
     }
-    const here = (name: Name) => side === undefined || side.members.includes(name)
+    const here = (name: QuorumNodeName) => side === undefined || side.members.includes(name)
     const all = order.filter(here)
     const mine = all.filter((name) => replicas.includes(name))
     const rest = all.filter((name) => !replicas.includes(name))
@@ -75,7 +75,7 @@ export const xOf = (slot: number, { slots }: Row, spacing: number, middle: Point
 export interface Zone {
   readonly left: number
   readonly right: number
-  holds(name: Name): boolean
+  holds(name: QuorumNodeName): boolean
 }
 
 /** Returns one zone for each side of a partition, or a single full-width zone if there is no partition. */
@@ -98,7 +98,7 @@ export function zones(
 }
 
 /** Returns the center of each storage node. */
-export function rowPlaces(row: Row, spacing: number, middle: Point): Map<Name, Point> {
+export function rowPlaces(row: Row, spacing: number, middle: Point): Map<QuorumNodeName, Point> {
   return new Map(
     row.names.map((name) => [
       name,

@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { Name, ReplicaState } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { appliedBy, outOfOrder } from './applied.ts'
 
 /** The note below a replica in the leader and unordered schemes. */
@@ -14,11 +14,11 @@ export interface SchemeNote {
 /** Returns the leader of a key with the highest term. Until a replica has become leader, returns the first replica. */
 export function leaderAt(
   frame: Frame<unknown>,
-  replicas: readonly Name[],
+  replicas: readonly QuorumNodeName[],
   key: string | undefined,
-): { readonly name: Name; readonly term: number } | undefined {
+): { readonly name: QuorumNodeName; readonly term: number } | undefined {
   const orders = replicas.flatMap((name) => {
-    const order = key === undefined ? undefined : (frame.state(name) as ReplicaState | undefined)?.orders[key]
+    const order = key === undefined ? undefined : (frame.state(name) as QuorumReplicaState | undefined)?.orders[key]
     return order?.leads ? [{ name, term: order.term }] : []
   })
   const [first] = replicas
@@ -29,12 +29,12 @@ export function leaderAt(
 export function schemeNotes(
   frame: Frame<unknown>,
   scheme: QuorumConfig['scheme'],
-  replicas: readonly Name[],
+  replicas: readonly QuorumNodeName[],
   key: string | undefined,
-): ReadonlyMap<Name, SchemeNote> {
+): ReadonlyMap<QuorumNodeName, SchemeNote> {
   if (scheme === 'quorum') return new Map()
   const applied = appliedBy(frame, key)
-  const differing = scheme === 'everyone' ? outOfOrder(applied) : new Set<Name>()
+  const differing = scheme === 'everyone' ? outOfOrder(applied) : new Set<QuorumNodeName>()
   const leader = scheme === 'leader' ? leaderAt(frame, replicas, key) : undefined
   return new Map(
     replicas.map((name) => {

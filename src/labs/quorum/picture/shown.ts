@@ -2,51 +2,56 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { latestPuts, versionOf } from '../../../protocols/quorum/judgement.ts'
+import { findLatestPuts, getPutVersion } from '../../../protocols/quorum/judgement.ts'
 import type {
-  Asked,
-  GetResult,
-  GetState,
-  Name,
-  PutResult,
-  PutState,
+  QuorumGetResult,
+  QuorumGetState,
   QuorumMessage,
+  QuorumNodeName,
+  QuorumOperationStatus,
+  QuorumPutResult,
+  QuorumPutState,
+  QuorumReadResponse,
+  QuorumRequest,
   QuorumState,
   QuorumTimer,
-  Repair,
-  Reply,
-  Status,
+  ReadRepairState,
 } from '../../../protocols/quorum/messages.ts'
-import { type Copy, covers, type Version, versionsIn } from '../../../protocols/quorum/versions.ts'
+import {
+  coversVersion,
+  listVersions,
+  type ReplicaValue,
+  type WriteVersion,
+} from '../../../protocols/quorum/versions.ts'
 
 /** The view model of a put. */
 export interface ShownPut {
   readonly id: OperationId
-  readonly client: Name
+  readonly client: QuorumNodeName
   readonly key: string
   readonly value: string
-  readonly version: Version
-  readonly status: Status
+  readonly version: WriteVersion
+  readonly status: QuorumOperationStatus
   readonly need: number
   /** The acks with which the put returned ok. For any other status, all acks received so far. */
-  readonly acks: readonly Name[]
-  readonly refused: readonly Name[]
+  readonly acks: readonly QuorumNodeName[]
+  readonly refused: readonly QuorumNodeName[]
 }
 
 /** The view model of a get. */
 export interface ShownGet {
   readonly id: OperationId
-  readonly client: Name
+  readonly client: QuorumNodeName
   readonly key: string
-  readonly status: Status
+  readonly status: QuorumOperationStatus
   readonly need: number
-  readonly asked: readonly Name[]
+  readonly asked: readonly QuorumNodeName[]
   /** The responses with which the get returned. While it is pending, the responses so far. */
-  readonly answers: readonly Reply[]
+  readonly answers: readonly QuorumReadResponse[]
   /** The value that the get returned. Undefined while it is pending. */
-  readonly copy: Copy | null | undefined
+  readonly copy: ReplicaValue | null | undefined
   /** The read repair that the get performs, if any. */
-  readonly repair: Repair | null
+  readonly repair: ReadRepairState | null
 }
 
 /** The operations that the figure shows: the current or latest put of a key, and the get that follows it. */
@@ -63,10 +68,10 @@ export function shownOf(frame: Frame<unknown>): Shown {
   const event = eventOperation(frame)
   const about = event ?? operations.at(-1)
   if (about === undefined) return { key: undefined, put: undefined, get: undefined, current: undefined }
-  const { key } = about.description as Asked
-  const ofKey = operations.filter(({ description }) => (description as Asked).key === key)
-  const last = (verb: 'put' | 'get') => ofKey.findLast(({ description }) => (description as Asked).do === verb)
-  const isA = (verb: 'put' | 'get') => (about.description as Asked).do === verb
+  const { key } = about.description as QuorumRequest
+  const ofKey = operations.filter(({ description }) => (description as QuorumRequest).key === key)
+  const last = (verb: 'put' | 'get') => ofKey.findLast(({ description }) => (description as QuorumRequest).do === verb)
+  const isA = (verb: 'put' | 'get') => (about.description as QuorumRequest).do === verb
   const put = isA('put') ? about : last('put')
   const get = isA('get') ? about : last('get')
   // A get that finished before the put started is irrelevant to that put.
@@ -87,7 +92,8 @@ function eventOperation(frame: Frame<unknown>): UserOperation | undefined {
   const id = operationOfStep(step)
   if (id !== undefined) return findOperationById(frame.operations, id)
   const handed = step.kind === 'command' ? gainedKey(step as Step<QuorumState>) : undefined
-  if (handed !== undefined) return frame.operations.find(({ description }) => (description as Asked).key === handed)
+  if (handed !== undefined)
+    return frame.operations.find(({ description }) => (description as QuorumRequest).key === handed)
   const begun = step.kind === 'command' ? frame.operations.at(-1) : undefined
   return begun?.node === step.node && begun?.invoked_us === step.time_us ? begun : undefined
 }
@@ -103,18 +109,18 @@ function operationOfStep(step: Step<unknown>): OperationId | undefined {
   return (step.input as QuorumMessage | QuorumTimer | null)?.operation
 }
 
-function clientSees(frame: Frame<unknown>, { id, node }: UserOperation): PutState | GetState | undefined {
+function clientSees(frame: Frame<unknown>, { id, node }: UserOperation): QuorumPutState | QuorumGetState | undefined {
   const state = frame.state(node) as QuorumState | undefined
   return state?.role === 'client' ? state.operations.find((one) => one.id === id) : undefined
 }
 
 function shownPut(frame: Frame<unknown>, operation: UserOperation): ShownPut {
-  const asked = operation.description as Asked & { do: 'put' }
-  const result = operation.result as PutResult | undefined
-  const state = clientSees(frame, operation) as PutState | undefined
+  const asked = operation.description as QuorumRequest & { do: 'put' }
+  const result = operation.result as QuorumPutResult | undefined
+  const state = clientSees(frame, operation) as QuorumPutState | undefined
   return {
     id: operation.id,
-    client: operation.node as Name,
+    client: operation.node as QuorumNodeName,
     key: asked.key,
     value: asked.value,
     version: asked.version,
@@ -127,13 +133,13 @@ function shownPut(frame: Frame<unknown>, operation: UserOperation): ShownPut {
 }
 
 function shownGet(frame: Frame<unknown>, operation: UserOperation): ShownGet {
-  const asked = operation.description as Asked
-  const result = operation.result as GetResult | undefined
-  const state = clientSees(frame, operation) as GetState | undefined
+  const asked = operation.description as QuorumRequest
+  const result = operation.result as QuorumGetResult | undefined
+  const state = clientSees(frame, operation) as QuorumGetState | undefined
   const answers = result?.answers ?? state?.answers ?? []
   return {
     id: operation.id,
-    client: operation.node as Name,
+    client: operation.node as QuorumNodeName,
     key: asked.key,
     status: result?.status ?? 'pending',
     need: asked.need,
@@ -145,13 +151,13 @@ function shownGet(frame: Frame<unknown>, operation: UserOperation): ShownGet {
 }
 
 /** Returns the replicas that have acknowledged the put so far. */
-export const writeSet = (put: ShownPut | undefined): readonly Name[] => put?.acks ?? []
+export const writeSet = (put: ShownPut | undefined): readonly QuorumNodeName[] => put?.acks ?? []
 
 /**
  * Returns the replicas that responded to the get. If the get asked exactly R replicas, returns those replicas from the
  * start.
  */
-export function readSet(get: ShownGet | undefined): readonly Name[] {
+export function readSet(get: ShownGet | undefined): readonly QuorumNodeName[] {
   if (get === undefined) return []
   const isFixed = get.status === 'pending' && get.asked.length === get.need
   return isFixed ? get.asked : get.answers.map(({ from }) => from)
@@ -165,13 +171,13 @@ export type Age =
   | { readonly kind: 'current'; readonly siblings: number }
 
 /** Returns the freshness of a replica's value, or undefined if the key has never been written. */
-export function ageOf(copy: Copy | undefined, latest: readonly Version[]): Age | undefined {
+export function ageOf(copy: ReplicaValue | undefined, latest: readonly WriteVersion[]): Age | undefined {
   if (latest.length === 0) return undefined
   if (copy === undefined) return { kind: 'missing' }
-  const held = latest.filter((version) => covers(copy, version)).length
+  const held = latest.filter((version) => coversVersion(copy, version)).length
   if (held === 0) return { kind: 'old' }
   if (held < latest.length) return { kind: 'partial', held, latest: latest.length }
-  return { kind: 'current', siblings: versionsIn(copy).length }
+  return { kind: 'current', siblings: listVersions(copy).length }
 }
 
 export function formatAge(age: Age | undefined): string {
@@ -190,19 +196,23 @@ export function formatAge(age: Age | undefined): string {
 }
 
 /** Returns the newest versions written to a key. There are several only if vector clocks detect concurrent writes. */
-export function latestVersions(frame: Frame<unknown>, key: string | undefined): Version[] {
+export function latestVersions(frame: Frame<unknown>, key: string | undefined): WriteVersion[] {
   const puts = frame.operations.filter(({ description }) => {
-    const asked = description as Asked
+    const asked = description as QuorumRequest
     return asked.do === 'put' && asked.key === key
   })
-  return latestPuts(puts).map(versionOf)
+  return findLatestPuts(puts).map(getPutVersion)
 }
 
 /** Returns the view model of a client's latest operation on a key. */
-export function lastOf(frame: Frame<unknown>, client: Name, key: string | undefined): ShownPut | ShownGet | undefined {
+export function lastOf(
+  frame: Frame<unknown>,
+  client: QuorumNodeName,
+  key: string | undefined,
+): ShownPut | ShownGet | undefined {
   const last = frame.operations.findLast(
-    ({ node, description }) => node === client && (description as Asked).key === key,
+    ({ node, description }) => node === client && (description as QuorumRequest).key === key,
   )
   if (last === undefined) return undefined
-  return (last.description as Asked).do === 'put' ? shownPut(frame, last) : shownGet(frame, last)
+  return (last.description as QuorumRequest).do === 'put' ? shownPut(frame, last) : shownGet(frame, last)
 }

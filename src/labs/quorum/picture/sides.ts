@@ -1,12 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { connectedComponents } from '../../../engine/network/partition.ts'
-import type { Name } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 
 /** One side of a network partition. */
 export interface Side {
   /** "A", "B" and so on, in the order of the partition's groups. */
   readonly letter: string
-  readonly members: readonly Name[]
+  readonly members: readonly QuorumNodeName[]
 }
 
 /**
@@ -18,7 +18,7 @@ export function sidesOf({
   addresses,
 }: Pick<World<unknown>, 'networkPartition' | 'addresses'>): Side[] {
   if (networkPartition === undefined) return []
-  const names = addresses as readonly Name[]
+  const names = addresses as readonly QuorumNodeName[]
   const named = new Set(networkPartition.flat())
   const alone = names.filter((name) => !named.has(name)).map((name) => [name])
   const groups = connectedComponents(networkPartition).map((group) => names.filter((name) => group.includes(name)))
@@ -31,5 +31,5 @@ export function sidesOf({
 const letterOf = (index: number): string => (index < 26 ? String.fromCharCode(65 + index) : String(index + 1))
 
 /** Returns the side that contains a node, or undefined if there is no partition. */
-export const sideOf = (sides: readonly Side[], name: Name): Side | undefined =>
+export const sideOf = (sides: readonly Side[], name: QuorumNodeName): Side | undefined =>
   sides.find(({ members }) => members.includes(name))

@@ -1,17 +1,17 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Judgement } from '../../../protocols/quorum/judgement.ts'
-import { returnedOk, versionOf } from '../../../protocols/quorum/judgement.ts'
+import type { QuorumOperationVerdict } from '../../../protocols/quorum/judgement.ts'
+import { getPutVersion, hasReturnedOk } from '../../../protocols/quorum/judgement.ts'
 import {
-  type Asked,
-  type GetResult,
-  type Name,
-  type PutResult,
+  formatReplicaValue,
+  type QuorumGetResult,
   type QuorumMessage,
-  valueText,
+  type QuorumNodeName,
+  type QuorumPutResult,
+  type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
-import { type Copy, compareVersions, type Version } from '../../../protocols/quorum/versions.ts'
+import { compareVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
 import type { StepPlaces } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { messagesOf } from './operationMessages.ts'
@@ -24,9 +24,9 @@ import type { ShownGet } from './shown.ts'
 export interface MissedPut {
   readonly id: OperationId
   readonly value: string
-  readonly version: Version
+  readonly version: WriteVersion
   /** The replicas that had acknowledged the put when it returned. */
-  readonly acks: readonly Name[]
+  readonly acks: readonly QuorumNodeName[]
   /** The step in which the last of these acks arrived. */
   readonly returnedStep: number
   /**
@@ -44,44 +44,44 @@ const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
  */
 export function missedBy(frame: Frame<unknown>, get: Pick<ShownGet, 'id' | 'key'> | undefined): MissedPut | undefined {
   const operation = get && findOperationById(frame.operations, get.id)
-  const judgement = (operation?.judgement as Judgement | undefined)?.get
+  const judgement = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || operation === undefined) return undefined
   if (judgement === undefined || judgement.fresh) return undefined
   const { newest } = judgement
   const put = frame.operations.find((one) => {
-    const asked = one.description as Asked
+    const asked = one.description as QuorumRequest
     return (
       asked.do === 'put' &&
       asked.key === get.key &&
       newest !== null &&
-      returnedOk(one) &&
-      compareVersions(versionOf(one), newest) === 0
+      hasReturnedOk(one) &&
+      compareVersions(getPutVersion(one), newest) === 0
     )
   })
   if (put === undefined) return undefined
-  const { acks } = put.result as PutResult
+  const { acks } = put.result as QuorumPutResult
   const ends = messagesOf(frame, put.id).flatMap(({ message, from, endStep }) =>
-    REPLIES.has((message as QuorumMessage).kind) && acks.includes(from as Name) ? [endStep] : [],
+    REPLIES.has((message as QuorumMessage).kind) && acks.includes(from as QuorumNodeName) ? [endStep] : [],
   )
   return {
     id: put.id,
-    value: (put.description as Asked & { do: 'put' }).value,
-    version: versionOf(put),
+    value: (put.description as QuorumRequest & { do: 'put' }).value,
+    version: getPutVersion(put),
     acks,
     returnedStep: Math.max(...ends),
-    isDropped: isOlder(versionOf(put), (operation.result as GetResult).copy),
+    isDropped: isOlder(getPutVersion(put), (operation.result as QuorumGetResult).copy),
   }
 }
 
 /** Without vector clocks, the version order alone decides which of two values a replica keeps. */
-const isOlder = (version: Version, than: Copy | null) =>
+const isOlder = (version: WriteVersion, than: ReplicaValue | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 
 /** Explains in two sentences why a get is stale. */
 export function staleText(get: ShownGet, missed: MissedPut, places: StepPlaces): string {
   const { value, acks, returnedStep, isDropped } = missed
   const step = formatStepNumber(places, returnedStep)
-  const answer = valueText(get.copy ?? undefined)
+  const answer = formatReplicaValue(get.copy ?? undefined)
   if (isDropped)
     return `The write of ${value} completed at step ${step}, before this read began. The replicas discarded it, because ${answer} has a later timestamp.`
   const answered = get.answers.map(({ from }) => from)
@@ -98,7 +98,7 @@ export const whereText = ({ value, isDropped }: MissedPut): string =>
 const MOST = 3
 
 /** "N1", "N1 and N2", "N1, N2 and N3", "N1, N2, N3 and 2 more". */
-export function listed(all: readonly Name[]): string {
+export function listed(all: readonly QuorumNodeName[]): string {
   const names = all.length > MOST + 1 ? [...all.slice(0, MOST), `${all.length - MOST} more`] : all
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 }

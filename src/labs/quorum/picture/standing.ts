@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Name, QuorumMessage } from '../../../protocols/quorum/messages.ts'
-import { type Copy, compareVersions } from '../../../protocols/quorum/versions.ts'
+import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { compareVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { messagesOf } from './operationMessages.ts'
 import type { ShownGet } from './shown.ts'
 import type { MissedPut } from './staleness.ts'
@@ -29,8 +29,8 @@ export function standingOf(
   frame: Frame<unknown>,
   get: ShownGet | undefined,
   missed: MissedPut | undefined,
-  name: Name,
-  copy: Copy | undefined,
+  name: QuorumNodeName,
+  copy: ReplicaValue | undefined,
 ): Standing | undefined {
   if (get?.status !== 'ok' || copy === undefined) return undefined
   const counted = get.answers.find(({ from }) => from === name)
@@ -48,10 +48,11 @@ export function standingOf(
 
 const kindOf = (message: unknown) => (message as QuorumMessage).kind
 
-const isNewer = (copy: Copy, than: Copy | null) => than === null || compareVersions(copy.version, than.version) > 0
+const isNewer = (copy: ReplicaValue, than: ReplicaValue | null) =>
+  than === null || compareVersions(copy.version, than.version) > 0
 
 /** Whether a put's write had reached a replica by the given step. */
-function hadItBy(step: number, frame: Frame<unknown>, { id }: MissedPut, name: Name): boolean {
+function hadItBy(step: number, frame: Frame<unknown>, { id }: MissedPut, name: QuorumNodeName): boolean {
   return messagesOf(frame, id).some(
     ({ to, message, endStep, lost }) =>
       to === name && kindOf(message) === 'write' && endStep <= step && lost === undefined,

@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Judgement } from '../../../protocols/quorum/judgement.ts'
-import type { Asked } from '../../../protocols/quorum/messages.ts'
+import type { QuorumOperationVerdict } from '../../../protocols/quorum/judgement.ts'
+import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { cut } from '../words.ts'
 
 /** The number of characters of a key that fit in an invariant's label. */
@@ -35,9 +35,9 @@ const CHECKED_FIELDS = { FreshReads: 'fresh', SetsOverlap: 'overlaps', NoInvente
 
 /** Returns the positions of the gets that violate a property, counted from 1 among all gets of the run. */
 export function violatingGets(property: keyof typeof CHECKED_FIELDS, { operations }: Frame<unknown>): number[] {
-  const gets = operations.filter(({ description }) => (description as Asked).do === 'get')
+  const gets = operations.filter(({ description }) => (description as QuorumRequest).do === 'get')
   return gets.flatMap(({ judgement }, i) => {
-    const checked = (judgement as Judgement | undefined)?.get
+    const checked = (judgement as QuorumOperationVerdict | undefined)?.get
     return checked === undefined || checked[CHECKED_FIELDS[property]] ? [] : [i + 1]
   })
 }

@@ -1,4 +1,4 @@
-import { missProbability, survives } from '../../../protocols/quorum/subsets.ts'
+import { quorumMissProbability, toleratedFailures } from '../../../protocols/quorum/subsets.ts'
 import { percentText } from '../picture/chances.ts'
 import { MAX_WIDE_COLUMNS } from '../SizesGrid.tsx'
 import { StalenessGrid } from '../StalenessGrid.tsx'
@@ -10,7 +10,7 @@ import type { QuorumSizes } from './worstCase.ts'
 /** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
 export function Readouts({ sizes, onChoose }: { sizes: QuorumSizes; onChoose(change: Partial<QuorumSizes>): void }) {
   const { n, w, r } = sizes
-  const chance = missProbability(n, w, r)
+  const chance = quorumMissProbability(n, w, r)
   return (
     <aside className={styles.readouts} aria-label="Results for these sizes">
       <section>
@@ -26,7 +26,8 @@ export function Readouts({ sizes, onChoose }: { sizes: QuorumSizes; onChoose(cha
       <section>
         <h2>Failures tolerated</h2>
         <p className={styles.value}>
-          <b>{survives(n, w)}</b> <span>for writes</span> <b>{survives(n, r)}</b> <span>for reads</span>
+          <b>{toleratedFailures(n, w)}</b> <span>for writes</span> <b>{toleratedFailures(n, r)}</b>{' '}
+          <span>for reads</span>
         </p>
         <p className={styles.caption}>
           Writes still succeed with N − W replicas down, and reads with N − R replicas down.

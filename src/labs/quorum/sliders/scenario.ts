@@ -7,7 +7,7 @@ import {
   type ScenarioKeyStep,
 } from '../../../engine/scenario/scenario.ts'
 import { quorumFormat } from '../../../protocols/quorum/format.ts'
-import { counted } from '../../../protocols/quorum/words.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
 import { namesText, replicaName } from '../explore/pair.ts'
 import { KEY, NEW_VALUE, OLD_VALUE, type QuorumSizes, worstCase } from './worstCase.ts'
 
@@ -69,7 +69,7 @@ function keyStepsFor(sizes: QuorumSizes): ScenarioKeyStep[] {
     {
       at: 'start',
       label: 'Sliders',
-      claim: `Key ${KEY} has N = ${counted(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
+      claim: `Key ${KEY} has N = ${formatQuorumCount(n, 'replica')}. A write needs a *quorum* of W = ${w}, and a read needs a quorum of R = ${r}.`,
       check: [{ path: 'operations.length', equals: 0 }],
       question: 'For which values of W and R can a read miss the latest write?',
     },
@@ -82,7 +82,7 @@ function keyStepsFor(sizes: QuorumSizes): ScenarioKeyStep[] {
     {
       at: `putSent(${NEW_VALUE})`,
       label: 'Write begins',
-      claim: `The writer sends the *new value ${NEW_VALUE}* to every replica. It will wait for W = ${counted(w, 'acknowledgment')}.`,
+      claim: `The writer sends the *new value ${NEW_VALUE}* to every replica. It will wait for W = ${formatQuorumCount(w, 'acknowledgment')}.`,
       check: [{ path: 'operations.1.status', equals: 'pending' }],
     },
     {

@@ -1,6 +1,6 @@
 import { changeSegment, errorSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { choose } from '../../../protocols/quorum/subsets.ts'
-import { counted } from '../../../protocols/quorum/words.ts'
+import { binomialCoefficient } from '../../../protocols/quorum/subsets.ts'
+import { formatQuorumCount } from '../../../protocols/quorum/words.ts'
 import { namesText } from '../explore/pair.ts'
 import { oppositeSizes, type QuorumSizes, worstCase } from './worstCase.ts'
 
@@ -35,7 +35,7 @@ export function formatOpposite(sizes: QuorumSizes): string {
 
 /** Describes the count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
 export function formatMissCount({ n, w, r }: QuorumSizes): string {
-  const [misses, all] = [choose(n - w, r), choose(n, r)]
+  const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
   if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`
   return `If replicas are picked at random, ${misses} of the ${all} possible read quorums ${misses === 1 ? 'misses' : 'miss'} the write.`
@@ -53,5 +53,5 @@ export const formatMajority = (sizes: QuorumSizes): string =>
 export function formatFigureLabel(sizes: QuorumSizes): string {
   const { write, read, overlap, isStale, result } = worstCase(sizes)
   const outcome = isStale ? 'They do not overlap' : `They overlap in ${namesText(overlap)}`
-  return `${counted(sizes.n, 'replica')}. The write quorum is ${namesText(write)}. The worst-case read quorum is ${namesText(read)}. ${outcome}, so the read returns ${result}.`
+  return `${formatQuorumCount(sizes.n, 'replica')}. The write quorum is ${namesText(write)}. The worst-case read quorum is ${namesText(read)}. ${outcome}, so the read returns ${result}.`
 }

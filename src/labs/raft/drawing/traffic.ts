@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { partitionSeparates } from '../../../engine/network/partition.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
-import { label } from '../../../protocols/raft/words.ts'
+import { raftMessageLabel } from '../../../protocols/raft/words.ts'
 import { CAPSULE, placeCapsules } from '../../../scene/capsules.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import { type Curve, distance, lerp, type Point, pointAt, section, shortOf } from '../../../scene/geometry.ts'
@@ -45,7 +45,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
   const shown = shownMessages(frame)
     .map(({ record: { id, from, to, message }, look }) => {
       const sent = message as RaftMessage
-      const words = fitText(label(sent), 180, 15)
+      const words = fitText(raftMessageLabel(sent), 180, 15)
       const isQuiet = 'isBeat' in sent && sent.isBeat && look.tone !== 'told' && !look.arrives
       return {
         ...look,

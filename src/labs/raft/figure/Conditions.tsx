@@ -1,4 +1,4 @@
-import { isHeld } from '../../../protocols/raft/cluster.ts'
+import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import { pair } from '../../../scene/geometry.ts'
 import { cutOf } from '../drawing/cut.ts'
@@ -14,7 +14,7 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
   const { width, height, x, isNarrow } = plan
   // If the rows are short, the partition label would touch their text, so it goes below the logs instead.
   const isNamed = !isNarrow && plan.rowHeight >= 68
-  const held = isHeld(frame)
+  const held = areRaftTimersFrozen(frame)
   const free = width - x.logs - (held ? 120 : 0)
   const isCutBelow = lines.length > 0 && !isNamed && free >= CUT_WIDTH
   const room = free - (isCutBelow ? CUT_WIDTH : 0)

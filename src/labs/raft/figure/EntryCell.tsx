@@ -1,5 +1,5 @@
-import type { Entry } from '../../../protocols/raft/state.ts'
-import { formatCommand } from '../../../protocols/raft/words.ts'
+import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
+import { formatRaftCommand } from '../../../protocols/raft/words.ts'
 import { fitText, textWidth } from '../../../scene/fitText.ts'
 import { type Point, pair } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
@@ -15,8 +15,8 @@ export function EntryCell({
   y,
   width,
   height,
-}: Point & Size & { entry: Entry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
-  const whole = formatCommand(command)
+}: Point & Size & { entry: RaftLogEntry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
+  const whole = formatRaftCommand(command)
   const band = 11 + 8 * String(term).length
   const isBeside = width >= 66
   const isUnder = !isBeside && width >= 38 && height >= 32

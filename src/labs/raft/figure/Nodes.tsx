@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { votersOf } from '../../../protocols/raft/log.ts'
+import { configurationVoters } from '../../../protocols/raft/log.ts'
 import { fitText, textWidth } from '../../../scene/fitText.ts'
 import { pair } from '../../../scene/geometry.ts'
 import type { Plan, Seat } from '../drawing/plan.ts'
@@ -105,7 +105,7 @@ function ServerMark({ server, box, isChosen }: { server: Seen; box: Seat; isChos
         />
       )}
       {isCampaigning(server) &&
-        votersOf(server.configuration).map((voter, i, { length }) => (
+        configurationVoters(server.configuration).map((voter, i, { length }) => (
           <circle
             key={voter}
             className={s.votes.includes(voter) ? styles.vote : styles.noVote}

@@ -1,4 +1,4 @@
-import { raft } from '../../../protocols/raft/protocol.ts'
+import { raftProtocol } from '../../../protocols/raft/protocol.ts'
 import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
 import { Figures, Section } from '../../../ui/sheet/Sheet.tsx'
 import type { Part } from './address.ts'
@@ -18,7 +18,7 @@ export function Rail({ story, part }: { story: Story; part: Part }) {
       <Votes story={story} />
       <Section title={`Invariants in panel (${part})`}>
         <Figures
-          rows={raft.suite.properties.flatMap(({ label, kind }, i) =>
+          rows={raftProtocol.suite.properties.flatMap(({ label, kind }, i) =>
             kind === 'always' ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const] : [],
           )}
         />
@@ -30,7 +30,7 @@ export function Rail({ story, part }: { story: Story; part: Part }) {
 /** Shows the pseudocode of the commit rule, with the result of each line. */
 function Counting({ run, part }: { run: Run; part: Part }) {
   const notes = countingIn(run, part)
-  const lines = raft
+  const lines = raftProtocol
     .listing(run.scenario)
     .flatMap((one) => one.lines)
     .filter(({ id }) => RULE.includes(id))

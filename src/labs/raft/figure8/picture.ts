@@ -1,7 +1,7 @@
 import type { StepNote } from '../../../engine/kernel/role.ts'
-import { leaderOf, type Named, serversOf } from '../../../protocols/raft/cluster.ts'
-import { lastLogTerm, termAt } from '../../../protocols/raft/log.ts'
-import type { RaftMessage, Server } from '../../../protocols/raft/state.ts'
+import { findRaftLeader, type NamedRaftServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
+import { lastLogTerm, logTermAt } from '../../../protocols/raft/log.ts'
+import type { RaftMessage, RaftServerState } from '../../../protocols/raft/state.ts'
 import type { Part } from './address.ts'
 import { countingStep, frameOf, type Run, type Story } from './runs.ts'
 
@@ -13,7 +13,7 @@ const BEFORE = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
 export interface Row {
   readonly name: string
   readonly role: 'leads' | 'down' | 'follows'
-  readonly log: Server['log']
+  readonly log: RaftServerState['log']
   /** The terms of the entries that the server has deleted since the previous panel. */
   readonly deleted: readonly number[]
   readonly commitIndex: number
@@ -35,13 +35,13 @@ export interface Panel {
   readonly isAnswered: boolean
 }
 
-export const termsOf = ({ log }: Pick<Server, 'log'>): number[] => log.map(({ term }) => term)
+export const termsOf = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
 
 export function panelOf(story: Story, part: Part): Panel {
   const [frame, before] = [frameOf(story, part), frameOf(story, BEFORE[part])]
-  const servers = serversOf(frame)
-  const [leader, { currentTerm }] = leaderOf(frame) as Named
-  const holders = servers.filter(([, s]) => termAt(s, DISPUTED.index) === DISPUTED.term).map(([name]) => name)
+  const servers = raftServersOf(frame)
+  const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
+  const holders = servers.filter(([, s]) => logTermAt(s, DISPUTED.index) === DISPUTED.term).map(([name]) => name)
   const wasCommitted = servers.some(([, s]) => s.past.applied[DISPUTED.index - 1]?.entry.term === DISPUTED.term)
   return {
     part,
@@ -49,7 +49,7 @@ export function panelOf(story: Story, part: Part): Panel {
       name,
       role: name === leader ? 'leads' : frame.status(name) === 'up' ? 'follows' : 'down',
       log: s.log,
-      deleted: termsOf(before.state(name) as Server).filter((term, i) => term !== termAt(s, i + 1)),
+      deleted: termsOf(before.state(name) as RaftServerState).filter((term, i) => term !== logTermAt(s, i + 1)),
       commitIndex: s.commitIndex,
     })),
     leader,
@@ -76,7 +76,7 @@ export function ballotOf({ recording }: Run): Ballot {
   const asked = recording.messages.findLast(({ message }) => (message as RaftMessage).kind === 'requestVote')
   if (asked === undefined) throw new Error('The run has no election')
   const frame = recording.frame(asked.sentStep)
-  const { role, currentTerm } = recording.stateAt(asked.from, recording.length) as Server
+  const { role, currentTerm } = recording.stateAt(asked.from, recording.length) as RaftServerState
   const backers = recording.messages.flatMap(({ message, from, sentStep }) => {
     const answer = message as RaftMessage
     return sentStep > asked.sentStep && answer.kind === 'vote' && answer.voteGranted ? from : []
@@ -85,7 +85,7 @@ export function ballotOf({ recording }: Run): Ballot {
     candidate: asked.from as string,
     term: currentTerm,
     wins: role === 'leader',
-    voters: serversOf(frame).map(([name, s]) => ({
+    voters: raftServersOf(frame).map(([name, s]) => ({
       name,
       lastTerm: lastLogTerm(s),
       says: frame.status(name) !== 'up' ? 'down' : [asked.from, ...backers].includes(name) ? 'yes' : 'no',

@@ -3,7 +3,7 @@ import { Recorder } from '../../../engine/record/recorder.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { raft } from '../../../protocols/raft/protocol.ts'
+import { raftProtocol } from '../../../protocols/raft/protocol.ts'
 import type { RaftState } from '../../../protocols/raft/state.ts'
 import { formatLink } from '../../../store/link.ts'
 import { type Line, PARTS, type Part } from './address.ts'
@@ -38,7 +38,7 @@ export function storiesOf(scenarios: readonly Scenario[]): Stories {
 }
 
 function runOf(scenario: Scenario, builtIn?: string): Run {
-  const recorder = new Recorder(raft, scenario)
+  const recorder = new Recorder(raftProtocol, scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
   const tree = { branches: [{ origin: undefined }] }

@@ -1,4 +1,4 @@
-import { historyOf } from '../../../protocols/raft/history.ts'
+import { checkRaftLinearizability } from '../../../protocols/raft/history.ts'
 import { requestsOf } from '../picture/words.ts'
 import { usePicture } from '../usePicture.ts'
 import styles from './panes.module.css'
@@ -8,7 +8,7 @@ export function HistoryPane() {
   const frame = usePicture()?.frame
   if (frame === undefined) return null
   const requests = requestsOf(frame)
-  const { verdict, witness } = historyOf(frame.operations)
+  const { verdict, witness } = checkRaftLinearizability(frame.operations)
   const words =
     verdict === null
       ? 'Linearizability was not checked, because the requests have too many possible orders.'

@@ -1,5 +1,5 @@
-import { configurationOf } from '../../../protocols/raft/log.ts'
-import type { Client, Server } from '../../../protocols/raft/state.ts'
+import { latestConfiguration } from '../../../protocols/raft/log.ts'
+import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
 import { focusOf } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { Field, Inspector } from '../../../ui/Inspector.tsx'
@@ -24,19 +24,19 @@ export function StatePane() {
   const step = focus.lastStep
   const now = frame.state(name)
   const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [
-    Server,
-    Server,
+    RaftServerState,
+    RaftServerState,
   ]
-  const shown = (read: (s: Server) => string | number | undefined) => {
+  const shown = (read: (s: RaftServerState) => string | number | undefined) => {
     const [old, next] = [read(before), read(after)]
     return old === next || old === undefined ? next : <Diff before={old} after={next ?? '–'} />
   }
-  const field = (title: string, key: string, read: (s: Server) => string | number) => (
+  const field = (title: string, key: string, read: (s: RaftServerState) => string | number) => (
     <Field title={title} name={key} wraps>
       {shown(read)}
     </Field>
   )
-  const members = (s: Server) => membersWords(configurationOf(s, config.servers))
+  const members = (s: RaftServerState) => membersWords(latestConfiguration(s, config.servers))
   // The "members" row is omitted as long as every server has always been a member.
   const hasOtherMembers = config.members !== undefined || seen?.log.some(({ command }) => command.do === 'configure')
   const followers = Object.keys(seen?.s.nextIndex ?? {}).filter((one) => one !== name)
@@ -52,10 +52,10 @@ export function StatePane() {
         {seen === undefined ? (
           <>
             <Field title="sends to" name="server">
-              {(now as Client).server}
+              {(now as RaftClientState).server}
             </Field>
             <Field title="sequence no." name="seq">
-              {(now as Client).seq}
+              {(now as RaftClientState).seq}
             </Field>
           </>
         ) : (

@@ -1,13 +1,18 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { serversOf } from '../../../protocols/raft/cluster.ts'
-import { historyOf } from '../../../protocols/raft/history.ts'
-import { wholeLog } from '../../../protocols/raft/log.ts'
-import { isSameEntry } from '../../../protocols/raft/past.ts'
-import type { Asked, Outcome, RaftState, Server } from '../../../protocols/raft/state.ts'
+import { raftServersOf } from '../../../protocols/raft/cluster.ts'
+import { checkRaftLinearizability } from '../../../protocols/raft/history.ts'
+import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
+import { isSameLogEntry } from '../../../protocols/raft/past.ts'
+import type {
+  RaftClientRequest,
+  RaftRequestOutcome,
+  RaftServerState,
+  RaftState,
+} from '../../../protocols/raft/state.ts'
 import { requestsOf } from './words.ts'
 
-type Evidence = (name: string, s: Server, another: string, other: Server) => string | false
+type Evidence = (name: string, s: RaftServerState, another: string, other: RaftServerState) => string | false
 
 const EVIDENCE: Readonly<Record<string, Evidence>> = {
   ElectionSafety(name, s, another, other) {
@@ -16,39 +21,39 @@ const EVIDENCE: Readonly<Record<string, Evidence>> = {
   },
   LeaderAppendOnly: (name, s) => s.past.rewroteAsLeader && `${name} deleted log entries while it was the leader`,
   LogMatching(name, s, another, other) {
-    const [a, b] = [wholeLog(s), wholeLog(other)]
+    const [a, b] = [logIncludingSnapshot(s), logIncludingSnapshot(other)]
     const last = a.findLastIndex(({ term }, i) => term === b[i]?.term)
-    const first = a.findIndex((entry, i) => i <= last && !isSameEntry(entry, b[i]))
+    const first = a.findIndex((entry, i) => i <= last && !isSameLogEntry(entry, b[i]))
     return (
       first >= 0 &&
       `the logs of ${name} and ${another} had the same term at index ${last + 1} but differed at index ${first + 1}`
     )
   },
   LeaderCompleteness(name, s, _, other) {
-    const log = wholeLog(s)
+    const log = logIncludingSnapshot(s)
     const lost = other.past.applied.findIndex(
-      ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameEntry(entry, log[i]),
+      ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameLogEntry(entry, log[i]),
     )
     return s.role === 'leader' && lost >= 0 && `${name} was the leader but did not have committed entry ${lost + 1}`
   },
   StateMachineSafety(name, { past }, another, { past: { applied } }) {
-    const at = past.applied.findIndex(({ entry }, i) => i < applied.length && !isSameEntry(entry, applied[i]?.entry))
+    const at = past.applied.findIndex(({ entry }, i) => i < applied.length && !isSameLogEntry(entry, applied[i]?.entry))
     if (at >= 0) return `${name} and ${another} applied different entries at index ${at + 1}`
     return past.appliedOtherwise && `${name} applied two different entries at the same index`
   },
 }
 
 const isAnsweredGet = ({ description, result }: UserOperation): boolean =>
-  (description as Asked).do === 'get' && (result as Outcome | undefined)?.status === 'ok'
+  (description as RaftClientRequest).do === 'get' && (result as RaftRequestOutcome | undefined)?.status === 'ok'
 
 /** Describes how a frame violates a property, as a clause in the past tense. */
 export function breachWords(property: string, shown: Frame<unknown>): string | undefined {
   const frame = shown as Frame<RaftState>
   if (property === 'Linearizable') {
-    const { witness } = historyOf(frame.operations)
+    const { witness } = checkRaftLinearizability(frame.operations)
     const read = requestsOf(frame).findLast(({ operation }) => witness.includes(operation) && isAnsweredGet(operation))
     return read && `client ${read.client} ${read.answer}, which is impossible if the requests run one at a time`
   }
-  const servers = serversOf(frame)
+  const servers = raftServersOf(frame)
   return servers.flatMap((one) => servers.flatMap((other) => EVIDENCE[property]?.(...one, ...other) || []))[0]
 }

@@ -1,22 +1,28 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { serversOf } from '../../../protocols/raft/cluster.ts'
+import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
-import { configurationOf, votersOf, wholeLog } from '../../../protocols/raft/log.ts'
-import { isSameEntry } from '../../../protocols/raft/past.ts'
-import type { Configuration, Entry, RaftState, RaftTimer, Server } from '../../../protocols/raft/state.ts'
+import { configurationVoters, latestConfiguration, logIncludingSnapshot } from '../../../protocols/raft/log.ts'
+import { isSameLogEntry } from '../../../protocols/raft/past.ts'
+import type {
+  RaftConfiguration,
+  RaftLogEntry,
+  RaftServerState,
+  RaftState,
+  RaftTimer,
+} from '../../../protocols/raft/state.ts'
 
 /** The data needed to draw one server. */
 export interface Seen {
   readonly name: string
-  readonly s: Server
+  readonly s: RaftServerState
   readonly isUp: boolean
   /** The whole log, including the entries that the snapshot has replaced. */
-  readonly log: readonly Entry[]
+  readonly log: readonly RaftLogEntry[]
   /** The number of leading entries that the last step did not change. The entries in `deleted` used to follow them. */
   readonly unchangedCount: number
-  readonly deleted: readonly Entry[]
+  readonly deleted: readonly RaftLogEntry[]
   readonly committedBefore: number
-  readonly configuration: Configuration
+  readonly configuration: RaftConfiguration
   readonly isMember: boolean
   /**
    * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
@@ -26,7 +32,7 @@ export interface Seen {
 }
 
 /** A server's role, or the reason why it does not participate. */
-export type DisplayedRole = Server['role'] | 'nonmember' | 'stopped' | 'crashed'
+export type DisplayedRole = RaftServerState['role'] | 'nonmember' | 'stopped' | 'crashed'
 
 export function displayedRole({ s, isUp, isMember }: Seen): DisplayedRole {
   if (!isUp) return s.isPaused ? 'stopped' : 'crashed'
@@ -41,12 +47,12 @@ export interface Picture {
 
 export function pictureOf(frame: Frame<RaftState>, config: RaftConfig): Picture {
   const { last, timers, now_us } = frame
-  const servers = serversOf(frame).map(([name, s]): Seen => {
-    const before = last?.node === name ? ((last.before as Server | undefined) ?? s) : s
-    const [log, old] = [wholeLog(s), wholeLog(before)]
-    const differs = old.findIndex((entry, i) => !isSameEntry(entry, log[i]))
+  const servers = raftServersOf(frame).map(([name, s]): Seen => {
+    const before = last?.node === name ? ((last.before as RaftServerState | undefined) ?? s) : s
+    const [log, old] = [logIncludingSnapshot(s), logIncludingSnapshot(before)]
+    const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
     const kept = differs < 0 ? old.length : differs
-    const configuration = configurationOf(s, config.servers)
+    const configuration = latestConfiguration(s, config.servers)
     const isUp = frame.status(name) === 'up'
     const due = timers.findLast(({ node, timer }) => isUp && node === name && (timer as RaftTimer).kind === 'election')
     const ms = ((due?.dueAt_us ?? 0) - now_us) / 1000
@@ -59,7 +65,7 @@ export function pictureOf(frame: Frame<RaftState>, config: RaftConfig): Picture 
       deleted: old.slice(kept),
       committedBefore: before.commitIndex,
       configuration,
-      isMember: votersOf(configuration).includes(name),
+      isMember: configurationVoters(configuration).includes(name),
       timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
     }
   })

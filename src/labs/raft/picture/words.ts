@@ -1,8 +1,14 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { tally } from '../../../protocols/raft/log.ts'
-import { isSameEntry } from '../../../protocols/raft/past.ts'
-import type { Asked, Configuration, Outcome, RaftState, Server } from '../../../protocols/raft/state.ts'
-import { formatCommand } from '../../../protocols/raft/words.ts'
+import { formatMajorityTally } from '../../../protocols/raft/log.ts'
+import { isSameLogEntry } from '../../../protocols/raft/past.ts'
+import type {
+  RaftClientRequest,
+  RaftConfiguration,
+  RaftRequestOutcome,
+  RaftServerState,
+  RaftState,
+} from '../../../protocols/raft/state.ts'
+import { formatRaftCommand } from '../../../protocols/raft/words.ts'
 import { type DisplayedRole, displayedRole, type Picture, type Seen } from './picture.ts'
 
 const ROLE_LABELS: Readonly<Record<DisplayedRole, string>> = {
@@ -28,10 +34,10 @@ export function standingWords(seen: Seen): string {
     : roleWords(seen)
 }
 
-export const membersWords = ({ members, old }: Configuration): string =>
+export const membersWords = ({ members, old }: RaftConfiguration): string =>
   `${old ? `${old.join(' ')} and ` : ''}${members.join(' ')}`
 
-export const machineWords = ({ machine }: Server): string =>
+export const machineWords = ({ machine }: RaftServerState): string =>
   machine.values.map((one) => one.join('=')).join(', ') || 'empty'
 
 /**
@@ -41,13 +47,14 @@ export function countOf(seen: Seen, { servers }: Picture): { count: string; of: 
   const { s, log, configuration, isUp } = seen
   if (isCampaigning(seen))
     return {
-      count: tally(configuration, (name) => s.votes.includes(name), ', '),
+      count: formatMajorityTally(configuration, (name) => s.votes.includes(name), ', '),
       of: s.role === 'candidate' ? 'votes' : 'pre-votes',
     }
   const last = log.at(-1)
   if (!isUp || s.role !== 'leader' || last === undefined) return undefined
-  const holds = (name: string) => servers.some((one) => one.name === name && isSameEntry(last, one.log[log.length - 1]))
-  return { count: tally(configuration, holds, ', '), of: `have entry ${log.length}` }
+  const holds = (name: string) =>
+    servers.some((one) => one.name === name && isSameLogEntry(last, one.log[log.length - 1]))
+  return { count: formatMajorityTally(configuration, holds, ', '), of: `have entry ${log.length}` }
 }
 
 /** Returns the clients' requests and their replies, in the order in which the requests were sent. */
@@ -57,8 +64,8 @@ export function requestsOf({ operations }: Frame<RaftState>) {
     return {
       operation,
       client: String(node),
-      asked: formatCommand(description as Asked),
-      answer: answerWords(description as Asked, result as Outcome | undefined),
+      asked: formatRaftCommand(description as RaftClientRequest),
+      answer: answerWords(description as RaftClientRequest, result as RaftRequestOutcome | undefined),
       time:
         returned_us === undefined
           ? `since ${Math.round(invoked_us / 1000)} ms`
@@ -67,7 +74,7 @@ export function requestsOf({ operations }: Frame<RaftState>) {
   })
 }
 
-function answerWords(asked: Asked, outcome: Outcome | undefined): string {
+function answerWords(asked: RaftClientRequest, outcome: RaftRequestOutcome | undefined): string {
   if (outcome === undefined) return 'pending'
   if (outcome.status === 'unknown') return 'gave up'
   return asked.do === 'get' ? `got ${outcome.value ?? 'NIL'}` : 'ok'

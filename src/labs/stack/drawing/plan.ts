@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
-import { LAYERS, type Layer } from '../../../protocols/stack/layers.ts'
-import { machinesOf } from '../../../protocols/stack/parts.ts'
+import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { stackMachineNames } from '../../../protocols/stack/parts.ts'
 import { textWidth } from '../../../scene/fitText.ts'
 import { clientsOf, MASTERS } from '../picture/places.ts'
 
@@ -17,7 +17,7 @@ export interface Seat extends Rect {
 }
 
 export interface Row {
-  readonly layer: Layer
+  readonly layer: StackLayer
   /** The y coordinate of the top of the row's title. */
   readonly head: number
   /** The y coordinate of the row's cells. */
@@ -39,7 +39,7 @@ export interface Plan {
   readonly left: number
   readonly right: number
   readonly columns: ReadonlyMap<string, Rect>
-  readonly rows: Readonly<Record<Layer, Row>>
+  readonly rows: Readonly<Record<StackLayer, Row>>
 }
 
 const SEAT = 22
@@ -57,18 +57,18 @@ const SPACES = {
  */
 export function planOf(config: StackConfig, width: number, room: number): Plan {
   const height = Math.min(room, 580)
-  const names = machinesOf(config)
+  const names = stackMachineNames(config)
   const seating = height < 272 ? 'none' : width < 238 + 50 * names.length ? 'above' : 'beside'
   const { left, above, street } = SPACES[seating]
   const right = width - SPACES[seating].right
   const top = height > 420 ? 32 : 22
   const gap = (right - left) / names.length > 80 ? 8 : 3
   const pitch = (right - left + gap) / names.length
-  const usual = (height - top) / LAYERS.length - above - street
+  const usual = (height - top) / STACK_LAYERS.length - above - street
   // Move some height from the Chord row to the Mesos row, whose bars need it more.
   const spare = Math.max(0, Math.min(14, usual - 44))
   let next = top
-  const rows = LAYERS.map((layer): [Layer, Row] => {
+  const rows = STACK_LAYERS.map((layer): [StackLayer, Row] => {
     const head = next
     const own = usual + (layer === 'mesos' ? spare : layer === 'chord' ? -spare : 0)
     next += above + own + street
@@ -90,7 +90,7 @@ export function planOf(config: StackConfig, width: number, room: number): Plan {
     left,
     right,
     columns: new Map(names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }])),
-    rows: Object.fromEntries(rows) as Record<Layer, Row>,
+    rows: Object.fromEntries(rows) as Record<StackLayer, Row>,
   }
 }
 
@@ -123,7 +123,7 @@ function seatsAbove({ layer, head }: Omit<Row, 'nodeBoxes'>, clients: readonly s
     .filter((seat) => seat.x > SPACES.none.left + 16)
 }
 
-export function cellOf({ columns, rows }: Plan, layer: Layer, machine: string): Rect {
+export function cellOf({ columns, rows }: Plan, layer: StackLayer, machine: string): Rect {
   const { x, width } = columns.get(machine) as Rect
   const inset = width > 90 ? 7 : width > 54 ? 3 : 1
   return { x: x + inset, y: rows[layer].y, width: width - 2 * inset, height: rows[layer].height }

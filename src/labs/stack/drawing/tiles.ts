@@ -1,5 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
-import type { WorkerState } from '../../../protocols/mapreduce/state.ts'
+import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
 import type { Rect } from './plan.ts'
 
 /**
@@ -12,8 +12,8 @@ export interface Extent {
 }
 
 export function extentOf(steps: readonly Step<unknown>[]): Extent {
-  const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as WorkerState) : []))
-  const most = (held: (w: WorkerState) => object) =>
+  const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
+  const most = (held: (w: MapReduceWorkerState) => object) =>
     workers.reduce((count, w) => Math.max(count, Object.keys(held(w)).length), 2)
   return { tasks: most((w) => ({ ...w.maps, ...w.reduces })), blocks: most((w) => w.blocks) }
 }

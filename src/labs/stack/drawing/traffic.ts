@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { PartEnvelope } from '../../../engine/parts/part.ts'
 import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
-import { stack } from '../../../protocols/stack/protocol.ts'
+import { stackProtocol } from '../../../protocols/stack/protocol.ts'
 import { CAPSULE } from '../../../scene/capsules.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
@@ -98,7 +98,7 @@ export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): Draw
       const arrival = frame.recording.step(record.endStep)
       const isQuiet = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
       if (isQuiet && !hasBeats) return []
-      const label = fitText(stack.label(record.message as PartEnvelope), 190, 15)
+      const label = fitText(stackProtocol.label(record.message as PartEnvelope), 190, 15)
       const width = (label.length * CAPSULE.character + CAPSULE.padding) * CAPSULE_ZOOM
       const [out, into] = drivewaysOf(picture, plan, record)
       const [start, end] = [out.at(-1), into[0]] as [Point, Point]

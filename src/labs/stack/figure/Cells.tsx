@@ -1,4 +1,4 @@
-import { HADOOP } from '../../../protocols/stack/names.ts'
+import { HADOOP_FRAMEWORK } from '../../../protocols/stack/names.ts'
 import { fitText, textWidth } from '../../../scene/fitText.ts'
 import { middleOf, type Rect } from '../drawing/plan.ts'
 import { type Extent, tilesIn } from '../drawing/tiles.ts'
@@ -70,8 +70,8 @@ export function Rooms(props: CellProps) {
               key={`${framework} ${task}`}
               box={part(used(k), amount)}
               round={3}
-              tone={framework !== HADOOP ? 'other' : isLit(props, taskName(task)) ? 'lit' : 'running'}
-              wordings={[framework === HADOOP ? taskName(task) : fitText(framework, width - 2, 13)]}
+              tone={framework !== HADOOP_FRAMEWORK ? 'other' : isLit(props, taskName(task)) ? 'lit' : 'running'}
+              wordings={[framework === HADOOP_FRAMEWORK ? taskName(task) : fitText(framework, width - 2, 13)]}
             />
           ))}
         {isUp && onOffer > 0 && (

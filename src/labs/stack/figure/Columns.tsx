@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { LAYERS, type Layer } from '../../../protocols/stack/layers.ts'
+import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { cellOf, middleOf, type Plan, type Rect } from '../drawing/plan.ts'
 import type { Extent } from '../drawing/tiles.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -41,7 +41,7 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
         )
       })}
       {plan.masterPlacement === 'above' &&
-        LAYERS.map((layer) => (
+        STACK_LAYERS.map((layer) => (
           <rect
             key={layer}
             className={styles.strip}
@@ -54,7 +54,7 @@ export function Columns({ picture, plan, extent, chosen }: Props) {
       {active.layer && <ActiveLayer layer={active.layer} plan={plan} />}
       <Reading picture={picture} plan={plan} extent={extent} />
       {machines.flatMap((machine) =>
-        LAYERS.map((layer) => {
+        STACK_LAYERS.map((layer) => {
           const [Cell, cell, node] = [CELLS[layer], cellOf(plan, layer, machine.name), nodeOf(layer, machine.name)]
           return (
             <g
@@ -87,7 +87,7 @@ function Reading({ picture, plan, extent }: Props) {
   const { currentTask, machines } = picture
   const machine = machines.find(({ name }) => name === currentTask?.machine)
   if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
-  const inRow = (layer: Layer) => ({ picture, machine, extent, cell: cellOf(plan, layer, machine.name) })
+  const inRow = (layer: StackLayer) => ({ picture, machine, extent, cell: cellOf(plan, layer, machine.name) })
   const block = blockPlaces(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
   const task = taskPlaces(inRow('mapreduce'))[machine.tasks.findLastIndex((one) => one.task === currentTask.task)]
   if (block === undefined || task === undefined) return null

@@ -1,6 +1,6 @@
 import { ZoomIn } from 'lucide-react'
 import { use } from 'react'
-import { LAYERS } from '../../../protocols/stack/layers.ts'
+import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { OnSide } from '../../../store/versus/side.ts'
@@ -14,7 +14,7 @@ import styles from './figure.module.css'
  */
 export function Heads({ plan: { rows, masterPlacement }, corner, zoom }: { plan: Plan; corner: Point; zoom: number }) {
   const leadsOn = use(OnSide) === undefined && !isEmbedded
-  return LAYERS.map((layer) => {
+  return STACK_LAYERS.map((layer) => {
     const { head, height } = rows[layer]
     const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]
     const style = {

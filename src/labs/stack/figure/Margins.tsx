@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { LAYERS, type Layer } from '../../../protocols/stack/layers.ts'
-import { ringId } from '../../../protocols/stack/parts.ts'
+import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import { ALLEY, middleOf, type Plan } from '../drawing/plan.ts'
 import { costsOf } from '../picture/costs.ts'
@@ -10,7 +10,7 @@ import type { Request } from '../picture/subjects.ts'
 import { answerWords, callWords } from '../picture/words.ts'
 import styles from './figure.module.css'
 
-const DOES: Readonly<Record<Layer, string>> = {
+const DOES: Readonly<Record<StackLayer, string>> = {
   mapreduce: 'runs the job',
   mesos: 'offers resources',
   hdfs: 'stores the files',
@@ -28,7 +28,7 @@ export function Margins({ picture, plan, chosen }: { picture: Picture; plan: Pla
   const isBeside = plan.masterPlacement === 'beside'
   return (
     <>
-      {LAYERS.map((layer, i) => {
+      {STACK_LAYERS.map((layer, i) => {
         const { head, height, nodeBoxes } = plan.rows[layer]
         const { isUndetected, detectionStep, when } = costs[i] ?? {}
         return (
@@ -83,7 +83,11 @@ function Asked({
   plan: Plan
 }) {
   const word = fitText(request.word, 46, 13)
-  const [call, answer, hash] = [callWords({ ...request, word }), answerWords(request), `hash: ${ringId(request.word)}`]
+  const [call, answer, hash] = [
+    callWords({ ...request, word }),
+    answerWords(request),
+    `hash: ${stackRingId(request.word)}`,
+  ]
   if (masterPlacement === 'above')
     return (
       <g className={styles.asked} textAnchor="end" data-request>

@@ -1,4 +1,4 @@
-import { ringId } from '../../../protocols/stack/parts.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
 import { wayPath } from '../../../scene/way.ts'
 import { cellOf, middleOf, type Plan, type Rect } from '../drawing/plan.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -21,7 +21,7 @@ export function RingNode({ cell, machine: { name, isUp, ring, before }, picture:
     >
       <ellipse {...place} />
       <text x={place.cx} y={place.cy + 4.7}>
-        {ringId(name)}
+        {stackRingId(name)}
       </text>
     </g>
   )
@@ -31,7 +31,7 @@ export function RingNode({ cell, machine: { name, isUp, ring, before }, picture:
 export function Successors({ picture: { machines }, plan }: { picture: Picture; plan: Plan }) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {
-    const k = machines.findIndex((one) => ringId(one.name) === ring.successor)
+    const k = machines.findIndex((one) => stackRingId(one.name) === ring.successor)
     const next = machines[k]
     if (!isUp || next === undefined) return null
     const [a, b] = [placeIn(cellOf(plan, 'chord', name)), placeIn(cellOf(plan, 'chord', next.name))]
@@ -53,7 +53,7 @@ export function Successors({ picture: { machines }, plan }: { picture: Picture; 
         key={name}
         className={styles.pointer}
         data-is={is}
-        data-pointer={`successor ${ringId(name)} ${ring.successor}`}
+        data-pointer={`successor ${stackRingId(name)} ${ring.successor}`}
         markerEnd={`url(#head-${is})`}
         d={wayPath({ corners: [{ x: start, y: a.cy }, ...detour, { x: end, y: b.cy }] })}
       />

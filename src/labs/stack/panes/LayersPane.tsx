@@ -1,4 +1,4 @@
-import { LAYERS } from '../../../protocols/stack/layers.ts'
+import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumber } from '../../../ui/useStepNumber.ts'
@@ -53,7 +53,7 @@ export function LayersPane() {
 
 function Standings({ picture }: { picture: Picture }) {
   const lines = standings(picture)
-  return LAYERS.map((layer) => (
+  return STACK_LAYERS.map((layer) => (
     <tr key={layer} className={styles.status} aria-current={layer === picture.active.layer}>
       <th scope="row">{TITLES[layer]}</th>
       <td>

@@ -1,5 +1,5 @@
-import { CLIENT } from '../../../protocols/mapreduce/state.ts'
-import { countsOn, LAYERS, type Layer } from '../../../protocols/stack/layers.ts'
+import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
+import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { Field, Inspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
@@ -12,7 +12,7 @@ import { usePicture } from '../usePicture.ts'
 /**
  * For each layer: the field's title, and the state fields that "Why?" traces for a node on a machine and for a master.
  */
-const FIELDS: Readonly<Record<Layer, readonly [title: string, own: string, masters?: string]>> = {
+const FIELDS: Readonly<Record<StackLayer, readonly [title: string, own: string, masters?: string]>> = {
   mapreduce: ['Tasks', 'maps', 'workers'],
   mesos: ['Resources', 'tasks', 'agents'],
   hdfs: ['Blocks', 'blocks', 'datanodes'],
@@ -23,7 +23,7 @@ const FIELDS: Readonly<Record<Layer, readonly [title: string, own: string, maste
 /** Summarizes the selected node's data. The layer's own lab shows the full state. */
 export function StatePane() {
   const picture = usePicture()
-  const node = useSelectedNode() ?? CLIENT
+  const node = useSelectedNode() ?? MAPREDUCE_CLIENT
   if (picture === undefined) return null
   const { frame, config, machines } = picture
   const machine = machines.find(({ name }) => name === machineOf(node, config))
@@ -38,7 +38,7 @@ export function StatePane() {
       below={!machine && <p>{standings({ ...picture, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&
-        LAYERS.filter((one) => nodeOf(one, machine.name) === node).map((one) => {
+        STACK_LAYERS.filter((one) => nodeOf(one, machine.name) === node).map((one) => {
           const [before, after] = [cellWords(one, machine.before), cellWords(one, machine)]
           return (
             <Field key={one} title={FIELDS[one][0]} name={FIELDS[one][1]} wraps>
@@ -49,7 +49,7 @@ export function StatePane() {
       {node === MASTERS[layer] && (
         <Field title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
           {machines
-            .filter(({ name }) => countsOn(frame, layer, name))
+            .filter(({ name }) => layerConsidersAlive(frame, layer, name))
             .map(({ name, isUp }) => (isUp ? name : `${name} (crashed)`))
             .join(', ') || 'none'}
         </Field>

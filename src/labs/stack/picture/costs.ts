@@ -1,10 +1,15 @@
 import { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { isRunning } from '../../../protocols/mapreduce/world.ts'
-import { shortList } from '../../../protocols/mesos/messages.ts'
-import { countsOn, jobIn, LAYERS, type Layer } from '../../../protocols/stack/layers.ts'
-import { ringId } from '../../../protocols/stack/parts.ts'
-import { stackProperties, WHOLE } from '../../../protocols/stack/properties.ts'
+import { isJobRunning } from '../../../protocols/mapreduce/world.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import {
+  layerConsidersAlive,
+  mapReduceClusterIn,
+  STACK_LAYERS,
+  type StackLayer,
+} from '../../../protocols/stack/layers.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
+import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
 import { taken } from './outages.ts'
 import { type Picture, pictureOf } from './picture.ts'
 import { counted, total } from './words.ts'
@@ -13,7 +18,7 @@ type Failure = NonNullable<Picture['failure']>
 
 /** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
 export interface Cost {
-  readonly layer: Layer
+  readonly layer: StackLayer
   readonly detectionStep: Step<unknown> | undefined
   /** The time for which the layer has considered the crashed machine alive, in seconds. */
   readonly undetected_s: number
@@ -36,7 +41,7 @@ export function costsOf(picture: Picture): Cost[] {
   const { crashStep, machine } = failure
   const back = taken(failure.recoveryStep, frame.cursor)
   const [why, lost, mended] = [reasons(picture, failure), losses(picture, failure), repairs(picture, failure)]
-  return LAYERS.map((layer) => {
+  return STACK_LAYERS.map((layer) => {
     const step = taken(failure.detectionSteps.get(layer), frame.cursor)
     const noticed = step === crashStep ? undefined : step
     const end = step ?? back
@@ -52,24 +57,26 @@ export function costsOf(picture: Picture): Cost[] {
       when: noticed ? secondsSince(crashStep, noticed.time_us) : end ? 'never' : 'not yet',
       why: end && !noticed ? unconcerned : why[layer],
       lost: lost[layer] || undefined,
-      repair: mended[layer] || (back && whole && countsOn(frame, layer, machine) ? 'machine recovered' : undefined),
+      repair:
+        mended[layer] ||
+        (back && whole && layerConsidersAlive(frame, layer, machine) ? 'machine recovered' : undefined),
       recoveryTime: whole && secondsSince(crashStep, whole.time_us),
     }
   })
 }
 
 /** Returns the first step from `start` at which the layer's property becomes true again. */
-function wholeAt({ recording, cursor }: Frame<unknown>, layer: Layer, start: number): Step<unknown> | undefined {
-  const place = stackProperties.properties.findIndex(({ name }) => name === WHOLE[layer])
+function wholeAt({ recording, cursor }: Frame<unknown>, layer: StackLayer, start: number): Step<unknown> | undefined {
+  const place = stackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
   const holds = (index: number) => recording.step(index)?.verdicts[place]?.holds
   for (let index = start; index <= cursor; index++) if (holds(index) && !holds(index - 1)) return recording.step(index)
   return undefined
 }
 
-function reasons({ frame, config: { parts } }: Picture, { detectionSteps }: Failure): Record<Layer, string> {
+function reasons({ frame, config: { parts } }: Picture, { detectionSteps }: Failure): Record<StackLayer, string> {
   const step = taken(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
-  const waiting = isRunning(jobIn(frame))
+  const waiting = isJobRunning(mapReduceClusterIn(frame))
     ? `Needs a Mesos report or ${pings} timeout`
     : 'Pings workers only during a job'
   return {
@@ -86,34 +93,35 @@ function reasons({ frame, config: { parts } }: Picture, { detectionSteps }: Fail
   }
 }
 
-function losses({ config: { machines } }: Picture, { lost, world }: Failure): Record<Layer, string | false> {
-  const job = jobIn(world)
+function losses({ config: { machines } }: Picture, { lost, world }: Failure): Record<StackLayer, string | false> {
+  const job = mapReduceClusterIn(world)
   const copies = total(
     job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
     ({ state }) => Object.keys(state.blocks).length,
   )
   return {
-    mapreduce: isRunning(job) && shortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
+    mapreduce:
+      isJobRunning(job) && formatShortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
     mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
     hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
-    chord: `node ${ringId(lost.name)}`,
+    chord: `node ${stackRingId(lost.name)}`,
     quorum: lost.words.size > 0 && `a replica of ${counted(lost.words.size, 'key')}`,
   }
 }
 
-function repairs({ frame, config }: Picture, failure: Failure): Record<Layer, string | false> {
+function repairs({ frame, config }: Picture, failure: Failure): Record<StackLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
   const tasksAt = (moment: Frame<unknown>) => {
-    const { job } = jobIn(moment).master
+    const { job } = mapReduceClusterIn(moment).master
     return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
   }
   const then = tasksAt(world)
   const again = tasksAt(frame).filter(({ attempts }, i) =>
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
-  const goesWithout = (layer: Layer) =>
+  const goesWithout = (layer: StackLayer) =>
     !taken(recoveryStep, frame.cursor) && taken(detectionSteps.get(layer), frame.cursor) !== undefined
-  const copied = (layer: Layer, what: 'blocks' | 'words') => {
+  const copied = (layer: StackLayer, what: 'blocks' | 'words') => {
     // Replicas that are copied after the layer has recovered belong to a different crash.
     const end = wholeAt(frame, layer, crashStep.index + 1)
     const { machines } = pictureOf(end ? new Frame(frame.recording, end.index) : frame, config, failure)
@@ -121,7 +129,7 @@ function repairs({ frame, config }: Picture, failure: Failure): Record<Layer, st
     return count > 0 && `${count} re-replicated`
   }
   return {
-    mapreduce: again.length > 0 && `restarted ${shortList(again.map(({ id }) => id))}`,
+    mapreduce: again.length > 0 && `restarted ${formatShortList(again.map(({ id }) => id))}`,
     mesos: goesWithout('mesos') && 'agent removed',
     hdfs: copied('hdfs', 'blocks'),
     chord: goesWithout('chord') && 'ring repaired',

@@ -1,12 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { NamenodeState } from '../../../protocols/mapreduce/hdfs/state.ts'
-import { MASTER, NAMENODE, type WorkerState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, type MapReduceWorkerState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
-import type { AgentState, MasterState, RunningTask } from '../../../protocols/mesos/state.ts'
-import { isUp, replicaOn } from '../../../protocols/stack/layers.ts'
-import { MAPREDUCE, MESOS } from '../../../protocols/stack/names.ts'
-import { ringId } from '../../../protocols/stack/parts.ts'
+import type { AgentState, AgentTask, MesosMasterState } from '../../../protocols/mesos/state.ts'
+import { isStackMachineUp, storeReplicaOn } from '../../../protocols/stack/layers.ts'
+import { MAPREDUCE_PART, MESOS_PART } from '../../../protocols/stack/names.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
 
 export interface HeldTask {
   /** The attempt's id. For example, `m0.1` is an attempt at the task `m0`. */
@@ -20,7 +20,7 @@ export interface Holdings {
   readonly name: string
   readonly isUp: boolean
   readonly tasks: readonly HeldTask[]
-  readonly mesosTasks: readonly RunningTask[]
+  readonly mesosTasks: readonly AgentTask[]
   readonly offered: Resources
   readonly blocks: readonly string[]
   /** The blocks that the namenode has scheduled to be copied to this machine. */
@@ -33,9 +33,9 @@ export interface Holdings {
 export const taskName = (id: string): string => id.replace(/\.\d+$/, '')
 
 export function holdingsOf(world: World<unknown>, name: string): Holdings {
-  const { maps, reduces, blocks } = world.state(MAPREDUCE.toGlobal(name)) as WorkerState
+  const { maps, reduces, blocks } = world.state(MAPREDUCE_PART.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
-  const lives = isUp(world, name)
+  const lives = isStackMachineUp(world, name)
   return {
     name,
     isUp: lives,
@@ -49,8 +49,8 @@ export function holdingsOf(world: World<unknown>, name: string): Holdings {
         is: isDone ? 'done' : isLost ? 'lost' : attempt > 0 ? 'again' : 'running',
       }
     }),
-    mesosTasks: (world.state(MESOS.toGlobal(name)) as AgentState).tasks,
-    offered: (world.state(MESOS.toGlobal(MASTER)) as MasterState).agents[name]?.offered ?? {
+    mesosTasks: (world.state(MESOS_PART.toGlobal(name)) as AgentState).tasks,
+    offered: (world.state(MESOS_PART.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState).agents[name]?.offered ?? {
       cpus: 0,
       mem_gb: 0,
     },
@@ -58,7 +58,7 @@ export function holdingsOf(world: World<unknown>, name: string): Holdings {
     incomingBlocks: lacking
       .filter(({ block, copy }) => copy?.to === name && !(block in blocks))
       .map(({ block }) => block),
-    ring: world.state(ringId(name)) as ChordState,
-    words: new Map(Object.entries(replicaOn(world, name).copies).map(([word, { value }]) => [word, value])),
+    ring: world.state(stackRingId(name)) as ChordState,
+    words: new Map(Object.entries(storeReplicaOn(world, name).copies).map(([word, { value }]) => [word, value])),
   }
 }

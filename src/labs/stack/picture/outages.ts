@@ -1,7 +1,7 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { countsOn, LAYERS, type Layer } from '../../../protocols/stack/layers.ts'
-import { isMachine, MAPREDUCE } from '../../../protocols/stack/names.ts'
+import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { isStackMachineName, MAPREDUCE_PART } from '../../../protocols/stack/names.ts'
 import { layerOf, MASTERS } from './places.ts'
 
 /** A period during which a machine is down. */
@@ -13,7 +13,7 @@ export interface Outage {
    * For each layer, the step at which it stopped using the machine. The latest such step counts, because a Chord node
    * may re-add a dead node based on another node's outdated state.
    */
-  readonly detectionSteps: Map<Layer, Step<unknown>>
+  readonly detectionSteps: Map<StackLayer, Step<unknown>>
 }
 
 const known = new WeakMap<Recording<unknown>, { read: number; readonly outages: Outage[] }>()
@@ -24,8 +24,8 @@ export function outagesOf(recording: Recording<unknown>): readonly Outage[] {
   known.set(recording, found)
   while (found.read < recording.length) {
     const step = recording.step(++found.read) as Step<unknown>
-    const machine = String(MAPREDUCE.toLocal(step.node ?? ''))
-    if (step.kind === 'crash' && isMachine(machine))
+    const machine = String(MAPREDUCE_PART.toLocal(step.node ?? ''))
+    if (step.kind === 'crash' && isStackMachineName(machine))
       found.outages.push({ machine, crashStep: step, recoveryStep: undefined, detectionSteps: new Map() })
     for (const outage of found.outages.filter(({ recoveryStep }) => recoveryStep === undefined))
       if (step.kind === 'recover' && machine === outage.machine) outage.recoveryStep = step
@@ -40,10 +40,10 @@ function follow(
   recording: Recording<unknown>,
 ): void {
   const { node, before, after, index } = step
-  const mayLearn = (layer: Layer) =>
+  const mayLearn = (layer: StackLayer) =>
     node !== null && before !== after && (MASTERS[layer] ?? node) === node && layerOf(node) === layer
-  for (const layer of step === crashStep ? LAYERS : LAYERS.filter(mayLearn))
-    if (countsOn(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
+  for (const layer of step === crashStep ? STACK_LAYERS : STACK_LAYERS.filter(mayLearn))
+    if (layerConsidersAlive(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
     else if (!detectionSteps.has(layer)) detectionSteps.set(layer, step)
 }
 
@@ -53,6 +53,6 @@ export const taken = (step: Step<unknown> | undefined, cursor: number): Step<unk
 
 export const isUnnoticed = (
   { crashStep, recoveryStep, detectionSteps }: Outage,
-  layer: Layer,
+  layer: StackLayer,
   cursor: number,
 ): boolean => crashStep.index <= cursor && !taken(recoveryStep, cursor) && !taken(detectionSteps.get(layer), cursor)

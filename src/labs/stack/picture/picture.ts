@@ -1,7 +1,7 @@
 import { Frame } from '../../../engine/record/frame.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
-import type { Layer } from '../../../protocols/stack/layers.ts'
-import { machinesOf } from '../../../protocols/stack/parts.ts'
+import type { StackLayer } from '../../../protocols/stack/layers.ts'
+import { stackMachineNames } from '../../../protocols/stack/parts.ts'
 import { type Holdings, holdingsOf } from './holdings.ts'
 import type { Outage } from './outages.ts'
 import { layerOf, machineOf } from './places.ts'
@@ -19,7 +19,7 @@ export interface Picture {
   readonly config: StackConfig
   readonly machines: readonly Machine[]
   /** The layer and machine on which the last step happened. */
-  readonly active: { readonly layer: Layer | undefined; readonly machine: string | undefined }
+  readonly active: { readonly layer: StackLayer | undefined; readonly machine: string | undefined }
   readonly currentTask: Chain | undefined
   readonly request: Request | undefined
   /** The crash that is being described, with the world at the time of the crash. */
@@ -32,7 +32,7 @@ export function pictureOf(frame: Frame<unknown>, config: StackConfig, outage?: O
   const world = new Frame(recording, outage?.crashStep.index ?? 0)
   const failure = outage && { ...outage, world, lost: holdingsOf(world, outage.machine) }
   const chain = chainOf(frame, config)
-  const machines = machinesOf(config).map((name) => {
+  const machines = stackMachineNames(config).map((name) => {
     const [now, then] = [holdingsOf(frame, name), holdingsOf(world, name)]
     return {
       ...now,

@@ -1,12 +1,18 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { HdfsMessage, HdfsTimer } from '../../../protocols/mapreduce/hdfs/messages.ts'
-import { CLIENT, MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
-import type { Layer } from '../../../protocols/stack/layers.ts'
-import { HADOOP, MAPREDUCE, MESOS, QUORUM, STORE } from '../../../protocols/stack/names.ts'
-import { machinesOf, nodesOn, ringId } from '../../../protocols/stack/parts.ts'
+import type { StackLayer } from '../../../protocols/stack/layers.ts'
+import {
+  HADOOP_FRAMEWORK,
+  MAPREDUCE_PART,
+  MESOS_PART,
+  QUORUM_PART,
+  STORE_CLIENT,
+} from '../../../protocols/stack/names.ts'
+import { nodesOnMachine, stackMachineNames, stackRingId } from '../../../protocols/stack/parts.ts'
 
-export const TITLES: Readonly<Record<Layer, string>> = {
+export const TITLES: Readonly<Record<StackLayer, string>> = {
   mapreduce: 'MapReduce',
   mesos: 'Mesos',
   hdfs: 'HDFS',
@@ -14,24 +20,32 @@ export const TITLES: Readonly<Record<Layer, string>> = {
   quorum: 'Quorum',
 }
 
-export const MASTERS: Readonly<Partial<Record<Layer, Address>>> = {
-  mapreduce: MAPREDUCE.toGlobal(MASTER),
-  mesos: MESOS.toGlobal(MASTER),
+export const MASTERS: Readonly<Partial<Record<StackLayer, Address>>> = {
+  mapreduce: MAPREDUCE_PART.toGlobal(MAPREDUCE_MASTER),
+  mesos: MESOS_PART.toGlobal(MAPREDUCE_MASTER),
   hdfs: NAMENODE,
 }
 
-export function clientsOf(layer: Layer, { parts }: StackConfig): string[] {
-  const frameworks = [HADOOP, ...parts.mesos.frameworks.map(({ name }) => name)]
-  return { mapreduce: [CLIENT], mesos: frameworks, hdfs: [CLIENT], chord: [], quorum: [STORE] }[layer]
+export function clientsOf(layer: StackLayer, { parts }: StackConfig): string[] {
+  const frameworks = [HADOOP_FRAMEWORK, ...parts.mesos.frameworks.map(({ name }) => name)]
+  return {
+    mapreduce: [MAPREDUCE_CLIENT],
+    mesos: frameworks,
+    hdfs: [MAPREDUCE_CLIENT],
+    chord: [],
+    quorum: [STORE_CLIENT],
+  }[layer]
 }
 
 export const machineOf = (node: Address | null | undefined, config: StackConfig): string | undefined =>
-  machinesOf(config).find((name) => nodesOn(name).some((one) => one === node))
+  stackMachineNames(config).find((name) => nodesOnMachine(name).some((one) => one === node))
 
-export const nodeOf = (layer: Layer, machine: string): Address =>
+export const nodeOf = (layer: StackLayer, machine: string): Address =>
   layer === 'chord'
-    ? ringId(machine)
-    : { mapreduce: MAPREDUCE, mesos: MESOS, hdfs: MAPREDUCE, quorum: QUORUM }[layer].toGlobal(machine)
+    ? stackRingId(machine)
+    : { mapreduce: MAPREDUCE_PART, mesos: MESOS_PART, hdfs: MAPREDUCE_PART, quorum: QUORUM_PART }[layer].toGlobal(
+        machine,
+      )
 
 const OF_HDFS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'allocate',
@@ -56,9 +70,9 @@ const OF_HDFS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
 ])
 
 /** Workers and the client belong to both MapReduce and HDFS, so the message or timer determines the layer. */
-export function layerOf(node: Address, input?: unknown): Layer {
+export function layerOf(node: Address, input?: unknown): StackLayer {
   if (typeof node === 'number') return 'chord'
-  if (QUORUM.toLocal(node) !== undefined) return 'quorum'
-  if (MAPREDUCE.toLocal(node) === undefined) return 'mesos'
+  if (QUORUM_PART.toLocal(node) !== undefined) return 'quorum'
+  if (MAPREDUCE_PART.toLocal(node) === undefined) return 'mesos'
   return node === NAMENODE || OF_HDFS.has(Object(input).kind) ? 'hdfs' : 'mapreduce'
 }

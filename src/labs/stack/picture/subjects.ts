@@ -1,10 +1,20 @@
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { WorkerState } from '../../../protocols/mapreduce/state.ts'
-import { type Asked, type GetResult, type PutResult, valueText } from '../../../protocols/quorum/messages.ts'
+import type { MapReduceWorkerState } from '../../../protocols/mapreduce/state.ts'
+import {
+  formatReplicaValue,
+  type QuorumGetResult,
+  type QuorumPutResult,
+  type QuorumRequest,
+} from '../../../protocols/quorum/messages.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
-import { homesOf, jobIn, liveRing, storeIn } from '../../../protocols/stack/layers.ts'
-import { HADOOP, STORE } from '../../../protocols/stack/names.ts'
+import {
+  liveMachinesInRingOrder,
+  mapReduceClusterIn,
+  replicaMachinesOf,
+  storeClientIn,
+} from '../../../protocols/stack/layers.ts'
+import { HADOOP_FRAMEWORK, STORE_CLIENT } from '../../../protocols/stack/names.ts'
 import { taskName } from './holdings.ts'
 import { machineOf } from './places.ts'
 
@@ -26,15 +36,17 @@ export function chainOf(frame: Frame<unknown>, config: StackConfig): Chain | und
     Object(last?.input).body,
   )
   const attemptsIn = (state: unknown) => {
-    const { maps, reduces }: Partial<WorkerState> = Object(state)
+    const { maps, reduces }: Partial<MapReduceWorkerState> = Object(state)
     return { ...maps, ...reduces }
   }
   const [old, now] = [attemptsIn(last?.before), attemptsIn(last?.after)]
   const id =
-    launch?.framework === HADOOP ? launch.task : (slot ?? Object.keys(now).find((one) => now[one] !== old[one]))
+    launch?.framework === HADOOP_FRAMEWORK
+      ? launch.task
+      : (slot ?? Object.keys(now).find((one) => now[one] !== old[one]))
   if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
-  const { master, namenode } = jobIn(frame)
+  const { master, namenode } = mapReduceClusterIn(frame)
   const task = taskName(id)
   const split = master.job?.maps.find((one) => one.id === task)?.split
   return {
@@ -61,25 +73,25 @@ export function requestOf(frame: Frame<unknown>, { parts: { quorum } }: StackCon
     errands: [errand],
     lookupTimer,
     operations,
-  } = storeIn(frame)
+  } = storeClientIn(frame)
   const about = (verb: Request['verb'], word: string) => ({
     verb,
     word,
-    replicas: homesOf(liveRing(frame), word, quorum.n),
+    replicas: replicaMachinesOf(liveMachinesInRingOrder(frame), word, quorum.n),
     need: verb === 'put' ? quorum.w : quorum.r,
   })
   const { part, body } = Object(frame.last?.input)
   const touched = part === 'quorum' ? findOperationById(frame.operations, body.operation ?? 0) : undefined
   if (touched === undefined && errand !== undefined && lookupTimer !== null)
     return { ...about(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
-  const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE)
+  const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT)
   if (operation === undefined) return undefined
-  const asked = operation.description as Asked
-  const result = operation.result as PutResult | GetResult | undefined
+  const asked = operation.description as QuorumRequest
+  const result = operation.result as QuorumPutResult | QuorumGetResult | undefined
   const soFar = result ?? operations.find(({ id }) => id === operation.id) ?? { acks: [] }
   return {
     ...about(asked.do, asked.key),
     responders: 'acks' in soFar ? soFar.acks : soFar.answers.map(({ from }) => from),
-    answer: result?.status === 'ok' && 'copy' in result ? valueText(result.copy) : result?.status,
+    answer: result?.status === 'ok' && 'copy' in result ? formatReplicaValue(result.copy) : result?.status,
   }
 }

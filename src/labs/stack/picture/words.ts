@@ -1,6 +1,6 @@
-import { shortList } from '../../../protocols/mesos/messages.ts'
-import { jobIn, type Layer, wordsPut } from '../../../protocols/stack/layers.ts'
-import { ringId } from '../../../protocols/stack/parts.ts'
+import { formatShortList } from '../../../protocols/mesos/messages.ts'
+import { mapReduceClusterIn, type StackLayer, writtenWordCounts } from '../../../protocols/stack/layers.ts'
+import { stackRingId } from '../../../protocols/stack/parts.ts'
 import type { Holdings } from './holdings.ts'
 import type { Picture } from './picture.ts'
 import type { Request } from './subjects.ts'
@@ -15,7 +15,7 @@ export const answerWords = ({ answer, responders, need }: Request): string =>
 
 /** Describes the data that one layer has on a machine. */
 export function cellWords(
-  layer: Layer,
+  layer: StackLayer,
   { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: Holdings,
 ): string {
   const things = {
@@ -25,7 +25,7 @@ export function cellWords(
       ...(offered.cpus > 0 ? [`${offered.cpus} CPU offered`] : []),
     ],
     hdfs: [...blocks, ...incomingBlocks.map((id) => `${id} (in transfer)`)],
-    chord: [`${ringId(name)}`, `predecessor ${ring.predecessor ?? 'nil'}`, `successor ${ring.successor ?? 'nil'}`],
+    chord: [`${stackRingId(name)}`, `predecessor ${ring.predecessor ?? 'nil'}`, `successor ${ring.successor ?? 'nil'}`],
     quorum: [...words].map(([word, count]) => `${word}: ${count}`),
   }
   return things[layer].join(', ') || '–'
@@ -34,12 +34,12 @@ export function cellWords(
 type Lines = readonly [first: string, second: string]
 
 /** Returns two lines of status for each layer. If the step concerns a task, the top three layers describe that task. */
-export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
+export function standings(picture: Picture): Readonly<Record<StackLayer, Lines>> {
   const { frame, config, machines, request } = picture
   const {
     master: { job },
     client,
-  } = jobIn(frame)
+  } = mapReduceClusterIn(frame)
   const live = machines.filter(({ isUp }) => isUp)
   const copies = live.flatMap(({ blocks }) => blocks)
   const rooms = live.flatMap((one) => one.mesosTasks)
@@ -58,12 +58,12 @@ export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
         ],
     mesos: [
       `${total(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
-      `open offers: ${shortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
+      `open offers: ${formatShortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
     ],
     hdfs: [counted(new Set(copies).size, 'block'), `${counted(copies.length, 'replica')} on live machines`],
     chord: request
       ? [
-          `“${request.word}” hashes to ${ringId(request.word)}`,
+          `“${request.word}” hashes to ${stackRingId(request.word)}`,
           `so its replicas are on ${request.replicas.join(', ') || 'no machine'}`,
         ]
       : [`A ring of ${counted(live.length, 'node')}`, 'the columns are in ring order'],
@@ -72,14 +72,14 @@ export function standings(picture: Picture): Readonly<Record<Layer, Lines>> {
           `${callWords(request)} ${answerWords(request)}`,
           request.responders.length > 0
             ? `replies from ${request.responders.join(', ')}; quorum is ${request.need} of ${n}`
-            : `${counted(wordsPut(frame).size, 'word')} written so far`,
+            : `${counted(writtenWordCounts(frame).size, 'word')} written so far`,
         ]
       : ['No counts yet', `N = ${n}, W = ${w}, R = ${r}`],
     ...chainWords(picture),
   }
 }
 
-function chainWords({ currentTask, machines }: Picture): Partial<Record<Layer, Lines>> {
+function chainWords({ currentTask, machines }: Picture): Partial<Record<StackLayer, Lines>> {
   if (currentTask === undefined) return {}
   const { task, machine, block } = currentTask
   const own = machines.find(({ name }) => name === machine) as Holdings

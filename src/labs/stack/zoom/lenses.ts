@@ -1,15 +1,15 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { isUp, LAYERS, type Layer, machinesIn } from '../../../protocols/stack/layers.ts'
-import { PARTS } from '../../../protocols/stack/names.ts'
-import { nodesOn } from '../../../protocols/stack/parts.ts'
-import { stackProperties, WHOLE } from '../../../protocols/stack/properties.ts'
+import { isStackMachineUp, STACK_LAYERS, type StackLayer, stackMachinesIn } from '../../../protocols/stack/layers.ts'
+import { STACK_PARTS } from '../../../protocols/stack/names.ts'
+import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
+import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
 import type { Lens } from '../../../store/lens.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { TITLES } from '../picture/places.ts'
 import { partOf, projector } from './projector.ts'
 
 /** The quorum lab's Sizes and Staleness panes are omitted, because they configure and simulate a standalone store. */
-const SHOWN: Readonly<Record<Layer, Pick<Lens, 'panes'> & { readonly alsoChecks?: string }>> = {
+const SHOWN: Readonly<Record<StackLayer, Pick<Lens, 'panes'> & { readonly alsoChecks?: string }>> = {
   mapreduce: { panes: ['Code', 'Word', 'Master'] },
   mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
   hdfs: { panes: ['Code', 'Block'] },
@@ -17,7 +17,7 @@ const SHOWN: Readonly<Record<Layer, Pick<Lens, 'panes'> & { readonly alsoChecks?
   quorum: { panes: ['Code', 'State', 'History'], alsoChecks: 'FreshReads' },
 }
 
-export const LENSES: readonly Lens[] = LAYERS.map((id): Lens => {
+export const LENSES: readonly Lens[] = STACK_LAYERS.map((id): Lens => {
   const { alsoChecks, ...shown } = SHOWN[id]
   const lab = partOf(id)
   return {
@@ -25,23 +25,23 @@ export const LENSES: readonly Lens[] = LAYERS.map((id): Lens => {
     id,
     title: TITLES[id],
     lab,
-    part: PARTS[lab],
+    part: STACK_PARTS[lab],
     hidden: stackProperties.properties
       .map(({ name }) => name)
-      .filter((name) => name !== WHOLE[id] && name !== alsoChecks),
+      .filter((name) => name !== LAYER_HEALTH_PROPERTIES[id] && name !== alsoChecks),
     hasBars: id === 'mapreduce',
     all: () => LENSES,
     project: projector(id),
-    actionsAt: (node, whole) => actionsAt(PARTS[lab].toGlobal(node), whole),
+    actionsAt: (node, whole) => actionsAt(STACK_PARTS[lab].toGlobal(node), whole),
   }
 })
 
 /** A node crashes and recovers together with its machine. */
 function actionsAt(address: Address, { frame }: Opened): ReturnType<Lens['actionsAt']> {
-  const node = machinesIn(frame).find((machine) => nodesOn(machine).includes(address))
+  const node = stackMachinesIn(frame).find((machine) => nodesOnMachine(machine).includes(address))
   if (node === undefined) return []
-  const steps = nodesOn(node).length
-  return isUp(frame, node)
+  const steps = nodesOnMachine(node).length
+  return isStackMachineUp(frame, node)
     ? [{ label: `Crash machine ${node}`, action: { do: 'crash', node }, steps }]
     : [{ label: `Recover machine ${node}`, action: { do: 'recover', node }, steps }]
 }

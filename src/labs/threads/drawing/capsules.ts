@@ -1,5 +1,5 @@
 import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
-import { label } from '../../../protocols/threads/words.ts'
+import { formatThreadsMessage } from '../../../protocols/threads/words.ts'
 import { CAPSULE } from '../../../scene/capsules.ts'
 import { shownMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
@@ -13,7 +13,7 @@ export function capsulesOf({ frame }: Picture, { nodes }: Plan, zoom: number): D
     return { x: x * zoom, y: y * zoom, width: width * zoom, height: height * zoom }
   }
   return shownMessages(frame).map(({ record: { id, from, to, message }, look }) => {
-    const words = label(message as ThreadsMessage)
+    const words = formatThreadsMessage(message as ThreadsMessage)
     const width = (words.length * CAPSULE.character + CAPSULE.padding) * zoom
     return {
       ...look,

@@ -1,5 +1,5 @@
-import { MEMORY } from '../../../protocols/threads/state.ts'
-import type { Survey } from '../../../protocols/threads/survey.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
+import type { ThreadsSnapshot } from '../../../protocols/threads/survey.ts'
 import { type Box, type Curve, lerp, type Point } from '../../../scene/geometry.ts'
 
 /** The center and size of a shape. */
@@ -34,7 +34,7 @@ export function atTable({ x, y, seats }: Table, seat: number, radius: number): P
   return { x: x - radius * Math.sin(angle), y: y - radius * Math.cos(angle) }
 }
 
-export function planOf({ code, memory }: Survey, room: Box): Plan {
+export function planOf({ code, memory }: ThreadsSnapshot, room: Box): Plan {
   const middle = { x: room.x + room.width / 2, y: room.y + room.height / 2 }
   if (memory.setup.program === 'philosophers') {
     const table = {
@@ -48,7 +48,7 @@ export function planOf({ code, memory }: Survey, room: Box): Plan {
     ])
     return {
       table,
-      nodes: new Map([...seats, [MEMORY, { ...middle, width: 0, height: 0 }]]),
+      nodes: new Map([...seats, [SHARED_MEMORY_ADDRESS, { ...middle, width: 0, height: 0 }]]),
       cells: new Map(),
     }
   }
@@ -77,7 +77,10 @@ export function planOf({ code, memory }: Survey, room: Box): Plan {
   const band = { x: middle.x, y: bottom - 48, width: room.width, height: 96 }
   // Leave space above the threads for the wait-for arrows.
   const threads = row(code.threads, top + Math.min(60, height * 0.13) + 35, 120, 70)
-  return { nodes: new Map([...threads, [MEMORY, band]]), cells: new Map(row(shared, bottom - 66, 72, 42)) }
+  return {
+    nodes: new Map([...threads, [SHARED_MEMORY_ADDRESS, band]]),
+    cells: new Map(row(shared, bottom - 66, 72, 42)),
+  }
 }
 
 /**

@@ -1,5 +1,5 @@
-import { formatOutcome } from '../../../protocols/threads/outcomeText.ts'
-import type { Survey } from '../../../protocols/threads/survey.ts'
+import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
+import type { ThreadsSnapshot } from '../../../protocols/threads/survey.ts'
 import { pair } from '../../../scene/geometry.ts'
 import { atTable, SEAT, type Table } from '../drawing/plan.ts'
 import type { Picture } from '../picture.ts'
@@ -101,7 +101,7 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
   )
 }
 
-function Middle({ survey, table: { x, y }, isSmall }: { survey: Survey; table: Table; isSmall: boolean }) {
+function Middle({ survey, table: { x, y }, isSmall }: { survey: ThreadsSnapshot; table: Table; isSmall: boolean }) {
   const trouble = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
   const waiting = survey.threads.filter(({ phase }) => phase === 'waiting').length
   return (
@@ -114,7 +114,7 @@ function Middle({ survey, table: { x, y }, isSmall }: { survey: Survey; table: T
       {!isSmall && (
         <text className={styles.words} x={x} y={y + 18}>
           {survey.busy.length === 0
-            ? survey.outcome && formatOutcome(survey.outcome.code)
+            ? survey.outcome && formatThreadsOutcome(survey.outcome.code)
             : `${waiting} blocked, ${survey.ready.length} ready`}
         </text>
       )}

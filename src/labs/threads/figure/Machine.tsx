@@ -1,5 +1,5 @@
-import { MEMORY } from '../../../protocols/threads/state.ts'
-import type { Seen } from '../../../protocols/threads/survey.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
+import type { ThreadStatus } from '../../../protocols/threads/survey.ts'
 import { fitText, textWidth } from '../../../scene/fitText.ts'
 import { type Box, type Curve, curvePath, pair, pointAt } from '../../../scene/geometry.ts'
 import { type Plan, type Spot, waitWay, wayBetween } from '../drawing/plan.ts'
@@ -30,7 +30,7 @@ export function Machine({
   const { deadlocked, race } = survey
   const at = (name: string) => plan.nodes.get(name) as Spot
   const cell = (name: string) => plan.cells.get(name) as Spot
-  const band = plan.nodes.get(MEMORY)
+  const band = plan.nodes.get(SHARED_MEMORY_ADDRESS)
   const isTold = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
     <>
@@ -106,7 +106,17 @@ export function Machine({
   )
 }
 
-function Card({ seen, spot, className, isChosen }: { seen: Seen; spot: Spot; className: string; isChosen: boolean }) {
+function Card({
+  seen,
+  spot,
+  className,
+  isChosen,
+}: {
+  seen: ThreadStatus
+  spot: Spot
+  className: string
+  isChosen: boolean
+}) {
   const locals = localWords(seen).join('  ')
   return (
     <g className={className} transform={`translate(${pair(spot)})`} data-node={seen.name} data-phase={seen.phase}>

@@ -1,8 +1,8 @@
-import type { Seen } from '../../../protocols/threads/survey.ts'
+import type { ThreadStatus } from '../../../protocols/threads/survey.ts'
 import type { Picture } from '../picture.ts'
 import styles from './figure.module.css'
 
-export function threadClass({ survey, actor }: Picture, { name, phase }: Seen): string {
+export function threadClass({ survey, actor }: Picture, { name, phase }: ThreadStatus): string {
   return [styles.thread, styles[phase], name === actor && styles.actor, survey.deadlocked.includes(name) && styles.dead]
     .filter(Boolean)
     .join(' ')

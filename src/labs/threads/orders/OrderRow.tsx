@@ -2,16 +2,16 @@ import { useMemo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { Recorder } from '../../../engine/record/recorder.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { Code, setupOf } from '../../../protocols/threads/code.ts'
-import { threads } from '../../../protocols/threads/protocol.ts'
+import { programSetupOf, ThreadProgramCode } from '../../../protocols/threads/code.ts'
+import { threadsProtocol } from '../../../protocols/threads/protocol.ts'
 import { turnsOf } from '../picture.ts'
 import { takeOrder } from '../scheduling.ts'
 import styles from './Orders.module.css'
 
 /** Runs an interleaving and returns one tile for each line that it executes. */
 function tilesOf(scenario: Scenario, order: readonly Address[]) {
-  const code = Code.of(setupOf(scenario))
-  const recorder = new Recorder(threads, { ...scenario, actions: order.map((node) => ({ do: 'run', node })) })
+  const code = ThreadProgramCode.of(programSetupOf(scenario))
+  const recorder = new Recorder(threadsProtocol, { ...scenario, actions: order.map((node) => ({ do: 'run', node })) })
   while (!recorder.advance(100));
   return turnsOf(recorder.recording.steps).map(({ name, line }) => {
     const verb = line.slice(line.indexOf('.') + 1)

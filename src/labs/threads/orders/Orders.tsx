@@ -1,5 +1,5 @@
 import type { InterleavingGroup, InterleavingSummary } from '../../../engine/explore/interleavings.ts'
-import { formatOutcome } from '../../../protocols/threads/outcomeText.ts'
+import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
 import type { Opened } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -100,7 +100,7 @@ function Head({
   result: InterleavingGroup
   isListed: boolean
 }) {
-  const words = formatOutcome(code)
+  const words = formatThreadsOutcome(code)
   return (
     <div className={styles.head}>
       <p className={isListed ? '' : styles.stacked}>

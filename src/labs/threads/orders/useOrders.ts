@@ -1,8 +1,8 @@
 import { useEffect, useReducer } from 'react'
 import type { InterleavingSummary } from '../../../engine/explore/interleavings.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { setupOf } from '../../../protocols/threads/code.ts'
-import { ordersOf } from '../../../protocols/threads/orders.ts'
+import { programSetupOf } from '../../../protocols/threads/code.ts'
+import { threadInterleavingsOf } from '../../../protocols/threads/orders.ts'
 
 /** With more interleavings than this, they are only counted, and one example of each result is offered. */
 const MOST_LISTED = 24
@@ -16,11 +16,11 @@ const SLICE_ms = 12
 const known = new Map<string, InterleavingSummary>()
 
 /** The stage and the pane on a phone share one search. */
-let latest: { readonly key: string; readonly search: ReturnType<typeof ordersOf> } | undefined
+let latest: { readonly key: string; readonly search: ReturnType<typeof threadInterleavingsOf> } | undefined
 
-function searchOf(key: string, scenario: Scenario): ReturnType<typeof ordersOf> {
+function searchOf(key: string, scenario: Scenario): ReturnType<typeof threadInterleavingsOf> {
   if (latest?.key === key) return latest.search
-  const search = ordersOf(scenario)
+  const search = threadInterleavingsOf(scenario)
   latest = { key, search }
   if (search.search(AT_ONCE)) known.set(key, search.all(MOST_LISTED))
   return search
@@ -34,7 +34,7 @@ export function useOrders(scenario: Scenario): {
   readonly all: InterleavingSummary | undefined
   readonly states: number
 } {
-  const key = JSON.stringify(setupOf(scenario))
+  const key = JSON.stringify(programSetupOf(scenario))
   const [slice, next] = useReducer((count: number) => count + 1, 0)
   const search = known.has(key) ? undefined : searchOf(key, scenario)
   const all = known.get(key)

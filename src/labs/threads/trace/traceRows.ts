@@ -1,5 +1,9 @@
 import type { Step } from '../../../engine/record/step.ts'
-import { MEMORY, type Memory, type ThreadsState } from '../../../protocols/threads/state.ts'
+import {
+  SHARED_MEMORY_ADDRESS,
+  type SharedMemoryState,
+  type ThreadsNodeState,
+} from '../../../protocols/threads/state.ts'
 import { endOfLine, type Picture, turnsOf } from '../picture.ts'
 
 /** A line that a thread has run. */
@@ -24,13 +28,13 @@ export function watchedVariable({ survey }: Picture): string | undefined {
 export function traceRows(picture: Picture, count: number): TraceRow[] {
   const { recording, cursor } = picture.frame
   const variable = watchedVariable(picture)
-  const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsState>)
+  const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsNodeState>)
   const turns = turnsOf(steps)
   const skipped = Math.max(0, turns.length - count)
   return turns.slice(skipped).map(({ step, name, line }, i) => {
     const end = Math.min(cursor, endOfLine(recording, step))
     const notes = steps.slice(step - 1, end).flatMap((one) => (one.node === name ? one.notes : []))
-    const { cells } = recording.stateAt(MEMORY, end) as Memory
+    const { cells } = recording.stateAt(SHARED_MEMORY_ADDRESS, end) as SharedMemoryState
     return {
       number: skipped + i + 1,
       thread: name,

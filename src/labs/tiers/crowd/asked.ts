@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { type Crowd, DATA_CENTRE } from '../../../experiments/tiers/crowd.ts'
-import { configWith, type TiersConfig, USERS } from '../../../protocols/tiers/config.ts'
+import { createTiersConfig, TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
 
 /** The maximum number of shard reads in one load test. They take one or two seconds. */
 const MOST_WORK = 500_000
@@ -12,7 +12,9 @@ const MOST_WORK = 500_000
  */
 export function crowdsOf({ network, seed, without = [], ...scenario }: Scenario, world: World<unknown>): Crowd[] {
   const config = scenario.config as TiersConfig
-  const down = world.addresses.filter((name) => world.status(name) !== 'up' && !USERS.some((user) => user === name))
+  const down = world.addresses.filter(
+    (name) => world.status(name) !== 'up' && !TIERS_USERS.some((user) => user === name),
+  )
   const requests = Math.min(10_000, Math.round(MOST_WORK / config.fanOut))
   const hedges = config.hedge_ms > 0 && config.replicas > 1 ? [0, config.hedge_ms] : [0]
   return hedges.map((hedge_ms) => ({
@@ -31,7 +33,7 @@ export const publishedCrowds = (seed: number): Crowd[] =>
     { fanOut: 100, slow: 0.01, requests: 10_000 },
     { fanOut: 2000, slow: 0.0001, requests: 3000 },
   ].map(({ requests, ...values }) => ({
-    config: configWith({ ...values, shards: values.fanOut, replicas: 1, keys: 1 }),
+    config: createTiersConfig({ ...values, shards: values.fanOut, replicas: 1, keys: 1 }),
     network: DATA_CENTRE,
     seed,
     requests,

@@ -1,6 +1,14 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { type TiersConfig, USERS } from '../../../protocols/tiers/config.ts'
-import { BALANCER, copiesOf, DATABASE, INDEX, JOBS, upTo, WEBS } from '../../../protocols/tiers/names.ts'
+import { TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
+import {
+  DATABASE_NODE,
+  getShardReplicas,
+  INDEX_NODE,
+  JOBS_NODE,
+  LOAD_BALANCER_NODE,
+  rangeFromOne,
+  WEB_SERVER_NODES,
+} from '../../../protocols/tiers/names.ts'
 import type { Point } from '../../../scene/geometry.ts'
 
 /** The center and size of a node. */
@@ -52,16 +60,16 @@ export function planOf(config: TiersConfig, width: number, height: number): Plan
         x,
         y: middle + (i - (names.length - 1) / 2) * gap,
         width: size,
-        height: name === BALANCER ? 2 * size : size,
+        height: name === LOAD_BALANCER_NODE ? 2 * size : size,
         depth,
       })
   }
   const webs = shards * (isNarrow && !isTiny ? 0.48 : 0.58)
-  column(USERS, size / 2, 0)
-  column([BALANCER], (size / 2 + webs) / 2, 1)
-  column(WEBS, webs, 2)
-  for (const shard of upTo(config.shards))
-    for (const [i, name] of copiesOf(shard, config).entries())
+  column(TIERS_USERS, size / 2, 0)
+  column([LOAD_BALANCER_NODE], (size / 2 + webs) / 2, 1)
+  column(WEB_SERVER_NODES, webs, 2)
+  for (const shard of rangeFromOne(config.shards))
+    for (const [i, name] of getShardReplicas(shard, config).entries())
       seats.set(name, {
         x: shards + (i + 0.5) * step,
         y: rowOf(shard),
@@ -70,7 +78,7 @@ export function planOf(config: TiersConfig, width: number, height: number): Plan
         depth: 3,
       })
   const box = Math.min(132, shaft / 3.9)
-  for (const [i, name] of [JOBS, DATABASE, INDEX].entries())
+  for (const [i, name] of [JOBS_NODE, DATABASE_NODE, INDEX_NODE].entries())
     seats.set(name, {
       x: box / 2 + (i * (shaft + 12 - box)) / 2,
       y: (border + height) / 2 + 5,

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { label, type TiersMessage } from '../../../protocols/tiers/messages.ts'
+import { formatTiersMessage, type TiersMessage } from '../../../protocols/tiers/messages.ts'
 import { CAPSULE, placeCapsules } from '../../../scene/capsules.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { byImportance, shownMessages } from '../../../scene/messages.ts'
@@ -78,7 +78,7 @@ export function capsuleMarks(
     .sort((a, b) => byImportance(a.look, b.look))
     .slice(0, MOST)
     .map(({ record, look }, i) => {
-      const words = label(record.message as TiersMessage)
+      const words = formatTiersMessage(record.message as TiersMessage)
       const width = words.length * CAPSULE.character + CAPSULE.padding
       const way = wayBetween(plan, record.from, record.to)
       const [found] =

@@ -1,5 +1,5 @@
-import type { CopyState } from '../../../protocols/tiers/messages.ts'
-import { copiesOf } from '../../../protocols/tiers/names.ts'
+import type { CacheReplicaState } from '../../../protocols/tiers/messages.ts'
+import { getShardReplicas } from '../../../protocols/tiers/names.ts'
 import type { Plan } from '../drawing/plan.ts'
 import type { Picture } from '../picture/picture.ts'
 import { FOUND_LABELS } from '../picture/words.ts'
@@ -23,8 +23,8 @@ export function Caches({ picture: { frame, config, waits, load }, plan }: { pict
         data-shard={i + 1}
         data-found={found}
       >
-        {copiesOf(i + 1, config).map((name, copy) => {
-          const kept = frame.status(name) === 'up' ? (frame.state(name) as CopyState).cache.length : 0
+        {getShardReplicas(i + 1, config).map((name, copy) => {
+          const kept = frame.status(name) === 'up' ? (frame.state(name) as CacheReplicaState).cache.length : 0
           const bar = { y: (copy - config.replicas / 2) * height, height: height * 0.85 }
           return (
             <g key={name}>

@@ -1,4 +1,4 @@
-import { BALANCER, WEBS } from '../../../protocols/tiers/names.ts'
+import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
 import type { Plan } from '../drawing/plan.ts'
 import styles from './figure.module.css'
 
@@ -15,11 +15,11 @@ export function Headings({
       <g className={styles.heading} transform="translate(0 12)">
         <text>Users</text>
         {!isNarrow && (
-          <text x={nodeBoxes.get(BALANCER)?.x} textAnchor="middle">
+          <text x={nodeBoxes.get(LOAD_BALANCER_NODE)?.x} textAnchor="middle">
             Balancer
           </text>
         )}
-        <text x={nodeBoxes.get(WEBS[0])?.x} textAnchor="middle">
+        <text x={nodeBoxes.get(WEB_SERVER_NODES[0])?.x} textAnchor="middle">
           {isNarrow ? 'Web' : 'Web servers'}
         </text>
         <text x={x.caches - 7} textAnchor="end">

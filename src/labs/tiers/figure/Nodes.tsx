@@ -1,7 +1,13 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { USERS } from '../../../protocols/tiers/config.ts'
+import { TIERS_USERS } from '../../../protocols/tiers/config.ts'
 import type { TiersState } from '../../../protocols/tiers/messages.ts'
-import { BALANCER, DATABASE, INDEX, JOBS, WEBS } from '../../../protocols/tiers/names.ts'
+import {
+  DATABASE_NODE,
+  INDEX_NODE,
+  JOBS_NODE,
+  LOAD_BALANCER_NODE,
+  WEB_SERVER_NODES,
+} from '../../../protocols/tiers/names.ts'
 import { pair } from '../../../scene/geometry.ts'
 import { wayPath } from '../../../scene/way.ts'
 import type { Plan } from '../drawing/plan.ts'
@@ -10,10 +16,10 @@ import type { Picture } from '../picture/picture.ts'
 import styles from './figure.module.css'
 
 const WIRES = [
-  ...[...USERS, ...WEBS].map((from) => ({ from, to: BALANCER })),
-  { from: JOBS, to: DATABASE },
-  { from: DATABASE, to: INDEX },
-  { from: JOBS, to: INDEX },
+  ...[...TIERS_USERS, ...WEB_SERVER_NODES].map((from) => ({ from, to: LOAD_BALANCER_NODE })),
+  { from: JOBS_NODE, to: DATABASE_NODE },
+  { from: DATABASE_NODE, to: INDEX_NODE },
+  { from: JOBS_NODE, to: INDEX_NODE },
 ]
 
 /** Draws the nodes of both tiers, and the paths that the current request has taken between them. */

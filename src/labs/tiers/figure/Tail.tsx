@@ -1,5 +1,5 @@
 import { slowByFormula, type Tally } from '../../../experiments/tiers/crowd.ts'
-import { SLOW_ms } from '../../../protocols/tiers/times.ts'
+import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 import { useCrowds, useWhose } from '../crowd/crowds.ts'
 import type { Plan } from '../drawing/plan.ts'
@@ -86,7 +86,7 @@ function wordsOf(
   const share =
     lost > 0
       ? `${percentText(lost / (lost + answered))} unanswered`
-      : `${percentText(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_ms} ms`
+      : `${percentText(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_ms} ms`
   if (isTiny) return [share, `${numberText(answered + lost)} requests`]
   return [
     name + share,
@@ -118,7 +118,7 @@ function Dots({
     dots.map((ms, i) => (
       <circle
         key={`${bin} ${i}`}
-        className={ms >= SLOW_ms ? styles.longest : isHedged ? styles.hedged : styles.dot}
+        className={ms >= SLOW_REPLY_ms ? styles.longest : isHedged ? styles.hedged : styles.dot}
         cx={xOf(0) + (bin + ((i % across) + 0.5) / across) * width}
         cy={-3 - Math.floor(i / across) * rise}
         r={1.9}

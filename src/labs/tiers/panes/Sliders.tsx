@@ -1,4 +1,4 @@
-import { oddsText } from '../../../protocols/tiers/parameters.ts'
+import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import { Slider } from '../../../ui/Slider.tsx'
 import { leastFor, withValues } from '../edits.ts'
@@ -29,7 +29,7 @@ const OTHER_SETTINGS: readonly Setting[] = [
     letter: 'p',
     words: 'Slow replies',
     stops: [0, 0.0001, 0.001, 0.01, 0.02, 0.05, 0.1, 0.25],
-    text: oddsText,
+    text: formatOneInN,
   },
   {
     name: 'hedge_ms',

@@ -1,7 +1,7 @@
 import { interval95 } from '../../../experiments/statistics.ts'
 import { slowByFormula, type Tally } from '../../../experiments/tiers/crowd.ts'
-import { oddsText } from '../../../protocols/tiers/parameters.ts'
-import { SLOW_ms } from '../../../protocols/tiers/times.ts'
+import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
+import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 import { TwinTable } from '../../../ui/TwinTable.tsx'
 import { publishedCrowds } from '../crowd/asked.ts'
@@ -24,7 +24,7 @@ export function TailPane() {
   return (
     <section className={styles.pane} aria-label="Tail latency">
       <TwinTable
-        caption={`Requests that take ≥ ${SLOW_ms} ms, without hedging`}
+        caption={`Requests that take ≥ ${SLOW_REPLY_ms} ms, without hedging`}
         titles={['k', 'p', 'Predicted', 'Measured']}
       >
         {[cloud, ...examples].map(({ config }, i) => (
@@ -32,7 +32,7 @@ export function TailPane() {
             key={i}
             cells={[
               `${numberText(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
-              oddsText(config.slow),
+              formatOneInN(config.slow),
               percentText(slowByFormula(config)),
               measured(tallies[i]),
             ]}

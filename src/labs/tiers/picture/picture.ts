@@ -3,8 +3,8 @@ import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
-import type { DatabaseState, TiersMessage, TiersState } from '../../../protocols/tiers/messages.ts'
-import { countsOf } from '../../../protocols/tiers/result.ts'
+import type { TiersDatabaseState, TiersMessage, TiersState } from '../../../protocols/tiers/messages.ts'
+import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
 import { focusOf } from '../../../scene/focus.ts'
 import { grouped } from './grouped.ts'
 
@@ -51,7 +51,7 @@ export function pictureOf(frame: Frame<TiersState>, config: TiersConfig): Pictur
     active: focusOf(frame).nodes.filter((name) => typeof name === 'string'),
     elapsed_ms: operation ? ((operation.returned_us ?? frame.now_us) - operation.invoked_us) / 1000 : 0,
     waits: waitsOf(frame, sent, operation?.invoked_us ?? 0),
-    load: countsOf(frame).load,
+    load: getTiersCacheStats(frame).load,
   }
 }
 
@@ -88,7 +88,7 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
 
 function foundBy({ recording }: Frame<TiersState>, record: MessageRecord): Wait['found'] {
   const message = record.message as TiersMessage
-  const { versions } = recording.stateAt('db', record.sentStep) as DatabaseState
+  const { versions } = recording.stateAt('db', record.sentStep) as TiersDatabaseState
   return message.kind === 'part' && message.version < (versions[message.key] ?? 0) ? 'old' : FOUND[message.kind]
 }
 

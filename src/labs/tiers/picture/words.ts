@@ -1,5 +1,5 @@
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
-import type { TiersState, Versions } from '../../../protocols/tiers/messages.ts'
+import type { PageVersions, TiersState } from '../../../protocols/tiers/messages.ts'
 
 export const TITLES: Readonly<Record<TiersState['role'], string>> = {
   user: 'User',
@@ -16,7 +16,7 @@ export const FOUND_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put: 'put'
 
 export const percentText = (share: number): string => (Number.isFinite(share) ? `${(100 * share).toFixed(1)}%` : '–')
 
-const updatedField = (versions: Versions): StateField => ({
+const updatedField = (versions: PageVersions): StateField => ({
   id: 'updated',
   label: 'updated keys',
   value:

@@ -1,5 +1,5 @@
 import { slowByFormula } from '../../../experiments/tiers/crowd.ts'
-import { upTo } from '../../../protocols/tiers/names.ts'
+import { rangeFromOne } from '../../../protocols/tiers/names.ts'
 import type { Picture } from '../../../ui/chart/picture.ts'
 import { FAN_OUTS } from './address.ts'
 import { SLOW_PROBABILITY } from './sample.ts'
@@ -21,7 +21,7 @@ export function chancePicture(fanOut: number): Picture {
       text: (percent) => `${Math.round(percent)}%`,
     },
     curves: [
-      { name: 'Chance', shape: 'line', tone: 'now', mark: 0, points: upTo(MAX_FAN_OUT).map(pointAt) },
+      { name: 'Chance', shape: 'line', tone: 'now', mark: 0, points: rangeFromOne(MAX_FAN_OUT).map(pointAt) },
       {
         name: `k = ${fanOut}`,
         shape: 'line',

@@ -1,5 +1,5 @@
 import { slowByFormula } from '../../../experiments/tiers/crowd.ts'
-import { oddsText } from '../../../protocols/tiers/parameters.ts'
+import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { SLOW_PROBABILITY } from './sample.ts'
 
 /** Formats the chance that at least one of `fanOut` replies is slow, such as "63%". */
@@ -8,7 +8,7 @@ export const formatSlowChance = (fanOut: number): string =>
 
 export function headlineOf(fanOut: number): string {
   const outcome = `*${formatSlowChance(fanOut)} of requests are slow*`
-  const cause = `Only ${oddsText(SLOW_PROBABILITY)} replies is slow`
+  const cause = `Only ${formatOneInN(SLOW_PROBABILITY)} replies is slow`
   return fanOut === 1
     ? `${cause}. A request that needs just 1 server waits for 1 reply, so ${outcome}.`
     : `${cause}. But a request that needs ${fanOut} servers waits for the slowest of ${fanOut} replies, so ${outcome}.`

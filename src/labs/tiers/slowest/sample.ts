@@ -1,10 +1,10 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
 import { DATA_CENTRE } from '../../../experiments/tiers/crowd.ts'
-import { configWith, type TiersConfig } from '../../../protocols/tiers/config.ts'
-import { upTo } from '../../../protocols/tiers/names.ts'
-import { tiers } from '../../../protocols/tiers/protocol.ts'
-import { SLOW_ms } from '../../../protocols/tiers/times.ts'
+import { createTiersConfig, type TiersConfig } from '../../../protocols/tiers/config.ts'
+import { rangeFromOne } from '../../../protocols/tiers/names.ts'
+import { tiersProtocol } from '../../../protocols/tiers/protocol.ts'
+import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
 import { pictureOf } from '../picture/picture.ts'
 
 export const SLOW_PROBABILITY = 0.01
@@ -28,14 +28,14 @@ export interface SampledRequest {
   readonly isSlow: boolean
 }
 
-export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_ms
+export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_REPLY_ms
 
 /** Simulates requests that each need a reply from `fanOut` servers. The requests differ only in their seed. */
 export function sampleRequests(fanOut: number): SampledRequest[] {
-  const config = configWith({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_PROBABILITY })
-  return upTo(SAMPLE_SIZE).map((number) => {
+  const config = createTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_PROBABILITY })
+  return rangeFromOne(SAMPLE_SIZE).map((number) => {
     const scenario = scenarioOf(config, number)
-    const recorder = new Recorder(tiers, scenario)
+    const recorder = new Recorder(tiersProtocol, scenario)
     while (!recorder.advance(1000));
     const { recording } = recorder
     const replies_ms = pictureOf(recording.frame(recording.length), config).waits.map(({ to_ms }) => to_ms)

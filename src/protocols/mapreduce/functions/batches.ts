@@ -1,7 +1,7 @@
-import type { FunctionName } from '../failures.ts'
+import type { JobFunctionName } from '../failures.ts'
 
 /** Consecutive inputs of a task as a JSON array. The interpreter holds one batch and its results at a time. */
-export interface Batch {
+export interface SandboxInputBatch {
   readonly json: string
   readonly count: number
 }
@@ -9,8 +9,8 @@ export interface Batch {
 const BATCH_CHARACTERS = 32_768
 
 /** Returns at least one batch, so that a function without inputs is still looked up. */
-export function batchesOf(inputs: readonly unknown[]): Batch[] {
-  const batches: Batch[] = []
+export function toSandboxBatches(inputs: readonly unknown[]): SandboxInputBatch[] {
+  const batches: SandboxInputBatch[] = []
   let next = 0
   do {
     const items: string[] = []
@@ -30,7 +30,7 @@ const isMapResult = (result: unknown) => Array.isArray(result) && result.every(i
 const isReduceResult = (result: unknown) => result === null || isValue(result)
 
 /** The results of a batch; undefined if they are malformed, which user code can cause by defining `toJSON`. */
-export function parseResults(name: FunctionName, json: string, count: number): unknown[] | undefined {
+export function parseBatchResults(name: JobFunctionName, json: string, count: number): unknown[] | undefined {
   if (!json.startsWith('[')) return undefined
   const results = JSON.parse(json) as unknown[]
   const isValid = results.length === count && results.every(name === 'map' ? isMapResult : isReduceResult)

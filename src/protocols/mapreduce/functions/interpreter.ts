@@ -3,7 +3,7 @@ import loadModule from '@jitl/quickjs-wasmfile-release-sync/emscripten-module'
 import { newQuickJSWASMModuleFromVariant, type QuickJSContext } from 'quickjs-emscripten-core'
 import type { SandboxLimit } from '../failures.ts'
 import { readInterpreterFile } from './interpreterFile.ts'
-import { addMeters, type Meters } from './metering.ts'
+import { addWasmMeters, type WasmMeters } from './metering.ts'
 
 const PAGE_BYTES = 65_536
 /** The module declares 16 MB as its minimum. */
@@ -17,7 +17,7 @@ const MAX_FRAMES = 2500
 const RESERVE = { fuel: 10_000_000n, pages: 16 } as const
 
 /** QuickJS with hard limits on work, memory and recursion. */
-export interface Interpreter {
+export interface SandboxInterpreter {
   /** Its handles are never disposed: `reset` discards them all. */
   readonly context: QuickJSContext
   /** Restores the snapshot taken after the prelude, and sets the fuel to 0. */
@@ -32,8 +32,8 @@ export interface Interpreter {
 }
 
 /** Loads the interpreter and runs the prelude in it. */
-export async function loadInterpreter(prelude: string): Promise<Interpreter> {
-  const compiled = await WebAssembly.compile(addMeters(await readInterpreterFile()))
+export async function loadInterpreter(prelude: string): Promise<SandboxInterpreter> {
+  const compiled = await WebAssembly.compile(addWasmMeters(await readInterpreterFile()))
   const memory = new WebAssembly.Memory({ initial: INITIAL_PAGES, maximum: MAX_PAGES })
   let exports: WebAssembly.Exports = {}
   const module = await loadModule({
@@ -120,9 +120,9 @@ export async function loadInterpreter(prelude: string): Promise<Interpreter> {
   }
 }
 
-const metersOf = (exports: WebAssembly.Exports) => exports as unknown as Meters
+const metersOf = (exports: WebAssembly.Exports) => exports as unknown as WasmMeters
 
-function refill(meters: Meters, pages: number): void {
+function refill(meters: WasmMeters, pages: number): void {
   meters.fuel.value = RESERVE.fuel
   meters.frames.value = MAX_FRAMES
   meters.pages.value = pages

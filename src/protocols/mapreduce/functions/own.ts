@@ -1,30 +1,39 @@
-import { type Group, pairIn } from '../pairs.ts'
-import type { Bytes, MapFunction, OwnJob, Pair, Value } from '../state.ts'
-import { toBytes, toText } from '../text.ts'
-import { applyCached } from './resultCache.ts'
+import { type KeyGroup, parsePair } from '../pairs.ts'
+import type { ByteString, KeyValuePair, MapInputMode, PairValue, UserJobFunctions } from '../state.ts'
+import { decodeUtf8, encodeUtf8 } from '../text.ts'
+import { applyInSandboxCached } from './resultCache.ts'
 
 /**
  * Returns the pairs that the user's map function emits for each record. It is called as `map(fileName, line)` for text,
  * and as `map(key, value)` for pairs.
  */
-export function mapOwn(job: OwnJob, file: string, records: readonly Bytes[], how: MapFunction): Pair[][] {
+export function applyUserMap(
+  job: UserJobFunctions,
+  file: string,
+  records: readonly ByteString[],
+  mode: MapInputMode,
+): KeyValuePair[][] {
   const inputs = records.map((record) => {
-    if (how !== 'pairs') return [file, toText(record)]
-    const [key, value] = pairIn(record)
-    return [toText(key), value]
+    if (mode !== 'pairs') return [file, decodeUtf8(record)]
+    const [key, value] = parsePair(record)
+    return [decodeUtf8(key), value]
   })
-  const pairs = applyCached('map', job.map, inputs) as (readonly [string, Value][])[]
-  return pairs.map((emitted) => emitted.map(([key, value]) => [toBytes(key), bytesOf(value)]))
+  const pairs = applyInSandboxCached('map', job.map, inputs) as (readonly [string, PairValue][])[]
+  return pairs.map((emitted) => emitted.map(([key, value]) => [encodeUtf8(key), bytesOf(value)]))
 }
 
 /**
  * Applies the user's `combine` or `reduce` function to each group. Omits groups for which the function returns nothing.
  */
-export function foldOwn(job: OwnJob, name: 'combine' | 'reduce', groups: readonly Group[]): Pair[] {
+export function applyUserReduce(
+  job: UserJobFunctions,
+  name: 'combine' | 'reduce',
+  groups: readonly KeyGroup[],
+): KeyValuePair[] {
   const isCombine = name === 'combine' && job.combine !== undefined
-  const inputs = groups.map(([key, values]) => [toText(key), values.map(textOf)])
+  const inputs = groups.map(([key, values]) => [decodeUtf8(key), values.map(textOf)])
   const source = isCombine ? (job.combine as string) : job.reduce
-  const results = applyCached(isCombine ? 'combine' : 'reduce', source, inputs) as (Value | null)[]
+  const results = applyInSandboxCached(isCombine ? 'combine' : 'reduce', source, inputs) as (PairValue | null)[]
   return groups.flatMap(([key], i) => {
     const value = results[i] ?? null
     return value === null ? [] : [[key, bytesOf(value)] as const]
@@ -32,5 +41,5 @@ export function foldOwn(job: OwnJob, name: 'combine' | 'reduce', groups: readonl
 }
 
 // Both conversions keep a value's `STRING_MARK`, which only the sandbox removes.
-const textOf = (value: Value): Value => (typeof value === 'number' ? value : toText(value))
-const bytesOf = (value: Value): Value => (typeof value === 'number' ? value : toBytes(value))
+const textOf = (value: PairValue): PairValue => (typeof value === 'number' ? value : decodeUtf8(value))
+const bytesOf = (value: PairValue): PairValue => (typeof value === 'number' ? value : encodeUtf8(value))

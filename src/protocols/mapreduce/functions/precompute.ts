@@ -3,64 +3,66 @@ import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINES } from '../constants.ts'
-import { inputFiles } from '../input.ts'
-import { directCount } from '../properties.ts'
-import { recordsIn } from '../records.ts'
-import { settingsOf } from '../settings.ts'
-import { splitRanges } from '../splits.ts'
-import type { InputFile, Partition } from '../state.ts'
-import { emittedOf, runMap, runReduce } from '../wordCount.ts'
-import { QUICK_FUEL } from './limits.ts'
-import { checkMapOutput, checkReduceOutput } from './outputLimit.ts'
-import { cachedOutcomes, cacheJob, isJobCached, type Outcomes } from './resultCache.ts'
-import { FunctionError, finishesWithin, orFailure } from './sandbox.ts'
+import { jobInputFiles } from '../input.ts'
+import { sequentialJobResult } from '../properties.ts'
+import { readSplitRecords } from '../records.ts'
+import { mapReduceSettingsOf } from '../settings.ts'
+import { inputSplitRanges } from '../splits.ts'
+import type { JobInputFile, MapOutputPartition } from '../state.ts'
+import { executeMapTask, executeReduceTask, mapEachRecord } from '../wordCount.ts'
+import { MAX_MAIN_THREAD_FUEL } from './limits.ts'
+import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
+import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
+import { catchUserFunctionError, finishesWithinFuel, UserFunctionError } from './sandbox.ts'
 
 /** A job with more input always runs in a worker, without a trial on the main thread. */
 const MAX_QUICK_INPUT_BYTES = 50_000
 
 const configOf = (scenario: Scenario) => scenario.config as MapReduceConfig
-const filesOf = (scenario: Scenario) => inputFiles(configOf(scenario), scenario.files)
+const filesOf = (scenario: Scenario) => jobInputFiles(configOf(scenario), scenario.files)
 const keyOf = ({ config, without, instead }: Scenario) => JSON.stringify([config, without, instead])
 
 /** Calls the job's functions with the inputs that a run, its narration and its invariants will pass to them. */
-function callFunctions(scenario: Scenario, input: readonly InputFile[]): void {
-  const settings = settingsOf(configOf(scenario), codeVariantOf(scenario))
+function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void {
+  const settings = mapReduceSettingsOf(configOf(scenario), codeVariantOf(scenario))
   const { shape, splitBytes } = settings
   const outputs = input.flatMap(({ name, data }) =>
-    splitRanges(data.length, splitBytes).map((range) => {
+    inputSplitRanges(data.length, splitBytes).map((range) => {
       const split = { ...range, fileBytes: data.length }
-      const records = recordsIn(split, data.slice(range.offset), shape.map)
-      const output = orFailure(() => checkMapOutput(runMap(records, shape, name), split, settings).output)
+      const records = readSplitRecords(split, data.slice(range.offset), shape.map)
+      const output = catchUserFunctionError(
+        () => checkMapOutputSize(executeMapTask(records, shape, name), split, settings).output,
+      )
       for (const count of Object.values(PREVIEW_LINES)) {
-        if (count < records.length) orFailure(() => emittedOf(records.slice(0, count), shape, name))
+        if (count < records.length) catchUserFunctionError(() => mapEachRecord(records.slice(0, count), shape, name))
       }
       return output
     }),
   )
-  if (outputs.every((output): output is Partition[] => !(output instanceof FunctionError))) {
+  if (outputs.every((output): output is MapOutputPartition[] => !(output instanceof UserFunctionError))) {
     for (let reducer = 0; reducer < shape.reducers; reducer++) {
       const pieces = outputs.flatMap((output) => output[reducer] ?? [])
-      orFailure(() => checkReduceOutput(runReduce(pieces, pieces.length, shape.own), settings))
+      catchUserFunctionError(() => checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings))
     }
   }
-  directCount({ input, map: shape.map, own: shape.own })
+  sequentialJobResult({ input, map: shape.map, own: shape.own })
 }
 
 /** Precomputes and caches the results of a scenario's map, combine and reduce functions. */
-export const jobFunctions: UserCodeRunner = {
+export const mapReduceUserCode: UserCodeRunner = {
   isReady(scenario) {
     if (configOf(scenario).job === 'wordcount') return true
     const key = keyOf(scenario)
     if (isJobCached(key)) return true
     const input = filesOf(scenario)
     const isSmall = input.reduce((sum, { data }) => sum + data.length, 0) <= MAX_QUICK_INPUT_BYTES
-    const isQuick = isSmall && finishesWithin(QUICK_FUEL, () => callFunctions(scenario, input))
-    if (isQuick) cacheJob(key)
+    const isQuick = isSmall && finishesWithinFuel(MAX_MAIN_THREAD_FUEL, () => callFunctions(scenario, input))
+    if (isQuick) markJobCached(key)
     return isQuick
   },
   precompute(scenario) {
     callFunctions(scenario, filesOf(scenario))
-    return cachedOutcomes()
+    return cachedFunctionOutcomes()
   },
-  adopt: (scenario, results) => cacheJob(keyOf(scenario), results as Outcomes | undefined),
+  adopt: (scenario, results) => markJobCached(keyOf(scenario), results as UserFunctionOutcomes | undefined),
 }

@@ -1,7 +1,7 @@
-import type { MapFunction, OwnJob } from '../state.ts'
+import type { MapInputMode, UserJobFunctions } from '../state.ts'
 
 /** An example job that users can start from, written as a user would write it. */
-export interface ReadyJob {
+export interface ExampleJob {
   readonly id: string
   readonly title: string
   /** The map function for each kind of input: lines of text, or pairs. */
@@ -24,7 +24,7 @@ const numbers = `(file, line) => {
   return Number.isFinite(Number(value)) ? [[key, Number(value)]] : []
 }`
 
-export const READY_JOBS: readonly ReadyJob[] = [
+export const EXAMPLE_JOBS: readonly ExampleJob[] = [
   {
     id: 'wordcount',
     title: 'Word count',
@@ -93,6 +93,9 @@ export const READY_JOBS: readonly ReadyJob[] = [
 ]
 
 /** Returns the functions of an example job for the given kind of input. */
-export function functionsOf({ map, combine, reduce }: ReadyJob, how: MapFunction): Required<OwnJob> {
-  return { map: map[how === 'pairs' ? 'pairs' : 'words'], combine, reduce }
+export function exampleJobFunctions(
+  { map, combine, reduce }: ExampleJob,
+  mode: MapInputMode,
+): Required<UserJobFunctions> {
+  return { map: map[mode === 'pairs' ? 'pairs' : 'words'], combine, reduce }
 }

@@ -1,12 +1,12 @@
 // Retries, replays and the narration call a function with the same inputs again. They get the cached outcome.
-import type { FunctionFailure, FunctionName } from '../failures.ts'
-import { applyEach, FunctionError, orFailure } from './sandbox.ts'
+import type { JobFunctionName, UserFunctionFailure } from '../failures.ts'
+import { applyInSandbox, catchUserFunctionError, UserFunctionError } from './sandbox.ts'
 
 /** Results are kept as JSON, which takes a fraction of their memory and passes quickly between threads. */
-type Outcome = { readonly json: string } | { readonly failure: FunctionFailure }
+type Outcome = { readonly json: string } | { readonly failure: UserFunctionFailure }
 
 /** Outcomes by the function's name, source and inputs. */
-export type Outcomes = ReadonlyMap<string, Outcome>
+export type UserFunctionOutcomes = ReadonlyMap<string, Outcome>
 
 const MAX_CHARACTERS = 150_000_000
 
@@ -15,7 +15,7 @@ const outcomes = new Map<string, Outcome>()
 const completeJobs = new Set<string>()
 let characters = 0
 
-function makeRoom(): void {
+function clearIfFull(): void {
   if (characters <= MAX_CHARACTERS) return
   outcomes.clear()
   completeJobs.clear()
@@ -28,17 +28,17 @@ function store(key: string, outcome: Outcome): void {
   characters += key.length + ('json' in outcome ? outcome.json.length : 0)
 }
 
-/** `applyEach` with a cache. Throws a `FunctionError`. */
-export function applyCached(name: FunctionName, source: string, inputs: readonly unknown[]): unknown[] {
+/** `applyInSandbox` with a cache. Throws a `UserFunctionError`. */
+export function applyInSandboxCached(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
   const key = `${name}\n${source}\n${JSON.stringify(inputs)}`
   const known = outcomes.get(key)
   if (known !== undefined) {
-    if ('failure' in known) throw new FunctionError(known.failure)
+    if ('failure' in known) throw new UserFunctionError(known.failure)
     return JSON.parse(known.json) as unknown[]
   }
-  const results = orFailure(() => applyEach(name, source, inputs))
-  makeRoom()
-  if (results instanceof FunctionError) {
+  const results = catchUserFunctionError(() => applyInSandbox(name, source, inputs))
+  clearIfFull()
+  if (results instanceof UserFunctionError) {
     store(key, { failure: results.failure })
     throw results
   }
@@ -46,13 +46,13 @@ export function applyCached(name: FunctionName, source: string, inputs: readonly
   return results
 }
 
-export const cachedOutcomes = (): Outcomes => outcomes
+export const cachedFunctionOutcomes = (): UserFunctionOutcomes => outcomes
 
 export const isJobCached = (jobKey: string): boolean => completeJobs.has(jobKey)
 
 /** Marks a job as complete, and adds the outcomes that another thread computed for it. */
-export function cacheJob(jobKey: string, computed: Outcomes = new Map()): void {
-  if (computed.size > 0) makeRoom()
+export function markJobCached(jobKey: string, computed: UserFunctionOutcomes = new Map()): void {
+  if (computed.size > 0) clearIfFull()
   for (const [key, outcome] of computed) store(key, outcome)
   if (completeJobs.has(jobKey)) return
   completeJobs.add(jobKey)

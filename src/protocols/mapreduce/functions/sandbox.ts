@@ -1,45 +1,45 @@
-import { type FunctionFailure, type FunctionName, formatFailure, type SandboxLimit } from '../failures.ts'
-import { type Batch, batchesOf, parseResults } from './batches.ts'
-import type { Interpreter } from './interpreter.ts'
+import { formatJobFailure, type JobFunctionName, type SandboxLimit, type UserFunctionFailure } from '../failures.ts'
+import { parseBatchResults, type SandboxInputBatch, toSandboxBatches } from './batches.ts'
+import type { SandboxInterpreter } from './interpreter.ts'
 import {
-  allowance,
-  FUEL,
   FUEL_PER_RESET,
-  MAX_MESSAGE_LENGTH,
-  MEMORY_BYTES,
-  OUTPUT_CHARACTERS,
-  STEPS,
+  limitForInputSize,
+  MAX_EXCEPTION_MESSAGE_LENGTH,
+  SANDBOX_FUEL_LIMIT,
+  SANDBOX_MEMORY_LIMIT_BYTES,
+  SANDBOX_OUTPUT_LIMIT,
+  SANDBOX_STEP_LIMIT,
+  SANDBOX_TIME_LIMIT_ms,
   STEPS_PER_INTERRUPT,
-  TIME_ms,
 } from './limits.ts'
-import { NO_BIGINT, PRELUDE } from './prelude.ts'
+import { NO_BIGINT_MESSAGE, SANDBOX_PRELUDE } from './prelude.ts'
 
 /** Thrown when a user-defined function throws or exceeds a sandbox limit. */
-export class FunctionError extends Error {
-  readonly failure: FunctionFailure
+export class UserFunctionError extends Error {
+  readonly failure: UserFunctionFailure
 
-  constructor(failure: FunctionFailure) {
-    super(formatFailure(failure))
+  constructor(failure: UserFunctionFailure) {
+    super(formatJobFailure(failure))
     this.failure = failure
   }
 }
 
 /** Returns the result of `work`, or the `UserFunctionError` that it throws. */
-export function orFailure<T>(work: () => T): T | FunctionError {
+export function catchUserFunctionError<T>(work: () => T): T | UserFunctionError {
   try {
     return work()
   } catch (error) {
-    if (error instanceof FunctionError) return error
+    if (error instanceof UserFunctionError) return error
     throw error
   }
 }
 
-let interpreter: Interpreter | undefined
-let loading: Promise<Interpreter> | undefined
+let interpreter: SandboxInterpreter | undefined
+let loading: Promise<SandboxInterpreter> | undefined
 let clock: (() => number) | undefined
 /** The milliseconds that each function has left, by its source. */
 const timeLeft = new Map<string, number>()
-/** The fuel that is left for all calls within `finishesWithin`; infinite outside it. */
+/** The fuel that is left for all calls within `finishesWithinFuel`; infinite outside it. */
 let trialFuel = Number.POSITIVE_INFINITY
 
 /**
@@ -49,7 +49,7 @@ let trialFuel = Number.POSITIVE_INFINITY
  */
 export async function loadSandbox(now?: () => number): Promise<void> {
   clock = now ?? clock
-  loading ??= import('./interpreter.ts').then(({ loadInterpreter }) => loadInterpreter(PRELUDE))
+  loading ??= import('./interpreter.ts').then(({ loadInterpreter }) => loadInterpreter(SANDBOX_PRELUDE))
   try {
     interpreter = await loading
   } catch (error) {
@@ -61,7 +61,7 @@ export async function loadSandbox(now?: () => number): Promise<void> {
 class TrialExceeded extends Error {}
 
 /** Runs `work`, but abandons it as soon as its calls of user functions have used `fuel` in total. */
-export function finishesWithin(fuel: number, work: () => void): boolean {
+export function finishesWithinFuel(fuel: number, work: () => void): boolean {
   trialFuel = fuel
   try {
     work()
@@ -76,15 +76,16 @@ export function finishesWithin(fuel: number, work: () => void): boolean {
 
 /**
  * Applies a function to each of a task's inputs. The interpreter is reset first, so the results depend on the inputs
- * alone. Throws a `FunctionError`.
+ * alone. Throws a `UserFunctionError`.
  */
-export function applyEach(name: FunctionName, source: string, inputs: readonly unknown[]): unknown[] {
+export function applyInSandbox(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
   if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
   refuseBigInts(name, source)
-  const batches = batchesOf(inputs)
+  const batches = toSandboxBatches(inputs)
   const characters = batches.reduce((sum, { json }) => sum + json.length, 0)
   const start = clock?.() ?? 0
-  const deadline = start + (timeLeft.get(source) ?? TIME_ms.base) + TIME_ms.perCharacter * characters
+  const deadline =
+    start + (timeLeft.get(source) ?? SANDBOX_TIME_LIMIT_ms.base) + SANDBOX_TIME_LIMIT_ms.perCharacter * characters
   try {
     const isLate = () => (clock?.() ?? 0) > deadline
     return runTask(interpreter, { name, source, batches, characters, isLate })
@@ -100,23 +101,23 @@ const MALFORMED_RESULTS = 'its results cannot be read, because it changes a buil
 const MAX_FRAMES_WITHOUT_RECURSION = 100
 
 interface Task {
-  readonly name: FunctionName
+  readonly name: JobFunctionName
   readonly source: string
-  readonly batches: readonly Batch[]
+  readonly batches: readonly SandboxInputBatch[]
   /** The size of all batches. */
   readonly characters: number
   isLate(): boolean
 }
 
-function runTask(interpreter: Interpreter, { name, source, batches, characters, isLate }: Task): unknown[] {
+function runTask(interpreter: SandboxInterpreter, { name, source, batches, characters, isLate }: Task): unknown[] {
   const { context } = interpreter
   const stopped = (limit: SandboxLimit, stack = '') =>
-    new FunctionError({ kind: 'functionStopped', name, line: lineIn(stack, name), limit })
+    new UserFunctionError({ kind: 'functionStopped', name, line: lineIn(stack, name), limit })
   const evaluate = (code: string, file: string) => {
     const result = context.evalCode(code, file)
     if (result.error === undefined) return result.value
     const failure = failureOf(name, context.dump(result.error))
-    throw isLate() ? stopped('time') : new FunctionError(failure)
+    throw isLate() ? stopped('time') : new UserFunctionError(failure)
   }
   let fuelGranted = 0
   const grantFuel = (amount: number) => {
@@ -124,12 +125,12 @@ function runTask(interpreter: Interpreter, { name, source, batches, characters, 
     fuelGranted += granted
     interpreter.addFuel(granted)
   }
-  let stepsLeft: number = STEPS.base
-  let outputLeft = allowance(OUTPUT_CHARACTERS, characters)
+  let stepsLeft: number = SANDBOX_STEP_LIMIT.base
+  let outputLeft = limitForInputSize(SANDBOX_OUTPUT_LIMIT, characters)
 
   if (isLate()) throw stopped('time')
-  interpreter.reset(allowance(MEMORY_BYTES, characters))
-  grantFuel(FUEL.base)
+  interpreter.reset(limitForInputSize(SANDBOX_MEMORY_LIMIT_BYTES, characters))
+  grantFuel(SANDBOX_FUEL_LIMIT.base)
   try {
     context.runtime.setInterruptHandler(() => {
       stepsLeft -= STEPS_PER_INTERRUPT
@@ -141,16 +142,16 @@ function runTask(interpreter: Interpreter, { name, source, batches, characters, 
     return batches.flatMap(({ json, count }) => {
       // The budget grows as the input is consumed, so an infinite loop on the first line of a long text is stopped
       // early.
-      stepsLeft += STEPS.perCharacter * json.length
-      grantFuel(FUEL.perCharacter * json.length)
+      stepsLeft += SANDBOX_STEP_LIMIT.perCharacter * json.length
+      grantFuel(SANDBOX_FUEL_LIMIT.perCharacter * json.length)
       context.newString(json).consume((given) => context.setProp(context.global, 'given', given))
       const output = evaluate(call, 'prelude').consume(context.getString)
       outputLeft -= output.length
       if (outputLeft < 0) throw stopped('output')
       if (isLate()) throw stopped('time')
-      const results = parseResults(name, output, count)
+      const results = parseBatchResults(name, output, count)
       if (results !== undefined) return results
-      throw new FunctionError({ kind: 'functionThrew', name, line: null, message: MALFORMED_RESULTS })
+      throw new UserFunctionError({ kind: 'functionThrew', name, line: null, message: MALFORMED_RESULTS })
     })
   } catch (error) {
     const limit = interpreter.exceededLimit(error)
@@ -167,15 +168,15 @@ function runTask(interpreter: Interpreter, { name, source, batches, characters, 
 /** Matches comments, strings and BigInt literals such as 2n. Only the literals are captured. */
 const TOKENS = /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|(?<![\w$.])(\d[\da-fox_]*n)\b/gi
 
-function refuseBigInts(name: FunctionName, source: string): void {
+function refuseBigInts(name: JobFunctionName, source: string): void {
   for (const { 1: number, index } of source.matchAll(TOKENS)) {
     if (number === undefined) continue
     const line = source.slice(0, index).split('\n').length
-    throw new FunctionError({
+    throw new UserFunctionError({
       kind: 'functionThrew',
       name,
       line,
-      message: `${number} is not there: ${NO_BIGINT}`,
+      message: `${number} is not there: ${NO_BIGINT_MESSAGE}`,
     })
   }
 }
@@ -187,9 +188,9 @@ const INTERPRETER_LIMITS: ReadonlyMap<string, SandboxLimit> = new Map([
   ['stack overflow', 'stack'],
 ])
 
-function failureOf(name: FunctionName, thrown: unknown): FunctionFailure {
+function failureOf(name: JobFunctionName, thrown: unknown): UserFunctionFailure {
   const fields = Object(thrown) as { message?: unknown; stack?: unknown }
-  const message = textOf(fields.message ?? thrown).slice(0, MAX_MESSAGE_LENGTH)
+  const message = textOf(fields.message ?? thrown).slice(0, MAX_EXCEPTION_MESSAGE_LENGTH)
   const line = lineIn(textOf(fields.stack), name)
   const limit = INTERPRETER_LIMITS.get(message)
   return limit ? { kind: 'functionStopped', name, line, limit } : { kind: 'functionThrew', name, line, message }
@@ -205,7 +206,7 @@ function textOf(value: unknown): string {
 }
 
 /** The innermost line of the user's function in a stack trace. */
-function lineIn(stack: string, name: FunctionName): number | null {
+function lineIn(stack: string, name: JobFunctionName): number | null {
   const digits = new RegExp(`\\b${name}:(\\d{1,9})`).exec(stack)?.[1]
   return digits === undefined ? null : Number(digits)
 }

@@ -1,19 +1,19 @@
 import { callSegment, nodeSegment, type OperationId, say } from '../../../engine/kernel/role.ts'
-import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
+import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
 import type { FileAppend } from './state.ts'
-import { asObject, asSubject } from './words.ts'
+import { nodeAsObject, nodeAsSubject } from './words.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** Starts appending a record to a file: GFS (SOSP 2003), section 3.3 and figure 2. */
-export function startAppend(
+export function startRecordAppend(
   record: OperationId,
   file: string,
   data: string,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): FileAppend {
   const append: FileAppend = {
@@ -35,15 +35,15 @@ export function startAppend(
     timer: null,
     why: null,
   }
-  ask(append, settings, ctx)
+  requestPrimary(append, settings, ctx)
   return append
 }
 
 /** Handles the namenode's list of replicas, with the primary first. Pushes the record to all of them. */
-export function onPrimary(
+export function onPrimaryFound(
   append: FileAppend,
   message: Received<'primary'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { block, index, stamp, replicas, wait_us, leaseHolder } = message
@@ -51,8 +51,8 @@ export function onPrimary(
   if (append.phase !== 'locate') return
   if (wait_us !== null) {
     append.phase = 'wait'
-    ctx.explain?.({ says: say`${asSubject(ctx.self)} waits until the old primary’s lease expires` })
-    return wait(append, wait_us, ctx)
+    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} waits until the old primary’s lease expires` })
+    return restartTimer(append, wait_us, ctx)
   }
   if (leaseHolder !== undefined) return fail(append, { kind: 'fileLeased', file, node: leaseHolder }, ctx)
   if (block === null && index === 0) return fail(append, { kind: 'noDatanode', file, index }, ctx)
@@ -63,11 +63,11 @@ export function onPrimary(
   append.failed = null
   const [first, ...others] = replicas as [string, ...string[]]
   ctx.send(first, { kind: 'push', writer, data, route: [ctx.self, ...replicas], at: 1 })
-  wait(append, settings.replyTimeout(data.length, replicas.length), ctx)
+  restartTimer(append, settings.replyTimeout(data.length, replicas.length), ctx)
   ctx.explain?.({
     line: 'append.push',
     value: `${data.length} B`,
-    says: say`${asSubject(ctx.self)} learns that ${nodeSegment(first)} is the primary replica of ${block}`,
+    says: say`${nodeAsSubject(ctx.self)} learns that ${nodeSegment(first)} is the primary replica of ${block}`,
     sends: say`pushes the record (${callSegment(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
   })
 }
@@ -76,14 +76,19 @@ export function onPrimary(
  * Handles a replica's confirmation that it has buffered the record. Once all replicas have, asks the primary to append
  * the record.
  */
-export function onPushed(append: FileAppend, from: string, settings: Settings, ctx: MapReduceContext): void {
+export function onRecordPushed(
+  append: FileAppend,
+  from: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const { writer, record, block, stamp, replicas, pushed } = append
   if (append.phase !== 'push' || pushed.includes(from)) return
   pushed.push(from)
   if (pushed.length < replicas.length) {
     ctx.announce?.({
       routine: true,
-      says: say`${asSubject(ctx.self)} learns that ${nodeSegment(from)} has buffered the record, and waits for the other replicas`,
+      says: say`${nodeAsSubject(ctx.self)} learns that ${nodeSegment(from)} has buffered the record, and waits for the other replicas`,
     })
     return
   }
@@ -91,28 +96,28 @@ export function onPushed(append: FileAppend, from: string, settings: Settings, c
   const primary = replicas[0] as string
   ctx.send(primary, { kind: 'append', writer, record, block: block as string, stamp })
   // Allow three hops, because the primary may have to request a lease and must wait for the secondaries.
-  wait(append, settings.replyTimeout(0, 3), ctx)
+  restartTimer(append, settings.replyTimeout(0, 3), ctx)
   ctx.explain?.({
     line: 'append.order',
     value: `${block}`,
-    says: say`${asSubject(ctx.self)} learns that every replica has buffered the record`,
+    says: say`${nodeAsSubject(ctx.self)} learns that every replica has buffered the record`,
     sends: say`asks the primary ${nodeSegment(primary)} to ${callSegment(`append it to ${block as string}`)}`,
   })
 }
 
 /** Handles the primary's reply, which gives the record's offset or requires a retry. */
-export function onAppended(
+export function onRecordAppendReply(
   append: FileAppend,
   message: Received<'appended'>,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { block, offset, isFull, failed } = message
   if (append.phase !== 'append' || block !== append.block) return
   if (offset === null) {
     const why = failed === null ? '' : say`, because ${nodeSegment(failed)} did not confirm it`
-    ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that the append failed${why}` })
-    return tryAgain(append, failed, settings, ctx)
+    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} learns that the append failed${why}` })
+    return retry(append, failed, settings, ctx)
   }
   if (!isFull) {
     stopAppend(append, ctx)
@@ -128,29 +133,29 @@ export function onAppended(
     line: 'append.full',
     value: block,
     outcome: true,
-    says: say`${asSubject(ctx.self)} learns that the record does not fit into ${block}`,
+    says: say`${nodeAsSubject(ctx.self)} learns that the record does not fit into ${block}`,
   })
-  ask(append, settings, ctx)
+  requestPrimary(append, settings, ctx)
 }
 
 /** Handles a request timeout, or the end of the wait for an old lease to expire. */
-export function onNoAppend(append: FileAppend, settings: Settings, ctx: MapReduceContext): void {
+export function onRecordAppendTimeout(append: FileAppend, settings: MapReduceSettings, ctx: MapReduceContext): void {
   append.timer = null
   const { phase, replicas, pushed } = append
   if (phase === 'wait') {
     append.phase = 'locate'
     append.tries++
-    return append.tries < MAX_TRIES ? ask(append, settings, ctx) : giveUp(append, ctx)
+    return append.tries < MAX_TRIES ? requestPrimary(append, settings, ctx) : giveUp(append, ctx)
   }
   const silent = phase === 'push' ? replicas.find((one) => !pushed.includes(one)) : replicas[0]
   ctx.explain?.({
-    says: say`${asSubject(ctx.self)} times out waiting for ${asObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
+    says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
   })
-  tryAgain(append, phase === 'locate' ? append.failed : (silent ?? null), settings, ctx)
+  retry(append, phase === 'locate' ? append.failed : (silent ?? null), settings, ctx)
 }
 
 /** Retries the append. The guarantee is at-least-once: replicas that already have the record will store it twice. */
-function tryAgain(append: FileAppend, failed: string | null, settings: Settings, ctx: MapReduceContext): void {
+function retry(append: FileAppend, failed: string | null, settings: MapReduceSettings, ctx: MapReduceContext): void {
   append.failed = failed
   append.tries++
   if (append.tries >= MAX_TRIES) return giveUp(append, ctx)
@@ -160,16 +165,16 @@ function tryAgain(append: FileAppend, failed: string | null, settings: Settings,
     value: failed === null ? 'failed' : `without ${failed}`,
     outcome: true,
   })
-  ask(append, settings, ctx)
+  requestPrimary(append, settings, ctx)
 }
 
 const giveUp = (append: FileAppend, ctx: MapReduceContext) => fail(append, { kind: 'tooManyTries' }, ctx)
 
 /** Asks the namenode for the last block and its primary. */
-function ask(append: FileAppend, settings: Settings, ctx: MapReduceContext): void {
+function requestPrimary(append: FileAppend, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const { writer, file, isFull, block, failed, stamp } = append
   ctx.send(NAMENODE, { kind: 'findPrimary', writer, file, full: isFull ? block : null, failed, stamp })
-  wait(append, settings.replyTimeout(0), ctx)
+  restartTimer(append, settings.replyTimeout(0), ctx)
   ctx.explain?.({
     line: 'append.locate',
     value: file,
@@ -179,7 +184,7 @@ function ask(append: FileAppend, settings: Settings, ctx: MapReduceContext): voi
   })
 }
 
-function wait(append: FileAppend, delay_us: number, ctx: MapReduceContext): void {
+function restartTimer(append: FileAppend, delay_us: number, ctx: MapReduceContext): void {
   if (append.timer !== null) ctx.cancelTimer(append.timer)
   append.timer = ctx.setTimer({ kind: 'noAppend', writer: append.writer }, delay_us, 'foreground')
 }

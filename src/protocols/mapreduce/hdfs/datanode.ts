@@ -1,17 +1,22 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { MapReduceContext, Settings } from '../settings.ts'
-import { NAMENODE, type WorkerState } from '../state.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import { type MapReduceWorkerState, NAMENODE } from '../state.ts'
 import type { HdfsMessage } from './messages.ts'
 import type { BlockId } from './state.ts'
-import { asObject } from './words.ts'
+import { nodeAsObject } from './words.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
-type Datanode = Pick<WorkerState, 'blocks' | 'relays'>
+type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays'>
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** Stores a block and forwards it down the pipeline. The last datanode sends the acknowledgment. */
-export function store(d: Datanode, message: Received<'write'>, settings: Settings, ctx: MapReduceContext): void {
+export function storeAndForwardBlock(
+  d: Datanode,
+  message: Received<'write'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const { writer, file, index, block, data, route, at } = message
   const relay = d.relays[block]
   if (relay?.at === at && relay.route.join() === route.join()) {
@@ -30,12 +35,12 @@ export function store(d: Datanode, message: Received<'write'>, settings: Setting
   if (route[at + 1] === undefined || !settings.lines.forwards) {
     return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
   }
-  forget(d, block, ctx)
+  clearRelay(d, block, ctx)
   forward(d, message, settings, ctx)
 }
 
 /** Sends a block to the next datanode in its pipeline, and waits for the acknowledgment. */
-function forward(d: Datanode, message: Received<'write'>, settings: Settings, ctx: MapReduceContext): void {
+function forward(d: Datanode, message: Received<'write'>, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const { writer, block, data, route, at } = message
   const next = route[at + 1] as string
   const hops = route.length - 1 - at
@@ -50,13 +55,13 @@ function forward(d: Datanode, message: Received<'write'>, settings: Settings, ct
 }
 
 /** Passes the acknowledgment from the rest of the pipeline on to the previous node. */
-export function relayStored(d: Datanode, message: Received<'stored'>, ctx: MapReduceContext): void {
+export function onPipelineAck(d: Datanode, message: Received<'stored'>, ctx: MapReduceContext): void {
   const { block, replicas, failed } = message
   const relay = d.relays[block]
   if (relay === undefined) return
   const { writer, at } = relay
   const route = [...relay.route]
-  forget(d, block, ctx)
+  clearRelay(d, block, ctx)
   ctx.announce?.({
     routine: true,
     says: say`Datanode ${nodeSegment(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
@@ -68,7 +73,12 @@ export function relayStored(d: Datanode, message: Received<'stored'>, ctx: MapRe
  * Handles a timeout of the next datanode in the pipeline: reports it to the writer or, without a job, bypasses that
  * datanode.
  */
-export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx: MapReduceContext): void {
+export function onPipelineTimeout(
+  d: Datanode,
+  block: BlockId,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const relay = d.relays[block]
   if (relay === undefined) return
   const { writer, at } = relay
@@ -91,7 +101,12 @@ export function relayFailed(d: Datanode, block: BlockId, settings: Settings, ctx
 }
 
 /** Sends the namenode a heartbeat with a block report, and schedules the next heartbeat. */
-export function beat(d: Datanode, isBack: boolean, settings: Settings, ctx: MapReduceContext): void {
+export function sendDatanodeHeartbeat(
+  d: Datanode,
+  isBack: boolean,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const blocks = Object.keys(d.blocks)
   const appended = Object.entries(d.blocks).flatMap(([block, { data, stamp }]) =>
     stamp === undefined ? [] : [[block, { bytes: data.length, stamp }] as const],
@@ -108,14 +123,14 @@ export function beat(d: Datanode, isBack: boolean, settings: Settings, ctx: MapR
 }
 
 /** Sends a replica of a block to another datanode, on the namenode's request. */
-export function copy(d: Datanode, { block, to, stamp, moves }: Received<'copy'>, ctx: MapReduceContext): void {
+export function sendReplica(d: Datanode, { block, to, stamp, moves }: Received<'copy'>, ctx: MapReduceContext): void {
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   if (stored === undefined) return
   // Use the stamp from the request, because records appended after the request may be missing from this transfer.
   const { file, index, data, parts } = stored
   const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
-  const marks = { ...(stamp === undefined ? {} : { stamp }), ...(moves ? { moves } : {}) }
-  ctx.send(to, { kind: 'replica', block, file, index, data, ...grown, ...marks })
+  const extraFields = { ...(stamp === undefined ? {} : { stamp }), ...(moves ? { moves } : {}) }
+  ctx.send(to, { kind: 'replica', block, file, index, data, ...grown, ...extraFields })
   ctx.explain?.({
     line: 'copy.send',
     value: `${block}: ${stored.data.length} B`,
@@ -125,7 +140,7 @@ export function copy(d: Datanode, { block, to, stamp, moves }: Received<'copy'>,
 }
 
 /** Stores a replica that another datanode has sent, and reports it to the namenode. */
-export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceContext): void {
+export function storeBlockReplica(d: Datanode, message: Received<'replica'>, ctx: MapReduceContext): void {
   const { block, file, index, data, parts, stamp } = message
   if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp) {
     ctx.explain?.({
@@ -133,10 +148,10 @@ export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceCo
     })
     return
   }
-  const marks = stamp === undefined ? {} : { stamp }
+  const extraFields = stamp === undefined ? {} : { stamp }
   const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
-  d.blocks[block] = { file, index, data, ...grown, ...marks }
-  ctx.send(NAMENODE, { kind: 'received', block, ...marks })
+  d.blocks[block] = { file, index, data, ...grown, ...extraFields }
+  ctx.send(NAMENODE, { kind: 'received', block, ...extraFields })
   ctx.explain?.({
     line: 'keep.tell',
     value: block,
@@ -146,7 +161,11 @@ export function keep(d: Datanode, message: Received<'replica'>, ctx: MapReduceCo
 }
 
 /** Deletes the garbage, stale or surplus replicas that the namenode has listed. */
-export function discard(d: Datanode, { blocks: all, stamps = {} }: Received<'discard'>, ctx: MapReduceContext): void {
+export function discardReplicas(
+  d: Datanode,
+  { blocks: all, stamps = {} }: Received<'discard'>,
+  ctx: MapReduceContext,
+): void {
   const blocks = all.filter((block) => (d.blocks[block]?.stamp ?? 0) <= (stamps[block] ?? 0))
   if (blocks.length === 0) return
   for (const block of blocks) delete d.blocks[block]
@@ -158,7 +177,12 @@ export function discard(d: Datanode, { blocks: all, stamps = {} }: Received<'dis
 }
 
 /** Sends a byte range of a block to a reader. */
-export function serve(d: Datanode, message: Received<'read'>, from: string | number, ctx: MapReduceContext): void {
+export function serveBlockRead(
+  d: Datanode,
+  message: Received<'read'>,
+  from: string | number,
+  ctx: MapReduceContext,
+): void {
   const { reader, block } = message
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   const data = stored === undefined ? null : stored.data.slice(message.from, message.to)
@@ -172,8 +196,8 @@ export function serve(d: Datanode, message: Received<'read'>, from: string | num
         : say`Datanode ${nodeSegment(ctx.self)} reads ${block} from its disk`,
     sends:
       data === null
-        ? say`returns an error to ${asObject(from)}`
-        : say`sends the data (${callSegment(`${data.length} B`)}) directly to ${asObject(from)}`,
+        ? say`returns an error to ${nodeAsObject(from)}`
+        : say`sends the data (${callSegment(`${data.length} B`)}) directly to ${nodeAsObject(from)}`,
   })
 }
 
@@ -188,18 +212,18 @@ function acknowledge(
 ): void {
   const before = route[at - 1] as string
   ctx.send(before, { kind: 'stored', writer, block, replicas, failed, at: at - 1 })
-  const isOwn = before === ctx.self
+  const isLocal = before === ctx.self
   ctx.explain?.({
     line: 'store.ack',
     value: failed === null ? 'stored' : `${failed} timed out`,
     sends:
       failed !== null
-        ? say`reports the failure to ${isOwn ? 'the writer on the same machine' : asObject(before)}`
-        : say`sends an acknowledgment to ${isOwn ? 'the writer on the same machine' : asObject(before)}`,
+        ? say`reports the failure to ${isLocal ? 'the writer on the same machine' : nodeAsObject(before)}`
+        : say`sends an acknowledgment to ${isLocal ? 'the writer on the same machine' : nodeAsObject(before)}`,
   })
 }
 
-function forget(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
+function clearRelay(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   const relay = d.relays[block]
   if (relay === undefined) return
   ctx.cancelTimer(relay.timer)

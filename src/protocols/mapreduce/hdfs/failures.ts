@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { MAX_TRIES } from '../constants.ts'
-import { nthBlock } from './nthBlock.ts'
+import { MAX_REQUEST_TRIES } from '../constants.ts'
+import { formatBlockOrdinal } from './nthBlock.ts'
 
 /** The reason why a file operation failed. */
 export type HdfsFailure =
@@ -25,11 +25,11 @@ export function formatHdfsFailure(failure: HdfsFailure): string {
     case 'lastBlockUnavailable':
       return `no live datanode has the last block of ${failure.file}`
     case 'blockUnavailable':
-      return `no live datanode has the ${nthBlock(failure.index)} of ${failure.file}`
+      return `no live datanode has the ${formatBlockOrdinal(failure.index)} of ${failure.file}`
     case 'blockUnreadable':
-      return `the ${nthBlock(failure.index)} of ${failure.file} cannot be read`
+      return `the ${formatBlockOrdinal(failure.index)} of ${failure.file} cannot be read`
     case 'noDatanode':
-      return `no datanode can store the ${nthBlock(failure.index)} of ${failure.file}`
+      return `no datanode can store the ${formatBlockOrdinal(failure.index)} of ${failure.file}`
     case 'noAnswer':
       return `${failure.node} does not respond`
     case 'crashed':
@@ -37,6 +37,6 @@ export function formatHdfsFailure(failure: HdfsFailure): string {
     case 'leaseExpired':
       return 'the lease has expired'
     case 'tooManyTries':
-      return `all ${MAX_TRIES} attempts failed`
+      return `all ${MAX_REQUEST_TRIES} attempts failed`
   }
 }

@@ -1,13 +1,13 @@
 import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { MapReduceContext, Settings } from '../settings.ts'
-import { listed } from '../words.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import { formatTruncatedList } from '../words.ts'
 import type { HdfsMessage } from './messages.ts'
-import { placesFor } from './placement.ts'
-import { LEASE_s } from './primary.ts'
-import { holderOf, known, liveOf, note } from './replicas.ts'
+import { chooseReplicaTargets } from './placement.ts'
+import { HDFS_LEASE_s } from './primary.ts'
+import { blockLeaseHolder, freezeBlockInfo, liveReplicasOf, updateBlockInfos } from './replicas.ts'
 import type { BlockInfo, NamenodeState } from './state.ts'
-import { asObject } from './words.ts'
+import { nodeAsObject } from './words.ts'
 import { findLeasedFile } from './writeLeases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
@@ -15,15 +15,15 @@ type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 /**
  * Returns the number of ticks after which a new lease has certainly expired, even if it starts in the middle of a tick.
  */
-export const leaseTicks = ({ heartbeat_us }: Settings, more_us = 0) =>
-  Math.ceil((fromSeconds(LEASE_s) + more_us) / heartbeat_us) + 1
+export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_us = 0) =>
+  Math.ceil((fromSeconds(HDFS_LEASE_s) + more_us) / heartbeat_us) + 1
 
 /** Answers an append request with the last block of the file and its replicas, with the primary first. */
-export function findPrimary(
+export function onFindPrimary(
   n: NamenodeState,
   message: Received<'findPrimary'>,
   from: Address,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { writer, file, full, failed, stamp } = message
@@ -46,32 +46,32 @@ export function findPrimary(
       leaseHolder,
     })
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} refuses the append, because ${asObject(leaseHolder)} holds the lease on ${file}`,
-      sends: say`returns an error to ${asObject(from)}`,
+      says: say`The ${nodeSegment(ctx.self)} refuses the append, because ${nodeAsObject(leaseHolder)} holds the lease on ${file}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
     })
     return
   }
   if (!Object.hasOwn(n.files, file)) {
     ctx.explain?.({
       says: say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
-      sends: say`returns an error to ${asObject(from)}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
     })
     return answer({}, [], null)
   }
   // A file is empty if its writer died before the first block was stored.
   const isEmpty = n.files[file]?.length === 0
-  const isNew = (isEmpty || lastOf(n, file).id === full) && addBlock(n, file, from, settings, ctx)
+  const isNew = (isEmpty || lastBlockOf(n, file).id === full) && addBlock(n, file, from, settings, ctx)
   if (isEmpty && !isNew) {
     ctx.explain?.({
       says: say`The ${nodeSegment(ctx.self)} finds no datanode that can store the first block of ${file}`,
-      sends: say`returns an error to ${asObject(from)}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
     })
     return answer({}, [], null)
   }
-  if (failed !== null) leaveOut(n, file, failed, stamp, ctx)
-  const info = lastOf(n, file)
-  const live = liveOf(n, info)
-  const holder = holderOf(n, info.id)
+  if (failed !== null) excludeReplica(n, file, failed, stamp, ctx)
+  const info = lastBlockOf(n, file)
+  const live = liveReplicasOf(n, info)
+  const holder = blockLeaseHolder(n, info.id)
   if (holder !== undefined && !live.includes(holder)) {
     const left_us = ((n.leases?.[info.id]?.until ?? 0) - n.tick) * settings.heartbeat_us
     ctx.explain?.({
@@ -79,7 +79,7 @@ export function findPrimary(
       value: `${holder} is unavailable`,
       outcome: true,
       says: say`The ${nodeSegment(ctx.self)} must wait until the lease on ${info.id}, held by ${nodeSegment(holder)}, expires`,
-      sends: say`tells ${asObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
+      sends: say`tells ${nodeAsObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
     })
     return answer(info, [], left_us)
   }
@@ -87,7 +87,7 @@ export function findPrimary(
   if (primary === undefined) {
     ctx.explain?.({
       says: say`The ${nodeSegment(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
-      sends: say`returns an error to ${asObject(from)}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
     })
     return answer(info, [], null)
   }
@@ -106,28 +106,34 @@ export function findPrimary(
   })
 }
 
-const lastOf = (n: NamenodeState, file: string) => n.files[file]?.at(-1) as BlockInfo
+const lastBlockOf = (n: NamenodeState, file: string) => n.files[file]?.at(-1) as BlockInfo
 
 /** Adds a block to a file that is empty or whose last block is full. Returns false if no datanode can store it. */
-function addBlock(n: NamenodeState, file: string, from: Address, settings: Settings, ctx: MapReduceContext): boolean {
+function addBlock(
+  n: NamenodeState,
+  file: string,
+  from: Address,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): boolean {
   const { blockBytes: bytes } = settings
-  const places = placesFor(n, { source: from, has: [], count: n.replication, bytes, excluded: [] })
-  if (places.length === 0) return false
+  const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded: [] })
+  if (placements.length === 0) return false
   const id = `blk_${n.nextBlock++}`
-  const replicas = places.map(({ datanode }) => datanode)
-  n.files[file] = Object.freeze([...(n.files[file] ?? []), known({ id, bytes: 0, replicas, stamp: 0 })])
+  const replicas = placements.map(({ datanode }) => datanode)
+  n.files[file] = Object.freeze([...(n.files[file] ?? []), freezeBlockInfo({ id, bytes: 0, replicas, stamp: 0 })])
   // No datanode stores the block yet. While the lease lasts, its replicas do not count as lost.
   n.leases ??= {}
   n.leases[id] = {
     primary: replicas[0] as string,
-    until: n.tick + leaseTicks(settings),
+    until: n.tick + leaseDurationInTicks(settings),
     stamp: 0,
     isFirst: true,
   }
   ctx.explain?.({
     line: 'findPrimary.add',
     value: id,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`adds ${id} to ${file}`)} and places its replicas on ${listed(replicas)}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`adds ${id} to ${file}`)} and places its replicas on ${formatTruncatedList(replicas)}`,
   })
   return true
 }
@@ -136,13 +142,13 @@ function addBlock(n: NamenodeState, file: string, from: Address, settings: Setti
  * Removes a failed datanode from the block's replicas, unless it holds the lease. The new stamp makes its replica
  * stale.
  */
-function leaveOut(n: NamenodeState, file: string, failed: string, stamp: number, ctx: MapReduceContext): void {
-  const info = lastOf(n, file)
+function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: number, ctx: MapReduceContext): void {
+  const info = lastBlockOf(n, file)
   const { id, replicas, stamp: now = 0 } = info
   const others = replicas.filter((datanode) => datanode !== failed)
-  if (stamp !== now || others.length === replicas.length || liveOf(n, { replicas: others }).length === 0) return
-  if (holderOf(n, id) === failed) return
-  note(n, file, (one) => (one.id === id ? { replicas: others, stamp: now + 1 } : undefined))
+  if (stamp !== now || others.length === replicas.length || liveReplicasOf(n, { replicas: others }).length === 0) return
+  if (blockLeaseHolder(n, id) === failed) return
+  updateBlockInfos(n, file, (one) => (one.id === id ? { replicas: others, stamp: now + 1 } : undefined))
   ctx.explain?.({
     line: 'findPrimary.leave',
     value: failed,
@@ -152,11 +158,11 @@ function leaveOut(n: NamenodeState, file: string, failed: string, stamp: number,
 }
 
 /** Grants a datanode the lease that makes it the primary of a block. No other datanode gets the lease until it ends. */
-export function grantLease(
+export function grantPrimaryLease(
   n: NamenodeState,
   message: Received<'askLease'>,
   from: string,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { block, asked, bytes } = message
@@ -164,36 +170,38 @@ export function grantLease(
     Object.entries(n.files).find(([, blocks]) => blocks.some(({ id }) => id === block)) ?? []
   const index = infos.findIndex(({ id }) => id === block)
   const { replicas = [], stamp: before = 0 } = infos[index] ?? {}
-  const holder = holderOf(n, block)
+  const holder = blockLeaseHolder(n, block)
   if (!replicas.includes(from) || (holder !== undefined && holder !== from)) {
     ctx.explain?.({
       says: say`The ${nodeSegment(ctx.self)} refuses to grant ${nodeSegment(from)} the lease on ${block}`,
     })
     return
   }
-  const secondaries = liveOf(n, { replicas }).filter((datanode) => datanode !== from)
+  const secondaries = liveReplicasOf(n, { replicas }).filter((datanode) => datanode !== from)
   const stamp = before + 1
   const isFirst = holder === from && n.leases?.[block]?.isFirst === true
   n.leases ??= {}
   n.leases[block] = {
     primary: from,
-    until: n.tick + leaseTicks(settings),
+    until: n.tick + leaseDurationInTicks(settings),
     stamp,
     ...(isFirst ? { isFirst } : {}),
   }
   // Datanodes that are down will miss appends, so the new stamp makes their replicas stale.
-  note(n, file, (one) => (one.id === block ? { bytes, replicas: [from, ...secondaries], stamp } : undefined))
+  updateBlockInfos(n, file, (one) =>
+    one.id === block ? { bytes, replicas: [from, ...secondaries], stamp } : undefined,
+  )
   ctx.send(from, { kind: 'lease', block, asked, file, index, stamp, isFirst, secondaries: [...secondaries] })
   ctx.explain?.({
     line: 'lease.grant',
     value: from,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`grants ${from} the lease on ${block}`)} for ${LEASE_s} s`,
-    sends: say`${secondaries.length > 0 ? `replies with the list of secondary replicas: ${listed(secondaries)}` : 'replies that there are no secondary replicas'}`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`grants ${from} the lease on ${block}`)} for ${HDFS_LEASE_s} s`,
+    sends: say`${secondaries.length > 0 ? `replies with the list of secondary replicas: ${formatTruncatedList(secondaries)}` : 'replies that there are no secondary replicas'}`,
   })
 }
 
 /** Ends a lease that the primary has returned early. From now on, a new replica cannot miss an acknowledged append. */
-export function returned(
+export function onLeaseReturned(
   n: NamenodeState,
   { block, stamp }: Received<'returned'>,
   from: string,

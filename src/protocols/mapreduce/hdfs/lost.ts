@@ -1,11 +1,11 @@
 import { nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { StuckWork } from '../../../engine/run/protocol.ts'
-import { counted, listed } from '../words.ts'
-import type { Cluster } from '../world.ts'
-import { nthBlock } from './nthBlock.ts'
+import { formatNounCount, formatTruncatedList } from '../words.ts'
+import type { MapReduceCluster } from '../world.ts'
+import { formatBlockOrdinal } from './nthBlock.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
-export function lostBlocks({ namenode, workers }: Cluster): StuckWork[] {
+export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {
   const up = new Set(workers.flatMap(({ name, isUp }) => (isUp ? [name] : [])))
   const lost = Object.entries(namenode.files).flatMap(([file, blocks]) =>
     blocks.flatMap(({ id, replicas }, index) =>
@@ -18,12 +18,12 @@ export function lostBlocks({ namenode, workers }: Cluster): StuckWork[] {
   for (const { replicas } of lost) {
     if (!replicas.some((name) => needed.includes(name))) needed.push(replicas[0] as string)
   }
-  const others = lost.length > 1 ? `. The same is true of ${counted(lost.length - 1, 'other block')}` : ''
+  const others = lost.length > 1 ? `. The same is true of ${formatNounCount(lost.length - 1, 'other block')}` : ''
   return [
     {
-      says: say`The ${nthBlock(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
+      says: say`The ${formatBlockOrdinal(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
       remedy: {
-        label: `Recover ${listed(needed)}`,
+        label: `Recover ${formatTruncatedList(needed)}`,
         actions: needed.map((name) => ({ do: 'recover', node: name })),
       },
     },

@@ -1,8 +1,8 @@
 import type { Address, OperationId, TimerId } from '../../../engine/kernel/role.ts'
-import { listed } from '../words.ts'
+import { formatTruncatedList } from '../words.ts'
 import type { HdfsFailure } from './failures.ts'
-import { nthBlock } from './nthBlock.ts'
-import type { BlockId, BlockInfo, BlockPart } from './state.ts'
+import { formatBlockOrdinal } from './nthBlock.ts'
+import type { BlockId, BlockInfo, BlockSegment } from './state.ts'
 
 /** The messages of HDFS. Messages that carry file data never pass through the namenode (H2). */
 export type HdfsMessage =
@@ -134,7 +134,7 @@ export type HdfsMessage =
       readonly index: number
       readonly block: BlockId
       readonly data: string
-      readonly parts?: readonly BlockPart[]
+      readonly parts?: readonly BlockSegment[]
       readonly stamp?: number
       readonly moves?: true
     }
@@ -147,10 +147,10 @@ export type HdfsMessage =
       /** The stamps of the blocks that have had appends. The datanode keeps a replica that has a newer stamp. */
       readonly stamps?: Readonly<Record<BlockId, number>>
     }
-  | AppendMessage
+  | RecordAppendMessage
 
 /** The messages of record append, following figure 2 of GFS (SOSP 2003). Only `push` carries data. */
-export type AppendMessage =
+export type RecordAppendMessage =
   /**
    * User to namenode: requests the primary of the file's last block. `full` is the block into which the record did not
    * fit. `failed` is a datanode that failed an append while the block had this `stamp`. Answered by `primary`.
@@ -274,10 +274,10 @@ export type HdfsTimer =
   | { readonly kind: 'leaseEnds'; readonly block: BlockId }
 
 /** Returns the text that the message capsule of an HDFS message shows. */
-export function hdfsLabel(message: HdfsMessage): string {
+export function hdfsMessageLabel(message: HdfsMessage): string {
   switch (message.kind) {
     case 'allocate':
-      return `add ${nthBlock(message.index)} of ${message.file}`
+      return `add ${formatBlockOrdinal(message.index)} of ${message.file}`
     case 'allocated':
       return `pipeline ${message.pipeline.join(' → ') || 'empty'}`
     case 'refused':
@@ -291,7 +291,7 @@ export function hdfsLabel(message: HdfsMessage): string {
     case 'completed':
       return 'closed'
     case 'locate':
-      return `locate ${nthBlock(message.index)} of ${message.file}`
+      return `locate ${formatBlockOrdinal(message.index)} of ${message.file}`
     case 'located':
       return message.block === null
         ? 'no such block'
@@ -313,7 +313,7 @@ export function hdfsLabel(message: HdfsMessage): string {
     case 'received':
       return `${message.block} received`
     case 'discard':
-      return `delete ${listed(message.blocks)}`
+      return `delete ${formatTruncatedList(message.blocks)}`
     case 'findPrimary':
       return `find primary of ${message.file}`
     case 'primary':

@@ -1,37 +1,45 @@
 import type { Address, Role } from '../../../engine/kernel/role.ts'
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import type { MapReduceContext, Settings } from '../settings.ts'
-import { listed } from '../words.ts'
-import { forgetBalancing, rebalance, watchMoves } from './balancer.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import { formatTruncatedList } from '../words.ts'
+import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
 import { formatHdfsFailure, type HdfsFailure } from './failures.ts'
-import { findPrimary, grantLease, leaseTicks, returned } from './leases.ts'
+import { grantPrimaryLease, leaseDurationInTicks, onFindPrimary, onLeaseReturned } from './leases.ts'
 import type { HdfsMessage } from './messages.ts'
-import { nthBlock } from './nthBlock.ts'
-import { placesFor } from './placement.ts'
+import { formatBlockOrdinal } from './nthBlock.ts'
+import { chooseReplicaTargets } from './placement.ts'
 import { formatPlacementReason } from './reasonTexts.ts'
-import { known, liveOf } from './replicas.ts'
-import { reported } from './reports.ts'
+import { freezeBlockInfo, liveReplicasOf } from './replicas.ts'
+import { processBlockReport } from './reports.ts'
 import type { NamenodeState } from './state.ts'
-import { findLacking, isMaintaining, received, repair, wantedIn } from './upkeep.ts'
-import { asObject } from './words.ts'
+import {
+  isBlockMaintenanceActive,
+  onReplicaReceived,
+  reReplicateBlocks,
+  targetReplicaCount,
+  updateUnderReplicatedBlocks,
+} from './upkeep.ts'
+import { nodeAsObject } from './words.ts'
 import {
   acknowledgedBlocks,
+  allocationRefusalReason,
   deleteOpenFile,
-  expireWriters,
+  expireWriteLeases,
   findLeasedFile,
   grantWriteLease,
   isUserWriter,
-  notePipeline,
-  refusalOf,
-  revocationOf,
+  leaseRevocationReason,
+  recordWritePipeline,
 } from './writeLeases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** The namenode. It manages file names, blocks and replica locations. File data never passes through it (H2). */
-export function namenode(settings: Settings): Role<NamenodeState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function namenodeRole(
+  settings: MapReduceSettings,
+): Role<NamenodeState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
   return {
     onMessage(n, message, from, ctx) {
       switch (message.kind) {
@@ -44,29 +52,29 @@ export function namenode(settings: Settings): Role<NamenodeState, MapReduceMessa
         case 'listBlocks':
           return listBlocks(n, message.files, from, ctx)
         case 'heartbeat':
-          return heard(n, message, from as string, settings, ctx)
+          return onHeartbeat(n, message, from as string, settings, ctx)
         case 'received':
-          return received(n, message, from as string, settings, ctx)
+          return onReplicaReceived(n, message, from as string, settings, ctx)
         case 'delete':
-          return remove(n, message, from, ctx)
+          return deleteFile(n, message, from, ctx)
         case 'findPrimary':
-          return findPrimary(n, message, from, settings, ctx)
+          return onFindPrimary(n, message, from, settings, ctx)
         case 'askLease':
-          return grantLease(n, message, from as string, settings, ctx)
+          return grantPrimaryLease(n, message, from as string, settings, ctx)
         case 'returned':
-          return returned(n, message, from as string, ctx)
+          return onLeaseReturned(n, message, from as string, ctx)
       }
     },
     onTimer(n, _timer, ctx) {
-      watch(n, settings, ctx)
+      checkDatanodes(n, settings, ctx)
     },
     onCommand(n, command, ctx) {
-      if (command.do === 'rebalance') rebalance(n, ctx)
+      if (command.do === 'rebalance') startBalancer(n, ctx)
       if (command.do === 'beat') startMaintenance(n, settings, ctx)
     },
     onRecover(n, ctx) {
       n.ticking = false
-      forgetBalancing(n, ctx)
+      abortBalancer(n, ctx)
     },
   }
 }
@@ -75,12 +83,12 @@ function allocate(
   n: NamenodeState,
   message: Received<'allocate'>,
   from: Address,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { blockBytes, isHdfsOnly } = settings
   const { writer, file, index, excluded, bytes = blockBytes } = message
-  const refusal = isUserWriter(writer) ? refusalOf(n, message) : undefined
+  const refusal = isUserWriter(writer) ? allocationRefusalReason(n, message) : undefined
   if (refusal !== undefined) return refuse(writer, refusal, 'allocate.refuse', from, ctx)
   let open = n.open[writer]
   const isCreated = open?.file !== file && isUserWriter(writer)
@@ -90,24 +98,24 @@ function allocate(
     if (isUserWriter(writer)) grantWriteLease(open, from, ctx)
   }
   if (settings.keepsBlocks || open.lease !== undefined)
-    open.until = n.tick + leaseTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
+    open.until = n.tick + leaseDurationInTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
   // A repeated request gets the same block, but possibly different datanodes.
   let block = open.blocks[index]
   if (block === undefined) {
     block = `blk_${n.nextBlock++}`
     open.blocks[index] = block
   }
-  const places = placesFor(n, { source: from, has: [], count: n.replication, bytes, excluded })
-  const pipeline = places.map(({ datanode }) => datanode)
-  if (open.lease !== undefined) notePipeline(open.lease, index, bytes, pipeline)
+  const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded })
+  const pipeline = placements.map(({ datanode }) => datanode)
+  if (open.lease !== undefined) recordWritePipeline(open.lease, index, bytes, pipeline)
   // Omit the placement reasons in a job, where the narration focuses on other things.
   const targets = isHdfsOnly
-    ? places.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
+    ? placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
     : pipeline
   const placement =
     pipeline.length === 0
       ? say`finds no datanode that can store ${block}`
-      : say`${changeSegment(`places ${block}`)} on ${listed(targets)}`
+      : say`${changeSegment(`places ${block}`)} on ${formatTruncatedList(targets)}`
   ctx.send(from, { kind: 'allocated', writer, file, index, block, pipeline })
   ctx.explain?.({ line: 'allocate.choose', value: pipeline.join(', ') || 'none' })
   ctx.explain?.({
@@ -116,7 +124,7 @@ function allocate(
     // `grantWriteLease` has already made the namenode the subject of the sentence.
     ...(isCreated
       ? { sends: placement }
-      : { says: say`The ${nodeSegment(ctx.self)} ${placement}`, sends: say`replies to ${asObject(from)}` }),
+      : { says: say`The ${nodeSegment(ctx.self)} ${placement}`, sends: say`replies to ${nodeAsObject(from)}` }),
   })
 }
 
@@ -126,29 +134,29 @@ function refuse(writer: string, why: HdfsFailure, line: string, to: Address, ctx
     line,
     outcome: true,
     says: say`The ${nodeSegment(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
-    sends: say`returns an error to ${asObject(to)}`,
+    sends: say`returns an error to ${nodeAsObject(to)}`,
   })
 }
 
 function complete(n: NamenodeState, message: Received<'complete'>, from: Address, ctx: MapReduceContext): void {
   const { writer, file, blocks } = message
-  const revocation = revocationOf(n, writer, file)
+  const revocation = leaseRevocationReason(n, writer, file)
   if (revocation !== undefined) return refuse(writer, revocation, 'complete.refuse', from, ctx)
-  const given = n.open[writer]?.blocks ?? []
+  const allocated = n.open[writer]?.blocks ?? []
   const isFirst = !Object.hasOwn(n.files, file)
-  if (isMaintaining(n) && isFirst && blocks.some(({ id }) => !given.includes(id))) {
+  if (isBlockMaintenanceActive(n) && isFirst && blocks.some(({ id }) => !allocated.includes(id))) {
     ctx.send(from, { kind: 'completed', writer, file, late: true })
     ctx.explain?.({
       line: 'complete.keep',
       says: say`The ${nodeSegment(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
-      sends: say`returns an error to ${asObject(from)}`,
+      sends: say`returns an error to ${nodeAsObject(from)}`,
     })
     return
   }
   // If several reduce attempts write the same file, the first one wins. Only a user is told that the name is taken, and
   // a repeated request for the same blocks is not a conflict.
   const isTaken = isUserWriter(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
-  if (isFirst) n.files[file] = Object.freeze(blocks.map(known))
+  if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
   delete n.open[writer]
   ctx.send(from, { kind: 'completed', writer, file, ...(isTaken ? { taken: true } : {}) })
   ctx.explain?.({
@@ -157,7 +165,7 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
     says: isFirst
       ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`closes ${file}`)} and records its blocks in the metadata`
       : say`The ${nodeSegment(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
-    sends: say`replies to ${asObject(from)}`,
+    sends: say`replies to ${nodeAsObject(from)}`,
   })
 }
 
@@ -165,7 +173,7 @@ function locate(
   n: NamenodeState,
   message: Received<'locate'>,
   from: Address,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { reader, file, index } = message
@@ -176,31 +184,31 @@ function locate(
   const isGone = !isClosed && open === undefined
   const grows = info?.stamp !== undefined
   const bytes = grows ? settings.blockBytes : (info?.bytes ?? 0)
-  const locations = info === undefined ? [] : liveOf(n, info)
-  const isNear = nearTo(n, from)
+  const locations = info === undefined ? [] : liveReplicasOf(n, info)
+  const isNear = sameRackAs(n, from)
   locations.sort((a, b) => Number(isNear(b)) - Number(isNear(a)))
-  const about = {
+  const flags = {
     ...(grows ? { grows } : {}),
     ...(isGone ? { gone: true as const } : {}),
     ...(open === undefined ? {} : { isOpen: true as const }),
   }
-  ctx.send(from, { kind: 'located', reader, index, block, bytes, locations, ...about })
+  ctx.send(from, { kind: 'located', reader, index, block, bytes, locations, ...flags })
   ctx.explain?.({
     line: 'locate.return',
     value: block === null ? 'no such block' : `${block} on ${locations.join(', ') || 'none'}`,
     says:
       block === null
-        ? say`The ${nodeSegment(ctx.self)} finds no ${isGone ? 'file named' : `${nthBlock(index)} in`} ${file}`
-        : say`The ${nodeSegment(ctx.self)} looks up the ${nthBlock(index)} of ${file} in its metadata`,
+        ? say`The ${nodeSegment(ctx.self)} finds no ${isGone ? 'file named' : `${formatBlockOrdinal(index)} in`} ${file}`
+        : say`The ${nodeSegment(ctx.self)} looks up the ${formatBlockOrdinal(index)} of ${file} in its metadata`,
     sends:
       block === null
-        ? say`tells ${asObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
+        ? say`tells ${nodeAsObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
         : say`replies with the block ID and locations: ${callSegment(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
   })
 }
 
 /** Returns a predicate for whether a datanode is in the same rack as `from`. */
-function nearTo(n: NamenodeState, from: Address): (datanode: string) => boolean {
+function sameRackAs(n: NamenodeState, from: Address): (datanode: string) => boolean {
   const rack = n.datanodes[from]?.rack
   return (datanode) => n.datanodes[datanode]?.rack === rack
 }
@@ -210,7 +218,7 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
   const blocks = known
     ? files.map((file) => ({
         file,
-        blocks: (n.files[file] ?? []).map((info) => ({ bytes: info.bytes, hosts: liveOf(n, info) })),
+        blocks: (n.files[file] ?? []).map((info) => ({ bytes: info.bytes, hosts: liveReplicasOf(n, info) })),
       }))
     : null
   ctx.send(from, { kind: 'blocks', files: blocks })
@@ -219,12 +227,12 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
     line: 'locate.return',
     value: known ? `${count} blocks` : 'no such file',
     says: say`The ${nodeSegment(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
-    sends: say`sends the block locations to ${asObject(from)}`,
+    sends: say`sends the block locations to ${nodeAsObject(from)}`,
   })
 }
 
 /** Removes the file name immediately. The blocks are garbage-collected when their datanodes report them. */
-function remove(n: NamenodeState, message: Received<'delete'>, from: Address, ctx: MapReduceContext): void {
+function deleteFile(n: NamenodeState, message: Received<'delete'>, from: Address, ctx: MapReduceContext): void {
   const { user, file } = message
   const isKnown = deleteOpenFile(n, file) || Object.hasOwn(n.files, file)
   delete n.files[file]
@@ -235,11 +243,11 @@ function remove(n: NamenodeState, message: Received<'delete'>, from: Address, ct
     says: isKnown
       ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
       : say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
-    sends: say`replies to ${asObject(from)}`,
+    sends: say`replies to ${nodeAsObject(from)}`,
   })
 }
 
-function startClock(n: NamenodeState, settings: Settings, ctx: MapReduceContext): void {
+function startClock(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (n.ticking) return
   n.ticking = true
   // The time during which the clock was stopped does not count as missed heartbeats.
@@ -248,14 +256,14 @@ function startClock(n: NamenodeState, settings: Settings, ctx: MapReduceContext)
 }
 
 /** Starts re-replication and lease recovery in a scenario with a job. See `startMaintenanceOnDemand`. */
-function startMaintenance(n: NamenodeState, settings: Settings, ctx: MapReduceContext): void {
+function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   n.isOnDemand = true
   n.lacking = []
   // Heartbeats stop with the job, so the silence since then proves nothing.
   for (const datanode of Object.values(n.datanodes)) if (datanode.alive) datanode.heard = n.tick
   // Lease recovery needs block reports, which start only now.
   for (const open of Object.values(n.open)) {
-    if (open.until !== undefined) open.until = Math.max(open.until, n.tick + leaseTicks(settings))
+    if (open.until !== undefined) open.until = Math.max(open.until, n.tick + leaseDurationInTicks(settings))
   }
   startClock(n, settings, ctx)
   ctx.explain?.({
@@ -264,11 +272,11 @@ function startMaintenance(n: NamenodeState, settings: Settings, ctx: MapReduceCo
 }
 
 /** Handles a datanode's heartbeat, and starts the namenode's clock if it is stopped. */
-function heard(
+function onHeartbeat(
   n: NamenodeState,
   { blocks, grown }: Received<'heartbeat'>,
   from: string,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const datanode = n.datanodes[from]
@@ -279,15 +287,16 @@ function heard(
   datanode.alive = true
   if (isBack) {
     ctx.announce?.({
-      ...(isMaintaining(n) ? { milestone: milestones.markAlive(from) } : {}),
+      ...(isBlockMaintenanceActive(n) ? { milestone: mapReduceMilestones.markAlive(from) } : {}),
       line: 'watch.back',
       value: from,
       says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks datanode ${from} alive`)} again`,
     })
   }
-  const isUntidy = blocks !== undefined && reported(n, from, { blocks, grown }, wantedIn(n), ctx)
-  if (isBack) return findLacking(n, settings)
-  if (isUntidy) return
+  const hasDiscarded =
+    blocks !== undefined && processBlockReport(n, from, { blocks, grown }, targetReplicaCount(n), ctx)
+  if (isBack) return updateUnderReplicatedBlocks(n, settings)
+  if (hasDiscarded) return
   ctx.announce?.({
     routine: true,
     says: say`The ${nodeSegment(ctx.self)} receives a heartbeat from datanode ${nodeSegment(from)}`,
@@ -295,12 +304,12 @@ function heard(
 }
 
 /** Runs once per tick: marks silent datanodes dead, then re-replicates blocks and expires leases. */
-function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): void {
+function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   n.tick++
   const names = Object.keys(n.datanodes)
   const missed = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
-  const isHeard = names.some((name) => missed(name) < settings.patience)
-  if (!isHeard) {
+  const hasRecentHeartbeat = names.some((name) => missed(name) < settings.patience)
+  if (!hasRecentHeartbeat) {
     // If all datanodes are silent, nothing is pinging them anymore, so their silence does not indicate a failure.
     n.ticking = false
     ctx.announce?.({
@@ -312,9 +321,9 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
   ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
   const silent = names.filter((name) => n.datanodes[name]?.alive && missed(name) >= settings.patience)
   for (const name of silent) (n.datanodes[name] as { alive: boolean }).alive = false
-  const orders = repair(n, settings, ctx)
-  watchMoves(n, settings, ctx)
-  const abandoned = isMaintaining(n) ? expireWriters(n, ctx) : 0
+  const orders = reReplicateBlocks(n, settings, ctx)
+  expireBlockMoves(n, settings, ctx)
+  const abandoned = isBlockMaintenanceActive(n) ? expireWriteLeases(n, ctx) : 0
   if (silent.length === 0) {
     if (orders > 0) ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} finds that replicas are missing` })
     if (orders + abandoned > 0) return
@@ -325,10 +334,10 @@ function watch(n: NamenodeState, settings: Settings, ctx: MapReduceContext): voi
     return
   }
   ctx.announce?.({
-    ...(isMaintaining(n) ? { milestone: milestones.markDead(...silent) } : {}),
+    ...(isBlockMaintenanceActive(n) ? { milestone: mapReduceMilestones.markDead(...silent) } : {}),
     line: 'watch.lost',
     value: silent.join(', '),
     outcome: true,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks ${listed(silent)} dead`)} after missed heartbeats`,
+    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks ${formatTruncatedList(silent)} dead`)} after missed heartbeats`,
   })
 }

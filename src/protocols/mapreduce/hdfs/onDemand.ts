@@ -7,10 +7,10 @@ import { codeVariantOf } from '../../../engine/scenario/bends.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { MapReduceCommand } from '../messages.ts'
-import { MASTER, type MapReduceState, NAMENODE } from '../state.ts'
-import { type Cluster, clusterOf, isRunning } from '../world.ts'
+import { MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../state.ts'
+import { isJobRunning, type MapReduceCluster, mapReduceClusterOf } from '../world.ts'
 import type { NamenodeState } from './state.ts'
-import { canAddReplica, isTidying } from './upkeep.ts'
+import { canAddReplica, hasPendingBlockWork } from './upkeep.ts'
 
 /** While a job runs, re-replication waits until a datanode has been silent this long: Hadoop's stale interval. */
 const STALE_s = 30
@@ -20,14 +20,14 @@ const MAX_BLOCKED = { heartbeats: 1000, timeouts: 100 } as const
 
 const hasLeasedFile = (n: NamenodeState) => Object.values(n.open).some(({ lease }) => lease !== undefined)
 
-function reachableDatanodes(world: World<MapReduceState>, { workers }: Cluster): string[] {
+function reachableDatanodes(world: World<MapReduceState>, { workers }: MapReduceCluster): string[] {
   return workers.flatMap(({ name, isUp }) =>
     isUp && !partitionSeparates(world.networkPartition, name, NAMENODE) ? [name] : [],
   )
 }
 
 /** Whether the namenode could recover a lease or re-create a replica. */
-export function needsMaintenance(world: World<MapReduceState>, cluster: Cluster): boolean {
+export function needsBlockMaintenance(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
   const { namenode: n } = cluster
   const reachable = reachableDatanodes(world, cluster)
   if (world.status(NAMENODE) !== 'up' || reachable.length === 0) return false
@@ -37,10 +37,10 @@ export function needsMaintenance(world: World<MapReduceState>, cluster: Cluster)
   )
 }
 
-function shouldStart(world: World<MapReduceState>, cluster: Cluster, scenario: Scenario): boolean {
+function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, scenario: Scenario): boolean {
   const { namenode: n, workers } = cluster
-  if (hasLeasedFile(n)) return needsMaintenance(world, cluster)
-  if (world.status(MASTER) === 'up' && isRunning(cluster)) {
+  if (hasLeasedFile(n)) return needsBlockMaintenance(world, cluster)
+  if (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) {
     const { heartbeat_s } = scenario.config as MapReduceConfig
     const hasStaleDatanode = Object.values(n.datanodes).some(
       ({ alive, heard }) => !alive && (n.tick - heard) * heartbeat_s >= STALE_s,
@@ -49,7 +49,7 @@ function shouldStart(world: World<MapReduceState>, cluster: Cluster, scenario: S
   }
   // Without a failure, re-replication would only hide the effect of the disabled line.
   if (!codeVariantOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
-  return needsMaintenance(world, cluster)
+  return needsBlockMaintenance(world, cluster)
 }
 
 /** The next command that starts maintenance: first to the namenode, then to each datanode that sends no block reports. */
@@ -58,7 +58,7 @@ export function startMaintenanceOnDemand(
   scenario: Scenario,
 ): KernelInstruction<MapReduceCommand> | undefined {
   if ((scenario.config as MapReduceConfig).input === undefined) return undefined
-  const cluster = clusterOf(world)
+  const cluster = mapReduceClusterOf(world)
   const node = cluster.namenode.isOnDemand
     ? cluster.workers.find(({ isUp, state }) => isUp && !state.reportsBlocks)?.name
     : shouldStart(world, cluster, scenario)
@@ -68,9 +68,9 @@ export function startMaintenanceOnDemand(
 }
 
 /** Whether a run must continue for the namenode. After a job, it does not wait for garbage collection. */
-export function isMaintenancePending(world: World<MapReduceState>, cluster: Cluster): boolean {
-  if (world.status(NAMENODE) !== 'up' || !isTidying(cluster)) return false
-  return !cluster.namenode.isOnDemand || needsMaintenance(world, cluster)
+export function isMaintenancePending(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
+  if (world.status(NAMENODE) !== 'up' || !hasPendingBlockWork(cluster)) return false
+  return !cluster.namenode.isOnDemand || needsBlockMaintenance(world, cluster)
 }
 
 /**
@@ -81,9 +81,9 @@ export function isRepairBlocked(world: World<MapReduceState>, waited_us: number,
   if (world.networkPartition === undefined) return false
   const { heartbeat_s, timeout_s } = config as MapReduceConfig
   if (waited_us / 1e6 <= MAX_BLOCKED.heartbeats * heartbeat_s + MAX_BLOCKED.timeouts * timeout_s) return false
-  const cluster = clusterOf(world)
+  const cluster = mapReduceClusterOf(world)
   const isCopying = cluster.namenode.lacking?.some(
     ({ copy }) => copy !== null && partitionSeparates(world.networkPartition, copy.from, copy.to),
   )
-  return isCopying === true && !isRunning(cluster) && world.messagesInFlight().length === 0
+  return isCopying === true && !isJobRunning(cluster) && world.messagesInFlight().length === 0
 }

@@ -1,6 +1,6 @@
-import { PADDING } from './parts.ts'
+import { BLOCK_PADDING } from './parts.ts'
 
-export interface Piece {
+export interface AppendedRecord {
   readonly text: string
   /** The acknowledged offset of the record in the file, or null if no offset is guaranteed. */
   readonly at: number | null
@@ -11,8 +11,13 @@ export interface Piece {
  * SOSP 2003, section 3.3). It must consist of padding and whole, possibly duplicated records, with each acknowledged
  * record at its offset. The range may truncate the first and the last record.
  */
-export function isMadeOf(text: string, from: number, to: number, records: readonly Piece[]): boolean {
-  const isInPlace = ({ text: record, at }: Piece) => {
+export function consistsOfWholeRecords(
+  text: string,
+  from: number,
+  to: number,
+  records: readonly AppendedRecord[],
+): boolean {
+  const isInPlace = ({ text: record, at }: AppendedRecord) => {
     if (at === null || at + record.length <= from || at >= to) return true
     const wanted = record.slice(Math.max(0, from - at), to - at)
     return text.startsWith(wanted, Math.max(0, at - from))
@@ -20,8 +25,8 @@ export function isMadeOf(text: string, from: number, to: number, records: readon
   if (!records.every(isInPlace)) return false
   const ends = new Set([0])
   for (const { text: record } of records) {
-    for (let cut = 1; cut < record.length; cut++) {
-      const rest = record.slice(cut)
+    for (let start = 1; start < record.length; start++) {
+      const rest = record.slice(start)
       if (rest.startsWith(text)) return true
       if (text.startsWith(rest)) ends.add(rest.length)
     }
@@ -30,7 +35,7 @@ export function isMadeOf(text: string, from: number, to: number, records: readon
   // loop.
   for (const end of ends) {
     let next = end
-    while (text[next] === PADDING) next++
+    while (text[next] === BLOCK_PADDING) next++
     if (next === text.length) return true
     for (const { text: record } of records) {
       if (text.startsWith(record, next)) ends.add(next + record.length)

@@ -2,12 +2,12 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { NamenodeState, PlacementReason, SurplusReason } from './state.ts'
 
 /** A datanode chosen to receive or to delete a replica, and the rule that chose it. */
-export interface Place<Reason = PlacementReason> {
+export interface ReplicaChoice<Reason = PlacementReason> {
   readonly datanode: string
   readonly reason: Reason
 }
 
-export interface Wanted {
+export interface ReplicaPlacementRequest {
   /** The writer of the block or, for re-replication, the datanode that sends it. */
   readonly source: Address
   /** The live datanodes that already have the block. */
@@ -26,34 +26,40 @@ const TERABYTE = 1e12
  * Chooses the datanodes for a block, in pipeline order, following Hadoop's `BlockPlacementPolicyDefault`. Where Hadoop
  * chooses randomly among suitable datanodes, this uses round robin, so that placement is even and deterministic.
  */
-export function placesFor(n: NamenodeState, { source, has, count, bytes, excluded }: Wanted): Place[] {
+export function chooseReplicaTargets(
+  n: NamenodeState,
+  { source, has, count, bytes, excluded }: ReplicaPlacementRequest,
+): ReplicaChoice[] {
   const names = Object.keys(n.datanodes)
   const isUsable = (name: string) =>
-    n.datanodes[name]?.alive === true && !excluded.includes(name) && !has.includes(name) && freeOn(n, name) >= bytes
+    n.datanodes[name]?.alive === true &&
+    !excluded.includes(name) &&
+    !has.includes(name) &&
+    datanodeFreeBytes(n, name) >= bytes
   const isWriter = has.length === 0 && isUsable(source as string)
   const start = isWriter ? names.indexOf(source as string) : n.nextDatanode
   let free = names.map((_, i) => names[(start + i) % names.length] as string).filter(isUsable)
   const chosen = [...has]
-  const places: Place[] = []
+  const choices: ReplicaChoice[] = []
   while (chosen.length < count && free.length > 0) {
-    const place = nextPlace(n, source, chosen, has.length > 0, free)
-    places.push(place)
-    chosen.push(place.datanode)
-    free = free.filter((name) => name !== place.datanode)
+    const choice = chooseNextTarget(n, source, chosen, has.length > 0, free)
+    choices.push(choice)
+    chosen.push(choice.datanode)
+    free = free.filter((name) => name !== choice.datanode)
   }
-  const [first] = places
+  const [first] = choices
   if (first !== undefined && !isWriter) n.nextDatanode = (names.indexOf(first.datanode) + 1) % names.length
-  return has.length === 0 ? chained(n, places) : places
+  return has.length === 0 ? orderPipeline(n, choices) : choices
 }
 
 /** Orders a pipeline so that each datanode is followed by the nearest remaining datanode. */
-function chained(n: NamenodeState, places: readonly Place[]): Place[] {
-  const left = [...places]
-  const chain = left.splice(0, 1)
-  while (left.length > 0) {
+function orderPipeline(n: NamenodeState, choices: readonly ReplicaChoice[]): ReplicaChoice[] {
+  const remaining = [...choices]
+  const chain = remaining.splice(0, 1)
+  while (remaining.length > 0) {
     const rack = n.datanodes[chain.at(-1)?.datanode ?? '']?.rack
-    const near = left.findIndex(({ datanode }) => n.datanodes[datanode]?.rack === rack)
-    chain.push(...left.splice(Math.max(0, near), 1))
+    const near = remaining.findIndex(({ datanode }) => n.datanodes[datanode]?.rack === rack)
+    chain.push(...remaining.splice(Math.max(0, near), 1))
   }
   return chain
 }
@@ -62,17 +68,17 @@ function chained(n: NamenodeState, places: readonly Place[]): Place[] {
  * Chooses the datanode for one more replica. `free` lists the candidates in round-robin order. If none satisfies the
  * rule, the first candidate is chosen.
  */
-function nextPlace(
+function chooseNextTarget(
   n: NamenodeState,
   source: Address,
   chosen: readonly string[],
   isCopy: boolean,
   free: readonly string[],
-): Place {
+): ReplicaChoice {
   const rack = (name: Address | undefined) => n.datanodes[name as string]?.rack
   const [first, second] = chosen
-  const pick = (reason: PlacementReason, suits: (name: string) => boolean): Place => {
-    const found = free.find(suits)
+  const pick = (reason: PlacementReason, isSuitable: (name: string) => boolean): ReplicaChoice => {
+    const found = free.find(isSuitable)
     return found === undefined
       ? { datanode: free[0] as string, reason: { kind: 'fallback' } }
       : { datanode: found, reason }
@@ -89,50 +95,50 @@ function nextPlace(
     const near = isCopy ? source : second
     return pick({ kind: 'sameRack', node: near }, (name) => rack(name) === rack(near))
   }
-  const copies = (name: string) => chosen.filter((other) => rack(other) === rack(name)).length
-  const fewest = Math.min(...free.map(copies))
-  return pick({ kind: 'fewestReplicas' }, (name) => copies(name) === fewest)
+  const replicasInRack = (name: string) => chosen.filter((other) => rack(other) === rack(name)).length
+  const fewest = Math.min(...free.map(replicasInRack))
+  return pick({ kind: 'fewestReplicas' }, (name) => replicasInRack(name) === fewest)
 }
 
-export const diskOf = (n: NamenodeState, datanode: string) => n.datanodes[datanode]?.disk ?? TERABYTE
+export const datanodeCapacity = (n: NamenodeState, datanode: string) => n.datanodes[datanode]?.disk ?? TERABYTE
 
 /** Returns the free bytes on a datanode's disk, according to the namenode's metadata. */
-export function freeOn(n: NamenodeState, datanode: string): number {
+export function datanodeFreeBytes(n: NamenodeState, datanode: string): number {
   let used = 0
   for (const blocks of Object.values(n.files)) {
     for (const { bytes, replicas } of blocks) if (replicas.includes(datanode)) used += bytes
   }
-  return diskOf(n, datanode) - used
+  return datanodeCapacity(n, datanode) - used
 }
 
 /** A datanode that has missed more heartbeats than this is the first to lose its surplus replicas. */
-const OVERDUE = 4
+const OVERDUE_HEARTBEATS = 4
 
 /**
  * Chooses replicas to delete, in order, until `wanted` remain (Hadoop's `chooseReplicasToDelete`). With only two racks,
  * keeps a replica that is alone in its rack. Prefers datanodes with an overdue heartbeat, then those with the least
  * free space.
  */
-export function surplusOf(
+export function chooseSurplusReplicas(
   n: Pick<NamenodeState, 'datanodes' | 'tick'>,
   replicas: readonly string[],
   wanted: number,
   free: (datanode: string) => number,
-): Place<SurplusReason>[] {
+): ReplicaChoice<SurplusReason>[] {
   const rack = (name: string) => n.datanodes[name]?.rack
-  const isOverdue = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) > OVERDUE
-  const left = [...replicas]
-  const surplus: Place<SurplusReason>[] = []
-  while (left.length > wanted) {
-    const isAlone = (name: string) => left.filter((other) => rack(other) === rack(name)).length === 1
-    const among = new Set(left.map(rack)).size === 2 ? left.filter((name) => !isAlone(name)) : left
-    const candidates = among.length > 0 ? among : left
+  const isOverdue = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) > OVERDUE_HEARTBEATS
+  const remaining = [...replicas]
+  const surplus: ReplicaChoice<SurplusReason>[] = []
+  while (remaining.length > wanted) {
+    const isAlone = (name: string) => remaining.filter((other) => rack(other) === rack(name)).length === 1
+    const among = new Set(remaining.map(rack)).size === 2 ? remaining.filter((name) => !isAlone(name)) : remaining
+    const candidates = among.length > 0 ? among : remaining
     const late = candidates.find(isOverdue)
     const datanode = late ?? candidates.reduce((a, b) => (free(b) < free(a) ? b : a))
     const isFullest = candidates.every((name) => name === datanode || free(name) > free(datanode))
     const reason = isFullest ? 'leastFreeSpace' : 'tie'
     surplus.push({ datanode, reason: late === undefined ? reason : 'overdue' })
-    left.splice(left.indexOf(datanode), 1)
+    remaining.splice(remaining.indexOf(datanode), 1)
   }
   return surplus
 }

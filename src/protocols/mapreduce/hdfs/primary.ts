@@ -1,30 +1,30 @@
 import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { MapReduceContext, Settings } from '../settings.ts'
-import { NAMENODE, type WorkerState } from '../state.ts'
-import { listed } from '../words.ts'
+import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import { type MapReduceWorkerState, NAMENODE } from '../state.ts'
+import { formatTruncatedList } from '../words.ts'
 import type { HdfsMessage } from './messages.ts'
-import { arranged } from './parts.ts'
-import type { Appending, BlockId, Ordered, Primary, StoredBlock } from './state.ts'
-import { asObject } from './words.ts'
+import { rebuildBlock } from './parts.ts'
+import type { BlockId, DatanodeAppendState, HeldPrimaryLease, PendingAppend, StoredBlock } from './state.ts'
+import { nodeAsObject } from './words.ts'
 
 /** The part of a datanode's state that record append uses. */
-type Datanode = Pick<WorkerState, 'blocks'> & Appending
+type Datanode = Pick<MapReduceWorkerState, 'blocks'> & DatanodeAppendState
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** The duration of a primary's lease on a block (GFS, SOSP 2003, section 3.1). */
-export const LEASE_s = 60
+export const HDFS_LEASE_s = 60
 
 /** Buffers a record in memory and forwards it to the next replica. The primary chooses its offset later. */
-export function buffer(d: Datanode, message: Received<'push'>, ctx: MapReduceContext): void {
+export function bufferPushedRecord(d: Datanode, message: Received<'push'>, ctx: MapReduceContext): void {
   const { writer, data, route, at } = message
   const next = route[at + 1]
   d.buffers ??= {}
   d.buffers[writer] = data
   if (next !== undefined) ctx.send(next, { ...message, route: [...route], at: at + 1 })
   ctx.send(route[0] as Address, { kind: 'pushed', writer, datanode: ctx.self as string })
-  const user = asObject(route[0] as Address)
+  const user = nodeAsObject(route[0] as Address)
   ctx.explain?.({
     line: next === undefined ? 'push.tell' : 'push.forward',
     value: `${data.length} B`,
@@ -40,11 +40,11 @@ export function buffer(d: Datanode, message: Received<'push'>, ctx: MapReduceCon
  * Handles a user's request to append a pushed record. If the datanode has no valid lease, it first requests one from
  * the namenode.
  */
-export function append(
+export function onRecordAppendRequest(
   d: Datanode,
   message: Received<'append'>,
   from: Address,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { writer, record, block, stamp } = message
@@ -74,18 +74,18 @@ export function append(
   const lease = d.primaryOf?.[block]
   // A newer stamp in the request means that the block has lost replicas since the lease was granted.
   if (lease?.stamp != null && lease.stamp >= stamp && Object.hasOwn(d.blocks, block))
-    return order(d, writer, lease, settings, ctx)
-  askLease(d, block, ctx)
+    return appendAsPrimary(d, writer, lease, settings, ctx)
+  requestLease(d, block, ctx)
 }
 
 /**
  * Requests the lease on a block. The lease timer starts now instead of at the grant, so that a delayed grant cannot
  * result in two primaries.
  */
-function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
+function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   const isOld = d.primaryOf?.[block] !== undefined
   dropLease(d, block, true, ctx)
-  const timer = ctx.setTimer({ kind: 'leaseEnds', block }, fromSeconds(LEASE_s), 'background')
+  const timer = ctx.setTimer({ kind: 'leaseEnds', block }, fromSeconds(HDFS_LEASE_s), 'background')
   d.primaryOf ??= {}
   d.primaryOf[block] = { timer, stamp: null, secondaries: [], base: 0 }
   const bytes = d.blocks[block]?.data.length ?? 0
@@ -101,7 +101,12 @@ function askLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
 }
 
 /** Handles the namenode's grant, which makes this datanode the primary of a block. */
-export function leased(d: Datanode, message: Received<'lease'>, settings: Settings, ctx: MapReduceContext): void {
+export function onLeaseGranted(
+  d: Datanode,
+  message: Received<'lease'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const { block, asked, file, index, stamp, isFirst, secondaries } = message
   const lease = d.primaryOf?.[block]
   if (lease?.timer !== asked || lease.stamp !== null) {
@@ -122,22 +127,22 @@ export function leased(d: Datanode, message: Received<'lease'>, settings: Settin
   lease.secondaries = [...secondaries]
   lease.base = stored.data.length
   ctx.explain?.({
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('gets the lease')} for ${LEASE_s} s`,
+    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('gets the lease')} for ${HDFS_LEASE_s} s`,
   })
   for (const { writer, block: other, offset } of Object.values(d.ordered ?? {})) {
-    if (other === block && offset === null) order(d, writer, lease, settings, ctx)
+    if (other === block && offset === null) appendAsPrimary(d, writer, lease, settings, ctx)
   }
 }
 
 /** Chooses the offset, appends the record to the primary's replica, and instructs the secondaries to do the same. */
-function order(
+function appendAsPrimary(
   d: Datanode,
   writer: string,
-  { stamp, secondaries, base }: Primary,
-  settings: Settings,
+  { stamp, secondaries, base }: HeldPrimaryLease,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const ordered = d.ordered?.[writer] as Ordered
+  const ordered = d.ordered?.[writer] as PendingAppend
   const { block, record } = ordered
   const stored = d.blocks[block] as StoredBlock
   const offset = stored.data.length
@@ -146,7 +151,7 @@ function order(
   ordered.isFull = offset + bytes > settings.blockBytes
   ordered.waitsFor = [...secondaries]
   const { isFull } = ordered
-  put(d, block, { writer, record, offset, isFull }, settings)
+  writeRecord(d, block, { writer, record, offset, isFull }, settings)
   const { file, index } = stored
   for (const datanode of secondaries) {
     const message = { writer, record, file, index, block, stamp: stamp as number, base, offset, isFull }
@@ -158,13 +163,13 @@ function order(
     says: isFull
       ? say`The record does not fit, so the primary ${nodeSegment(ctx.self)} ${changeSegment(`pads ${block}`)} from offset ${offset} to its end`
       : say`The primary ${nodeSegment(ctx.self)} ${changeSegment(`writes the record at offset ${offset}`)} of ${block}`,
-    ...(secondaries.length > 0 ? { sends: say`tells ${listed(secondaries)} to do the same` } : {}),
+    ...(secondaries.length > 0 ? { sends: say`tells ${formatTruncatedList(secondaries)} to do the same` } : {}),
   })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
   ordered.timer = ctx.setTimer({ kind: 'noApply', writer }, settings.replyTimeout(0), 'foreground')
 }
 
-interface Place {
+interface RecordPosition {
   readonly writer: string
   readonly record: number
   readonly offset: number
@@ -175,26 +180,31 @@ interface Place {
  * Writes a record at the offset that the primary chose, or pads the block to its end. Returns false if the datanode
  * does not have the record.
  */
-function put(d: Datanode, block: BlockId, place: Place, { blockBytes }: Settings): boolean {
-  const { writer, record, offset, isFull } = place
+function writeRecord(
+  d: Datanode,
+  block: BlockId,
+  position: RecordPosition,
+  { blockBytes }: MapReduceSettings,
+): boolean {
+  const { writer, record, offset, isFull } = position
   const stored = d.blocks[block] as StoredBlock
   const data = d.buffers?.[writer]
-  const isThere = stored.parts?.some((part) => part.from === offset && part.record === record)
-  if (isFull) d.blocks[block] = arranged(stored, blockBytes)
+  const isAlreadyWritten = stored.parts?.some((part) => part.from === offset && part.record === record)
+  if (isFull) d.blocks[block] = rebuildBlock(stored, blockBytes)
   else if (data !== undefined) {
     const bytes = Math.max(stored.data.length, offset + data.length)
-    d.blocks[block] = arranged(stored, bytes, { from: offset, record, data })
+    d.blocks[block] = rebuildBlock(stored, bytes, { from: offset, record, data })
   }
   if (d.buffers !== undefined) delete d.buffers[writer]
-  return isFull || data !== undefined || isThere === true
+  return isFull || data !== undefined || isAlreadyWritten === true
 }
 
 /** Applies the primary's write to this secondary's replica. */
-export function apply(
+export function applyAsSecondary(
   d: Datanode,
   message: Received<'apply'>,
   from: Address,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { writer, file, index, block, stamp, base, offset, isFull } = message
@@ -205,8 +215,8 @@ export function apply(
   if (ok) {
     // On a new lease, discard the unacknowledged records that an earlier primary wrote beyond `base`.
     d.blocks[block] = { ...(stored as StoredBlock), stamp }
-    if (known < stamp) d.blocks[block] = arranged(d.blocks[block], base)
-    ok = put(d, block, message, settings)
+    if (known < stamp) d.blocks[block] = rebuildBlock(d.blocks[block], base)
+    ok = writeRecord(d, block, message, settings)
   }
   ctx.send(from, { kind: 'applied', writer, block, ok })
   const done = isFull
@@ -223,7 +233,7 @@ export function apply(
 }
 
 /** Handles a secondary's report that a write succeeded or failed. */
-export function applied(d: Datanode, message: Received<'applied'>, from: string, ctx: MapReduceContext): void {
+export function onSecondaryReply(d: Datanode, message: Received<'applied'>, from: string, ctx: MapReduceContext): void {
   const ordered = d.ordered?.[message.writer]
   if (ordered?.waitsFor.includes(from) !== true) return
   if (!message.ok) {
@@ -245,7 +255,7 @@ export function applied(d: Datanode, message: Received<'applied'>, from: string,
 }
 
 /** Reports a secondary's timeout to the user, who must retry the append. */
-export function notApplied(d: Datanode, writer: string, ctx: MapReduceContext): void {
+export function onSecondaryTimeout(d: Datanode, writer: string, ctx: MapReduceContext): void {
   const ordered = d.ordered?.[writer]
   if (ordered === undefined) return
   const silent = ordered.waitsFor[0] as string
@@ -254,7 +264,7 @@ export function notApplied(d: Datanode, writer: string, ctx: MapReduceContext): 
 }
 
 /** Returns the lease on the namenode's request, unless an append is in progress. */
-export function giveBack(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
+export function returnPrimaryLease(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
   const stamp = d.primaryOf?.[block]?.stamp ?? null
   if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
     ctx.announce?.({
@@ -271,7 +281,7 @@ export function giveBack(d: Datanode, { block }: Received<'revoke'>, ctx: MapRed
   })
 }
 
-export function leaseEnds(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
+export function onPrimaryLeaseExpired(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   ctx.explain?.({
     says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`is no longer the primary of ${block}`)}, because its lease has expired`,
   })
@@ -298,7 +308,7 @@ function dropLease(d: Datanode, block: BlockId, isRenewed: boolean, ctx: MapRedu
  */
 function answer(
   d: Datanode,
-  { writer, user, block, offset, isFull, waitsFor, timer }: Ordered,
+  { writer, user, block, offset, isFull, waitsFor, timer }: PendingAppend,
   failed: string | null,
   ctx: MapReduceContext,
 ): void {
@@ -316,14 +326,14 @@ function answer(
     line: 'order.return',
     value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',
     sends: isDone
-      ? say`tells ${asObject(user)} that ${isFull ? '' : 'the record was '}${callSegment(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
-      : say`tells ${asObject(user)} that the append failed`,
+      ? say`tells ${nodeAsObject(user)} that ${isFull ? '' : 'the record was '}${callSegment(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
+      : say`tells ${nodeAsObject(user)} that the append failed`,
   })
   delete d.ordered?.[writer]
 }
 
 /** Discards the buffers, leases and pending appends, which a crash erases from memory. */
-export function forgetAppends(d: Datanode): void {
+export function clearAppendState(d: Datanode): void {
   delete d.buffers
   delete d.primaryOf
   delete d.ordered

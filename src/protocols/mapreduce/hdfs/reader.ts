@@ -1,11 +1,11 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
+import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
-import { nthBlock } from './nthBlock.ts'
+import { formatBlockOrdinal } from './nthBlock.ts'
 import type { BlockId, FileRead, StoredBlock } from './state.ts'
-import { asObject, asSubject } from './words.ts'
+import { nodeAsObject, nodeAsSubject } from './words.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
@@ -13,12 +13,12 @@ type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 type Disk = Readonly<Record<BlockId, StoredBlock>>
 
 /** Starts reading the bytes `from` .. `to` of a file (H2). `reader` identifies this read. */
-export function startRead(
+export function startFileRead(
   reader: string,
   file: string,
   from: number,
   to: number,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): FileRead {
   const read: FileRead = {
@@ -36,28 +36,28 @@ export function startRead(
     timer: null,
     why: null,
   }
-  goOn(read, settings, ctx)
+  readNextBlock(read, settings, ctx)
   return read
 }
 
 /** Continues a read up to the new end offset `to`. */
-export function readOn(read: FileRead, to: number, settings: Settings, ctx: MapReduceContext): void {
+export function extendFileRead(read: FileRead, to: number, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.to = to
-  goOn(read, settings, ctx)
+  readNextBlock(read, settings, ctx)
 }
 
-export function stopRead(read: FileRead, ctx: MapReduceContext): void {
+export function stopFileRead(read: FileRead, ctx: MapReduceContext): void {
   if (read.timer !== null) ctx.cancelTimer(read.timer)
   read.timer = null
   read.phase = 'failed'
 }
 
 /** Handles the namenode's reply with a block's locations. A local replica is read without a message. */
-export function onLocated(
+export function onBlockLocated(
   read: FileRead,
   message: Received<'located'>,
   disk: Disk,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const { index, block, bytes, locations, grows, gone, isOpen } = message
@@ -70,17 +70,17 @@ export function onLocated(
   read.block = block
   read.blockBytes = bytes
   const isStale = grows === true && !locations.includes(ctx.self as string)
-  const own = Object.hasOwn(disk, block) && !isStale ? disk[block] : undefined
-  if (own !== undefined) {
+  const localReplica = Object.hasOwn(disk, block) && !isStale ? disk[block] : undefined
+  if (localReplica !== undefined) {
     const [from, to] = rangeInBlock(read, settings)
-    const data = own.data.slice(from, to)
+    const data = localReplica.data.slice(from, to)
     ctx.explain?.({
       line: 'read.local',
       value: `${block} is local`,
       outcome: true,
-      says: say`${asSubject(ctx.self)} reads ${data.length} bytes of ${block} locally`,
+      says: say`${nodeAsSubject(ctx.self)} reads ${data.length} bytes of ${block} locally`,
     })
-    return take(read, data, settings, ctx)
+    return acceptData(read, data, settings, ctx)
   }
   if (locations.length === 0) return fail(read, { kind: 'blockUnavailable', file: read.file, index }, ctx)
   read.phase = 'fetch'
@@ -89,66 +89,71 @@ export function onLocated(
     line: 'read.local',
     value: `${block} is local`,
     outcome: false,
-    says: say`${asSubject(ctx.self)} learns that ${block} has replicas on ${locations.join(', ')}`,
+    says: say`${nodeAsSubject(ctx.self)} learns that ${block} has replicas on ${locations.join(', ')}`,
   })
-  ask(read, settings, ctx)
+  sendRequest(read, settings, ctx)
 }
 
 /** Handles a datanode's reply to a read request. */
-export function onData(read: FileRead, message: Received<'data'>, settings: Settings, ctx: MapReduceContext): void {
+export function onBlockData(
+  read: FileRead,
+  message: Received<'data'>,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const { block, from, data } = message
   if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
   if (data === null) {
-    ctx.explain?.({ says: say`${asSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
-    return tryNext(read, settings, ctx)
+    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
+    return tryNextReplica(read, settings, ctx)
   }
-  ctx.explain?.({ says: say`${asSubject(ctx.self)} receives ${data.length} bytes of ${block}` })
-  take(read, data, settings, ctx)
+  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} receives ${data.length} bytes of ${block}` })
+  acceptData(read, data, settings, ctx)
 }
 
 /** Handles a timeout: retries a request to the namenode, or skips a silent datanode. */
-export function onNoRead(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
+export function onFileReadTimeout(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.timer = null
   const asked = read.phase === 'fetch' ? (read.locations[0] as string) : NAMENODE
-  ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for ${asObject(asked)}` })
-  if (read.phase === 'fetch') return tryNext(read, settings, ctx)
-  askAgain(read, settings, ctx)
+  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(asked)}` })
+  if (read.phase === 'fetch') return tryNextReplica(read, settings, ctx)
+  retryLocate(read, settings, ctx)
 }
 
-function tryNext(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
+function tryNextReplica(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const silent = read.locations.shift()
   ctx.explain?.({ line: 'read.next', value: `skip ${silent}` })
-  if (read.locations.length > 0) return ask(read, settings, ctx)
+  if (read.locations.length > 0) return sendRequest(read, settings, ctx)
   // Ask the namenode again, because the block's locations may have changed.
   read.phase = 'locate'
-  askAgain(read, settings, ctx)
+  retryLocate(read, settings, ctx)
 }
 
-function askAgain(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
+function retryLocate(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.tries++
   if (read.tries >= MAX_TRIES) return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
-  ask(read, settings, ctx)
+  sendRequest(read, settings, ctx)
 }
 
-function take(read: FileRead, data: string, settings: Settings, ctx: MapReduceContext): void {
+function acceptData(read: FileRead, data: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const [from, to] = rangeInBlock(read, settings)
   read.data += data
   // A short reply marks the end of the file. Only datanodes know the current length of a file with appends.
   if (data.length < to - from) return finish(read, ctx)
-  goOn(read, settings, ctx)
+  readNextBlock(read, settings, ctx)
 }
 
-function goOn(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
+function readNextBlock(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const position = read.from + read.data.length
   if (position >= read.to) return finish(read, ctx)
   read.phase = 'locate'
   read.tries = 0
   read.index = Math.floor(position / settings.blockBytes)
-  ask(read, settings, ctx)
+  sendRequest(read, settings, ctx)
 }
 
 /** Sends the request for the current phase, and starts its timeout. */
-function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
+function sendRequest(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (read.timer !== null) ctx.cancelTimer(read.timer)
   const { reader, file, index, block } = read
   const timer = { kind: 'noRead', reader } as const
@@ -157,8 +162,8 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
     read.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
     ctx.explain?.({
       line: 'read.locate',
-      value: `${nthBlock(index)}`,
-      sends: say`asks the ${nodeSegment(NAMENODE)} to locate the ${nthBlock(index)} of ${file}`,
+      value: `${formatBlockOrdinal(index)}`,
+      sends: say`asks the ${nodeSegment(NAMENODE)} to locate the ${formatBlockOrdinal(index)} of ${file}`,
     })
     return
   }
@@ -174,17 +179,17 @@ function ask(read: FileRead, settings: Settings, ctx: MapReduceContext): void {
 }
 
 /** Returns the range that is still needed from the current block, relative to the block's start. */
-function rangeInBlock({ from, data, to, index, blockBytes }: FileRead, settings: Settings): [number, number] {
+function rangeInBlock({ from, data, to, index, blockBytes }: FileRead, settings: MapReduceSettings): [number, number] {
   const start = index * settings.blockBytes
   return [from + data.length - start, Math.min(to - start, blockBytes)]
 }
 
 function finish(read: FileRead, ctx: MapReduceContext): void {
-  stopRead(read, ctx)
+  stopFileRead(read, ctx)
   read.phase = 'done'
 }
 
 function fail(read: FileRead, why: HdfsFailure, ctx: MapReduceContext): void {
-  stopRead(read, ctx)
+  stopFileRead(read, ctx)
   read.why = why
 }

@@ -1,7 +1,7 @@
 import { formatHdfsFailure } from './failures.ts'
-import type { BalancerOutcome, Move, PlacementReason, SurplusReason } from './state.ts'
+import type { BalancerOutcome, BlockMove, PlacementReason, SurplusReason } from './state.ts'
 
-export const percent = (part: number) => `${Math.round(part * 100)}%`
+export const formatDiskUsage = (fraction: number) => `${Math.round(fraction * 100)}%`
 
 /** A short note beside the name of the chosen datanode. */
 export function formatPlacementReason(reason: PlacementReason): string {
@@ -22,21 +22,21 @@ export function formatPlacementReason(reason: PlacementReason): string {
 }
 
 /** Phrases that follow the name of the datanode that deletes its replica. */
-export const SURPLUS_TEXTS: Readonly<Record<SurplusReason, string>> = {
+export const SURPLUS_REASON_TEXTS: Readonly<Record<SurplusReason, string>> = {
   overdue: 'whose heartbeat is overdue',
   leastFreeSpace: 'which has the least free space',
   tie: 'chosen from several equally suitable datanodes',
 }
 
-export function formatMoveReason({ from, to, reason }: Move): string {
+export function formatBlockMoveReason({ from, to, reason }: BlockMove): string {
   const { sourceUse, targetUse, meanUse, isSameRack } = reason
-  return `${from} is ${percent(sourceUse)} full and ${to} is ${percent(targetUse)} full; the average is ${percent(meanUse)}${isSameRack ? '. Both datanodes are in the same rack' : ''}`
+  return `${from} is ${formatDiskUsage(sourceUse)} full and ${to} is ${formatDiskUsage(targetUse)} full; the average is ${formatDiskUsage(meanUse)}${isSameRack ? '. Both datanodes are in the same rack' : ''}`
 }
 
 export function formatBalancerOutcome(outcome: BalancerOutcome): string {
   switch (outcome.kind) {
     case 'balanced':
-      return `every disk is between ${percent(Math.max(0, outcome.meanUse - 0.1))} and ${percent(Math.min(1, outcome.meanUse + 0.1))} full`
+      return `every disk is between ${formatDiskUsage(Math.max(0, outcome.meanUse - 0.1))} and ${formatDiskUsage(Math.min(1, outcome.meanUse + 0.1))} full`
     case 'alreadyBalanced':
       return `${formatBalancerOutcome({ ...outcome, kind: 'balanced' })}, so no block needs to move`
     case 'noMovableBlock':

@@ -1,14 +1,14 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext } from '../settings.ts'
-import type { WorkerState } from '../state.ts'
-import { listed } from '../words.ts'
-import type { Cluster } from '../world.ts'
+import type { MapReduceWorkerState } from '../state.ts'
+import { formatTruncatedList } from '../words.ts'
+import type { MapReduceCluster } from '../world.ts'
 import type { HdfsMessage } from './messages.ts'
-import { freeOn, surplusOf } from './placement.ts'
-import { SURPLUS_TEXTS } from './reasonTexts.ts'
-import { addReplicas, holderOf, liveOf, note, stampsOf } from './replicas.ts'
+import { chooseSurplusReplicas, datanodeFreeBytes } from './placement.ts'
+import { SURPLUS_REASON_TEXTS } from './reasonTexts.ts'
+import { blockLeaseHolder, blockStampsField, liveReplicasOf, recordReplicas, updateBlockInfos } from './replicas.ts'
 import type { BlockId, BlockInfo, NamenodeState, SurplusReason } from './state.ts'
-import { noteOpenReplicas } from './writeLeases.ts'
+import { recordOpenFileReplicas } from './writeLeases.ts'
 
 type Report = Required<Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'blocks'>> &
   Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'grown'>
@@ -17,61 +17,61 @@ type Report = Required<Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'blocks
  * Processes the block report in a datanode's heartbeat. Tells the datanode to delete blocks that belong to no file
  * (GFS, SOSP 2003, section 4.4), and stale or surplus replicas. Returns whether there is anything to delete.
  */
-export function reported(
+export function processBlockReport(
   n: NamenodeState,
   from: string,
   { blocks, grown = {} }: Report,
   wanted: number,
   ctx: MapReduceContext,
 ): boolean {
-  noteOwn(n, from, blocks, grown)
-  const stale = staleIn(n, from, blocks, grown)
+  reconcileReplicas(n, from, blocks, grown)
+  const stale = findStaleReplicas(n, from, blocks, grown)
   const onDisk = new Set(blocks.filter((block) => !stale.includes(block)))
-  addReplicas(n, from, onDisk)
-  noteOpenReplicas(n, from, onDisk)
+  recordReplicas(n, from, onDisk)
+  recordOpenFileReplicas(n, from, onDisk)
   const used = new Set(Object.values(n.open).flatMap((open) => open.blocks))
   const surplus = new Map<BlockId, SurplusReason>()
   for (const [file, infos] of Object.entries(n.files)) {
     const tooMany = infos.filter((info) => {
       used.add(info.id)
       if (!onDisk.has(info.id) || info.replicas.length <= wanted) return false
-      const live = liveOf(n, info)
-      if (live.length <= wanted || holderOf(n, info.id) !== undefined) return false
-      const places = surplusOf(n, live, wanted, (datanode) => freeOn(n, datanode))
-      const place = places.find(({ datanode }) => datanode === from)
-      if (place !== undefined) surplus.set(info.id, place.reason)
-      return place !== undefined
+      const live = liveReplicasOf(n, info)
+      if (live.length <= wanted || blockLeaseHolder(n, info.id) !== undefined) return false
+      const choices = chooseSurplusReplicas(n, live, wanted, (datanode) => datanodeFreeBytes(n, datanode))
+      const choice = choices.find(({ datanode }) => datanode === from)
+      if (choice !== undefined) surplus.set(info.id, choice.reason)
+      return choice !== undefined
     })
     if (tooMany.length === 0) continue
-    note(n, file, ({ id, replicas }) =>
+    updateBlockInfos(n, file, ({ id, replicas }) =>
       surplus.has(id) ? { replicas: replicas.filter((datanode) => datanode !== from) } : undefined,
     )
   }
   const garbage = blocks.filter((block) => !used.has(block))
   if (surplus.size + garbage.length + stale.length === 0) return false
   const discarded = [...garbage, ...stale, ...surplus.keys()]
-  ctx.send(from, { kind: 'discard', blocks: discarded, ...stampsOf(discarded, (id) => grown[id]?.stamp) })
+  ctx.send(from, { kind: 'discard', blocks: discarded, ...blockStampsField(discarded, (id) => grown[id]?.stamp) })
   if (garbage.length > 0) {
     ctx.explain?.({
       line: 'report.garbage',
       value: garbage.join(', '),
-      says: say`The ${nodeSegment(ctx.self)} finds that ${listed(garbage)} on ${nodeSegment(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
+      says: say`The ${nodeSegment(ctx.self)} finds that ${formatTruncatedList(garbage)} on ${nodeSegment(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
     })
   }
   if (stale.length > 0) {
     ctx.explain?.({
       line: 'report.stale',
       value: stale.join(', '),
-      says: say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(from)} has an outdated replica of ${listed(stale)}`,
+      says: say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(from)} has an outdated replica of ${formatTruncatedList(stale)}`,
     })
   }
   for (const [block, reason] of surplus) {
-    const alike = [...surplus.keys()].filter((other) => surplus.get(other) === reason)
+    const sameReason = [...surplus.keys()].filter((other) => surplus.get(other) === reason)
     ctx.explain?.({
       line: 'report.surplus',
       value: block,
-      ...(block === alike[0] && {
-        says: say`The ${nodeSegment(ctx.self)} finds a surplus replica of ${listed(alike)} on ${nodeSegment(from)}, ${SURPLUS_TEXTS[reason]}`,
+      ...(block === sameReason[0] && {
+        says: say`The ${nodeSegment(ctx.self)} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${nodeSegment(from)}, ${SURPLUS_REASON_TEXTS[reason]}`,
       }),
     })
   }
@@ -82,7 +82,7 @@ export function reported(
 }
 
 /** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */
-function staleIn(
+function findStaleReplicas(
   n: NamenodeState,
   from: string,
   blocks: readonly BlockId[],
@@ -102,7 +102,7 @@ function staleIn(
  * Updates the lengths of blocks with appends, and removes the replicas that the datanode should have but did not
  * report.
  */
-function noteOwn(
+function reconcileReplicas(
   n: NamenodeState,
   from: string,
   blocks: readonly BlockId[],
@@ -111,34 +111,37 @@ function noteOwn(
   const onDisk = new Set(blocks)
   // A new, leased block has no replicas until its first record is written, so they do not count as missing.
   const isMissing = ({ id, replicas }: BlockInfo) =>
-    replicas.includes(from) && !onDisk.has(id) && holderOf(n, id) === undefined
+    replicas.includes(from) && !onDisk.has(id) && blockLeaseHolder(n, id) === undefined
   const lengthOf = ({ id, bytes, replicas }: BlockInfo) =>
     replicas.includes(from) ? Math.max(bytes, grown[id]?.bytes ?? 0) : bytes
   for (const [file, infos] of Object.entries(n.files)) {
     if (!infos.some((info) => isMissing(info) || lengthOf(info) !== info.bytes)) continue
-    note(n, file, (info) => {
+    updateBlockInfos(n, file, (info) => {
       if (isMissing(info)) return { replicas: info.replicas.filter((datanode) => datanode !== from) }
       return lengthOf(info) === info.bytes ? undefined : { bytes: lengthOf(info) }
     })
     // Drop an empty last block to which nothing was ever appended.
     const now = n.files[file] ?? []
     const last = now.at(-1) as BlockInfo
-    if (isMissing(infos.at(-1) as BlockInfo) && last.bytes === 0 && liveOf(n, last).length === 0) {
+    if (isMissing(infos.at(-1) as BlockInfo) && last.bytes === 0 && liveReplicasOf(n, last).length === 0) {
       n.files[file] = Object.freeze(now.slice(0, -1))
     }
   }
 }
 
 /** Whether the disk of a live datanode differs from the namenode's metadata, so that a block report is still needed. */
-export function isUntold({ namenode: n, workers }: Pick<Cluster, 'namenode' | 'workers'>): boolean {
+export function hasUnreportedBlockChanges({
+  namenode: n,
+  workers,
+}: Pick<MapReduceCluster, 'namenode' | 'workers'>): boolean {
   const infos = new Map(Object.values(n.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
   const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))
-  const isUnknown = (name: string, blocks: WorkerState['blocks']) =>
+  const isUnknown = (name: string, blocks: MapReduceWorkerState['blocks']) =>
     Object.keys(blocks).some((id) => infos.get(id)?.replicas.includes(name) !== true)
-  const isOther = (info: BlockInfo) =>
-    liveOf(n, info).some((name) => {
+  const isOutdated = (info: BlockInfo) =>
+    liveReplicasOf(n, info).some((name) => {
       const stored = disks.get(name)?.[info.id]
       return stored === undefined || (stored.stamp !== undefined && stored.data.length > info.bytes)
     })
-  return [...disks].some(([name, blocks]) => isUnknown(name, blocks)) || [...infos.values()].some(isOther)
+  return [...disks].some(([name, blocks]) => isUnknown(name, blocks)) || [...infos.values()].some(isOutdated)
 }

@@ -18,7 +18,7 @@ export interface NamenodeState {
    * The files that are being written, keyed by writer: a user's `write 1`, a job's `client`, or the id of a reduce
    * attempt.
    */
-  open: Record<string, OpenFile>
+  open: Record<string, OpenHdfsFile>
   datanodes: Record<string, TrackedDatanode>
   /** The namenode's clock, in units of `heartbeat_s`. It runs only while heartbeats arrive. */
   tick: number
@@ -28,22 +28,22 @@ export interface NamenodeState {
   /** The round-robin index of the datanode that gets the first replica of the next block. */
   nextDatanode: number
   /** The under-replicated blocks, in re-replication order. Absent until maintenance has started. */
-  lacking?: Lacking[]
+  lacking?: UnderReplicatedBlock[]
   /** Whether maintenance was started on demand, in a scenario with a job. */
   isOnDemand?: true
   /** Write leases that ended before their files were complete, by writer. Absent until there is one. */
   revokedLeases?: Record<string, RevokedLease>
   /** The primary lease of each block. Absent until a user appends. */
-  leases?: Record<BlockId, Lease>
+  leases?: Record<BlockId, PrimaryLease>
   /** The latest run of the balancer. Absent until a user starts the balancer. */
-  balancing?: Balancing
+  balancing?: BalancerRun
 }
 
 /**
  * The namenode's record of a lease. While it lasts, only the primary may choose the order of appends to the block (GFS,
  * section 3.1).
  */
-export interface Lease {
+export interface PrimaryLease {
   /** The datanode that holds the lease. */
   readonly primary: string
   /** The tick from which the namenode may grant the lease to another datanode. */
@@ -58,14 +58,14 @@ export interface Lease {
  * One run of the balancer, which moves blocks until each datanode's disk usage is close to the cluster's mean (Hadoop's
  * `Balancer`).
  */
-export interface Balancing {
+export interface BalancerRun {
   readonly operation: OperationId
   phase: 'running' | 'done'
   /** The number of rounds so far, and the number of consecutive recent rounds that moved nothing. */
   round: number
   idle: number
   /** The moves of all rounds, in the order in which they were planned. */
-  moves: Move[]
+  moves: BlockMove[]
   /** Null while the balancer runs. */
   outcome: BalancerOutcome | null
 }
@@ -86,7 +86,7 @@ export type PlacementReason =
 export type SurplusReason = 'overdue' | 'leastFreeSpace' | 'tie'
 
 /** The move of a block between two datanodes. The block is copied first, and then the source deletes its replica. */
-export interface Move {
+export interface BlockMove {
   readonly block: BlockId
   readonly file: string
   readonly index: number
@@ -108,7 +108,7 @@ export interface Move {
 }
 
 /** A block with too few live replicas, or with all replicas in one rack. */
-export interface Lacking {
+export interface UnderReplicatedBlock {
   readonly block: BlockId
   readonly file: string
   readonly index: number
@@ -142,7 +142,7 @@ export interface BlockInfo {
   readonly stamp?: number
 }
 
-export interface OpenFile {
+export interface OpenHdfsFile {
   readonly file: string
   /** The blocks allocated so far, by index. */
   blocks: BlockId[]
@@ -181,12 +181,12 @@ export interface StoredBlock {
    * The appended records and padding, up to the end of `data`. Any bytes before them come from the original write.
    * Absent if the block has had no appends.
    */
-  readonly parts?: readonly BlockPart[]
+  readonly parts?: readonly BlockSegment[]
   readonly stamp?: number
 }
 
 /** A range of a block that holds one record, or padding. */
-export interface BlockPart {
+export interface BlockSegment {
   /** The start offset within the block. */
   readonly from: number
   readonly bytes: number
@@ -197,17 +197,17 @@ export interface BlockPart {
 }
 
 /** A datanode's state for record append. The fields are absent until an append occurs, and are lost in a crash. */
-export interface Appending {
+export interface DatanodeAppendState {
   /** The pushed records that are not on disk yet, by writer. */
   buffers?: Record<string, string>
   /** The leases of the blocks for which this datanode is the primary. */
-  primaryOf?: Record<BlockId, Primary>
+  primaryOf?: Record<BlockId, HeldPrimaryLease>
   /** The appends that this primary is performing, by writer. Each remains until every replica has the record. */
-  ordered?: Record<string, Ordered>
+  ordered?: Record<string, PendingAppend>
 }
 
 /** The primary's record of its lease, which exists from the moment of the request. */
-export interface Primary {
+export interface HeldPrimaryLease {
   /** Fires when the lease expires. */
   readonly timer: TimerId
   /** The block's stamp, or null until the namenode has granted the lease. */
@@ -219,7 +219,7 @@ export interface Primary {
 }
 
 /** A record that a primary was asked to append. */
-export interface Ordered {
+export interface PendingAppend {
   readonly writer: string
   readonly user: Address
   readonly record: OperationId
@@ -234,7 +234,7 @@ export interface Ordered {
 }
 
 /** A forwarded block for which a datanode is awaiting the acknowledgment. */
-export interface Relay {
+export interface PipelineRelay {
   readonly writer: string
   /** The writer's address, then the datanodes of the pipeline. */
   readonly route: readonly Address[]
@@ -247,13 +247,13 @@ export interface Relay {
  * The state of users' HDFS operations on a node (the client or a worker). The fields are absent until the first
  * request.
  */
-export interface User {
+export interface HdfsClientState {
   /** The reads, keyed by `read 1`, `read 2`, … */
   reads?: Record<string, FileRead>
   /** The writes, keyed by `write 1`, … */
   writes?: Record<string, FileWrite>
   /** The deletions that the namenode has not confirmed yet, keyed by `delete 1`, … */
-  deletes?: Record<string, Deletion>
+  deletes?: Record<string, FileDeletion>
   /** The appends, keyed by `append 1`, … */
   appends?: Record<string, FileAppend>
 }
@@ -291,7 +291,7 @@ export interface FileAppend {
   why: HdfsFailure | null
 }
 
-export interface Deletion {
+export interface FileDeletion {
   readonly file: string
   tries: number
   timer: TimerId

@@ -1,139 +1,163 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Described, MapReduceMessage, MapReduceTimer, UserCommand } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { MAX_TRIES, type MapReduceContext, type Settings } from '../settings.ts'
+import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
+import { MAX_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { NAMENODE } from '../state.ts'
-import { toText } from '../text.ts'
-import { counted } from '../words.ts'
-import { onAppended, onNoAppend, onPrimary, onPushed, startAppend } from './appender.ts'
+import { decodeUtf8 } from '../text.ts'
+import { formatNounCount } from '../words.ts'
+import {
+  onPrimaryFound,
+  onRecordAppendReply,
+  onRecordAppendTimeout,
+  onRecordPushed,
+  startRecordAppend,
+} from './appender.ts'
 import { formatHdfsFailure, type HdfsFailure } from './failures.ts'
-import { onData, onLocated, onNoRead, startRead } from './reader.ts'
-import type { BlockId, FileAppend, FileRead, FileWrite, StoredBlock, User } from './state.ts'
-import { asSubject } from './words.ts'
-import { userWriter } from './writeLeases.ts'
-import { onAllocated, onCompleted, onNoWrite, onRefused, onStored, startWrite } from './writer.ts'
+import { onBlockData, onBlockLocated, onFileReadTimeout, startFileRead } from './reader.ts'
+import type { BlockId, FileAppend, FileRead, FileWrite, HdfsClientState, StoredBlock } from './state.ts'
+import { nodeAsSubject } from './words.ts'
+import { userWriterId } from './writeLeases.ts'
+import {
+  onBlockAllocated,
+  onBlockStored,
+  onFileCompleted,
+  onFileWriteRefused,
+  onFileWriteTimeout,
+  startFileWrite,
+} from './writer.ts'
 
 type Disk = Readonly<Record<BlockId, StoredBlock>>
 
 /** The length of each line of sample text. Each line contains its own byte offset. */
-const LINE = 16
+const SAMPLE_LINE_BYTES = 16
 
 /** Generates the contents of a user's file, as lines such as "log.txt 0000016". */
-export function textOf(file: string, bytes: number): string {
+export function sampleFileText(file: string, bytes: number): string {
   const name = file.slice(0, 7).padEnd(7)
   const lines = Array.from(
-    { length: Math.ceil(bytes / LINE) },
-    (_, i) => `${name} ${String(i * LINE).padStart(7, '0')}\n`,
+    { length: Math.ceil(bytes / SAMPLE_LINE_BYTES) },
+    (_, i) => `${name} ${String(i * SAMPLE_LINE_BYTES).padStart(7, '0')}\n`,
   )
   return lines.join('').slice(0, bytes)
 }
 
 /** Generates the record that an operation appends, as lines such as "rec 3   0000016". */
-export const recordOf = (operation: number, bytes: number) => textOf(`rec ${operation}`, bytes)
+export const sampleRecordText = (operation: number, bytes: number) => sampleFileText(`rec ${operation}`, bytes)
 
 /**
  * Starts a user's HDFS operation. Metadata requests go to the namenode, and file data goes directly to or from
  * datanodes (H2).
  */
-export function userAsks(u: User, command: UserCommand, settings: Settings, ctx: MapReduceContext): void {
-  const operation = ctx.begin({ ...command } satisfies Described)
+export function startHdfsOperation(
+  u: HdfsClientState,
+  command: HdfsUserCommand,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const operation = ctx.begin({ ...command } satisfies MapReduceOperation)
   const { file } = command
   switch (command.do) {
     case 'read': {
       const { offset, length } = command
       const reader = `read ${operation}`
       ctx.explain?.({
-        says: say`${asSubject(ctx.self)} starts to read ${counted(length, 'byte')} at offset ${offset}`,
+        says: say`${nodeAsSubject(ctx.self)} starts to read ${formatNounCount(length, 'byte')} at offset ${offset}`,
       })
       u.reads ??= {}
-      u.reads[reader] = startRead(reader, file, offset, offset + length, settings, ctx)
+      u.reads[reader] = startFileRead(reader, file, offset, offset + length, settings, ctx)
       return
     }
     case 'write': {
       const { bytes } = command
-      const writer = userWriter(operation)
+      const writer = userWriterId(operation)
       ctx.explain?.({
-        says: say`${asSubject(ctx.self)} starts to write a new file of ${counted(bytes, 'byte')}`,
+        says: say`${nodeAsSubject(ctx.self)} starts to write a new file of ${formatNounCount(bytes, 'byte')}`,
       })
       u.writes ??= {}
-      u.writes[writer] = startWrite(writer, file, textOf(file, bytes), settings, ctx)
+      u.writes[writer] = startFileWrite(writer, file, sampleFileText(file, bytes), settings, ctx)
       return
     }
     case 'append': {
       const { bytes } = command
-      ctx.explain?.({ says: say`${asSubject(ctx.self)} starts to append a record (${bytes} B) to ${file}` })
+      ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} starts to append a record (${bytes} B) to ${file}` })
       u.appends ??= {}
-      u.appends[`append ${operation}`] = startAppend(operation, file, recordOf(operation, bytes), settings, ctx)
+      u.appends[`append ${operation}`] = startRecordAppend(
+        operation,
+        file,
+        sampleRecordText(operation, bytes),
+        settings,
+        ctx,
+      )
       return
     }
     case 'delete':
-      ctx.explain?.({ says: say`${asSubject(ctx.self)} no longer needs ${file}` })
-      return askToDelete(u, `delete ${operation}`, file, 0, settings, ctx)
+      ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} no longer needs ${file}` })
+      return requestDelete(u, `delete ${operation}`, file, 0, settings, ctx)
   }
 }
 
 /** Passes a message or timer to the user operation that it belongs to. Returns false if it belongs to none. */
-export function userHears(
-  u: User,
+export function handleHdfsClientEvent(
+  u: HdfsClientState,
   event: MapReduceMessage | MapReduceTimer,
   disk: Disk,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): boolean {
   switch (event.kind) {
     case 'located':
-      return reading(u, event.reader, ctx, (read) => onLocated(read, event, disk, settings, ctx))
+      return updateRead(u, event.reader, ctx, (read) => onBlockLocated(read, event, disk, settings, ctx))
     case 'data':
-      return reading(u, event.reader, ctx, (read) => onData(read, event, settings, ctx))
+      return updateRead(u, event.reader, ctx, (read) => onBlockData(read, event, settings, ctx))
     case 'noRead':
-      return reading(u, event.reader, ctx, (read) => onNoRead(read, settings, ctx))
+      return updateRead(u, event.reader, ctx, (read) => onFileReadTimeout(read, settings, ctx))
     case 'allocated':
-      return writing(u, event.writer, ctx, (write) => onAllocated(write, event, settings, ctx))
+      return updateWrite(u, event.writer, ctx, (write) => onBlockAllocated(write, event, settings, ctx))
     case 'stored':
-      return event.at === 0 && writing(u, event.writer, ctx, (write) => onStored(write, event, settings, ctx))
+      return event.at === 0 && updateWrite(u, event.writer, ctx, (write) => onBlockStored(write, event, settings, ctx))
     case 'completed':
-      return writing(u, event.writer, ctx, (write) => onCompleted(write, event, ctx))
+      return updateWrite(u, event.writer, ctx, (write) => onFileCompleted(write, event, ctx))
     case 'refused':
-      return writing(u, event.writer, ctx, (write) => onRefused(write, event, ctx))
+      return updateWrite(u, event.writer, ctx, (write) => onFileWriteRefused(write, event, ctx))
     case 'noWrite':
-      return writing(u, event.writer, ctx, (write) => onNoWrite(write, settings, ctx))
+      return updateWrite(u, event.writer, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
     case 'primary':
-      return appending(u, event.writer, ctx, (append) => onPrimary(append, event, settings, ctx))
+      return updateAppend(u, event.writer, ctx, (append) => onPrimaryFound(append, event, settings, ctx))
     case 'pushed':
-      return appending(u, event.writer, ctx, (append) => onPushed(append, event.datanode, settings, ctx))
+      return updateAppend(u, event.writer, ctx, (append) => onRecordPushed(append, event.datanode, settings, ctx))
     case 'appended':
-      return appending(u, event.writer, ctx, (append) => onAppended(append, event, settings, ctx))
+      return updateAppend(u, event.writer, ctx, (append) => onRecordAppendReply(append, event, settings, ctx))
     case 'noAppend':
-      return appending(u, event.writer, ctx, (append) => onNoAppend(append, settings, ctx))
+      return updateAppend(u, event.writer, ctx, (append) => onRecordAppendTimeout(append, settings, ctx))
     case 'deleted':
-      return deleted(u, event.user, ctx)
+      return onDeleted(u, event.user, ctx)
     case 'noDelete':
-      return notDeleted(u, event.user, settings, ctx)
+      return onDeleteTimeout(u, event.user, settings, ctx)
     default:
       return false
   }
 }
 
 /** Fails all user operations that were in progress when the node crashed. */
-export function forgetUsers(u: User, ctx: MapReduceContext): void {
+export function abortHdfsOperations(u: HdfsClientState, ctx: MapReduceContext): void {
   const why: HdfsFailure = Object.freeze({ kind: 'crashed', node: ctx.self })
   for (const read of Object.values(u.reads ?? {})) {
     if (isOver(read)) continue
     read.phase = 'failed'
     read.why = why
-    readGoesOn(read, ctx)
+    replyIfReadEnded(read, ctx)
   }
   for (const write of Object.values(u.writes ?? {})) {
     if (isOver(write)) continue
     write.phase = 'failed'
     write.why = why
-    writeGoesOn(write, ctx)
+    replyIfWriteEnded(write, ctx)
   }
   for (const append of Object.values(u.appends ?? {})) {
     if (isOver(append)) continue
     append.phase = 'failed'
     append.why = why
-    appendGoesOn(append, ctx)
+    replyIfAppendEnded(append, ctx)
   }
   for (const user of Object.keys(u.deletes ?? {})) ctx.reply(operationOf(user), failedReply(why))
   if (u.reads !== undefined) u.reads = {}
@@ -149,88 +173,103 @@ const isOver = ({ phase }: FileRead | FileWrite | FileAppend) => phase === 'done
 /** Extracts the operation id from a key such as `read 3`. */
 const operationOf = (user: string) => Number(user.slice(user.indexOf(' ') + 1))
 
-function reading(u: User, reader: string, ctx: MapReduceContext, hear: (read: FileRead) => void): boolean {
+function updateRead(
+  u: HdfsClientState,
+  reader: string,
+  ctx: MapReduceContext,
+  handle: (read: FileRead) => void,
+): boolean {
   const read = u.reads?.[reader]
   if (read === undefined) return false
   if (isOver(read)) return true
-  hear(read)
-  readGoesOn(read, ctx)
+  handle(read)
+  replyIfReadEnded(read, ctx)
   return true
 }
 
-function readGoesOn(read: FileRead, ctx: MapReduceContext): void {
+function replyIfReadEnded(read: FileRead, ctx: MapReduceContext): void {
   if (!isOver(read)) return
   const { phase, reader, file, data, why } = read
   const partial = read.isPartial ? { being_written: true } : {}
   ctx.reply(
     operationOf(reader),
-    phase === 'done' ? { text: toText(data), bytes: data.length, ...partial } : failedReply(why),
+    phase === 'done' ? { text: decodeUtf8(data), bytes: data.length, ...partial } : failedReply(why),
   )
   ctx.explain?.({
     says:
       phase === 'done'
-        ? say`${changeSegment('The read is complete')}: it returned ${counted(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
-        : say`${asSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+        ? say`${changeSegment('The read is complete')}: it returned ${formatNounCount(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
+        : say`${nodeAsSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
   })
 }
 
-function writing(u: User, writer: string, ctx: MapReduceContext, hear: (write: FileWrite) => void): boolean {
+function updateWrite(
+  u: HdfsClientState,
+  writer: string,
+  ctx: MapReduceContext,
+  handle: (write: FileWrite) => void,
+): boolean {
   const write = u.writes?.[writer]
   if (write === undefined) return false
   if (isOver(write)) return true
-  hear(write)
-  writeGoesOn(write, ctx)
+  handle(write)
+  replyIfWriteEnded(write, ctx)
   return true
 }
 
-function writeGoesOn(write: FileWrite, ctx: MapReduceContext): void {
+function replyIfWriteEnded(write: FileWrite, ctx: MapReduceContext): void {
   if (!isOver(write)) return
   const { phase, writer, file, data, why } = write
   const refusal = why?.kind === 'fileExists' || why?.kind === 'fileLeased' ? { outcome: 'refused' } : {}
   ctx.reply(operationOf(writer), phase === 'done' ? { bytes: data.length } : { ...failedReply(why), ...refusal })
   if (phase === 'done') {
-    const says = say`${asSubject(ctx.self)} has ${changeSegment(`finished writing ${file}`)}`
-    ctx.announce?.({ says, milestone: milestones.fileWritten(file) })
+    const says = say`${nodeAsSubject(ctx.self)} has ${changeSegment(`finished writing ${file}`)}`
+    ctx.announce?.({ says, milestone: mapReduceMilestones.fileWritten(file) })
   } else
     ctx.explain?.({
-      says: say`${asSubject(ctx.self)} cannot write ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+      says: say`${nodeAsSubject(ctx.self)} cannot write ${file}: ${why ? formatHdfsFailure(why) : ''}`,
     })
 }
 
-function appending(u: User, writer: string, ctx: MapReduceContext, hear: (append: FileAppend) => void): boolean {
+function updateAppend(
+  u: HdfsClientState,
+  writer: string,
+  ctx: MapReduceContext,
+  handle: (append: FileAppend) => void,
+): boolean {
   const append = u.appends?.[writer]
   if (append === undefined) return false
   if (isOver(append)) return true
-  hear(append)
-  appendGoesOn(append, ctx)
+  handle(append)
+  replyIfAppendEnded(append, ctx)
   return true
 }
 
-function appendGoesOn(append: FileAppend, ctx: MapReduceContext): void {
+function replyIfAppendEnded(append: FileAppend, ctx: MapReduceContext): void {
   if (!isOver(append)) return
   const { phase, record, file, block, offset, tries, why } = append
   ctx.reply(record, phase === 'done' ? { block, from: append.from, offset } : failedReply(why))
   if (phase === 'done') {
     const again = tries > 0 ? '. Because of the retry, the file may contain it twice' : ''
-    const says = say`${asSubject(ctx.self)} learns that ${changeSegment('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
+    const says = say`${nodeAsSubject(ctx.self)} learns that ${changeSegment('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
     ctx.announce?.({
       line: 'append.done',
       value: `${offset}`,
       says,
-      milestone: milestones.recordAppended(file),
+      milestone: mapReduceMilestones.recordAppended(file),
     })
   } else
     ctx.explain?.({
-      says: say`${asSubject(ctx.self)} cannot append to ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+      says: say`${nodeAsSubject(ctx.self)} cannot append to ${file}: ${why ? formatHdfsFailure(why) : ''}`,
     })
 }
 
-function askToDelete(
-  u: User,
+function requestDelete(
+  u: HdfsClientState,
   user: string,
   file: string,
   tries: number,
-  settings: Settings,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   ctx.send(NAMENODE, { kind: 'delete', user, file })
@@ -240,24 +279,29 @@ function askToDelete(
   ctx.explain?.({ sends: say`asks the ${nodeSegment(NAMENODE)} to ${callSegment(`delete ${file}`)}` })
 }
 
-function deleted(u: User, user: string, ctx: MapReduceContext): boolean {
+function onDeleted(u: HdfsClientState, user: string, ctx: MapReduceContext): boolean {
   const deletion = u.deletes?.[user]
   if (u.deletes === undefined || deletion === undefined) return false
   ctx.cancelTimer(deletion.timer)
   delete u.deletes[user]
   ctx.reply(operationOf(user), {})
   ctx.explain?.({
-    says: say`${asSubject(ctx.self)} learns that ${changeSegment(`${deletion.file} has been deleted`)}`,
+    says: say`${nodeAsSubject(ctx.self)} learns that ${changeSegment(`${deletion.file} has been deleted`)}`,
   })
   return true
 }
 
-function notDeleted(u: User, user: string, settings: Settings, ctx: MapReduceContext): boolean {
+function onDeleteTimeout(
+  u: HdfsClientState,
+  user: string,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): boolean {
   const deletion = u.deletes?.[user]
   if (u.deletes === undefined || deletion === undefined) return false
   const { file, tries } = deletion
-  ctx.explain?.({ says: say`${asSubject(ctx.self)} times out waiting for the ${nodeSegment(NAMENODE)}` })
-  if (tries + 1 < MAX_TRIES) askToDelete(u, user, file, tries + 1, settings, ctx)
+  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for the ${nodeSegment(NAMENODE)}` })
+  if (tries + 1 < MAX_TRIES) requestDelete(u, user, file, tries + 1, settings, ctx)
   else {
     delete u.deletes[user]
     ctx.reply(operationOf(user), failedReply({ kind: 'noAnswer', node: NAMENODE }))

@@ -1,20 +1,20 @@
 // A file exists from its first block request on, and its writer holds a lease on it (Shvachko et al., MSST 2010, section
 // III.A). Only users' writes have leases. A job writes temporary files, which get their names when they are complete.
 import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { milestones } from '../milestones.ts'
+import { mapReduceMilestones } from '../milestones.ts'
 import type { MapReduceContext } from '../settings.ts'
-import { counted } from '../words.ts'
+import { formatNounCount } from '../words.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { HdfsMessage } from './messages.ts'
-import { known } from './replicas.ts'
-import type { BlockId, BlockInfo, NamenodeState, OpenFile, WriteLease } from './state.ts'
-import { asObject } from './words.ts'
+import { freezeBlockInfo } from './replicas.ts'
+import type { BlockId, BlockInfo, NamenodeState, OpenHdfsFile, WriteLease } from './state.ts'
+import { nodeAsObject } from './words.ts'
 
 type Allocate = Extract<HdfsMessage, { kind: 'allocate' }>
-type LeasedFile = OpenFile & { lease: WriteLease }
+type LeasedFile = OpenHdfsFile & { lease: WriteLease }
 
 /** Returns the writer id for a user's write operation. */
-export const userWriter = (operation: number): string => `write ${operation}`
+export const userWriterId = (operation: number): string => `write ${operation}`
 
 export const isUserWriter = (writer: string): boolean => writer.startsWith('write ')
 
@@ -24,22 +24,22 @@ export function findLeasedFile(n: NamenodeState, file: string): LeasedFile | und
 }
 
 /** The names of all files, including those that users are still writing. */
-export const fileNames = (n: NamenodeState): string[] => [
+export const allHdfsFileNames = (n: NamenodeState): string[] => [
   ...Object.keys(n.files),
   ...Object.values(n.open).flatMap(({ file, lease }) => (lease === undefined ? [] : [file])),
 ]
 
 /** The reason why a writer may not continue, if its lease has expired or its file was deleted. */
-export function revocationOf(n: NamenodeState, writer: string, file: string): HdfsFailure | undefined {
+export function leaseRevocationReason(n: NamenodeState, writer: string, file: string): HdfsFailure | undefined {
   const revoked = n.revokedLeases?.[writer]
   if (revoked === undefined) return undefined
   return revoked.cause === 'expired' ? { kind: 'leaseExpired' } : { kind: 'noSuchFile', file }
 }
 
 /** The reason why a user may not add a block to a file; undefined if the user holds the lease or can get it. */
-export function refusalOf(n: NamenodeState, { writer, file, index }: Allocate): HdfsFailure | undefined {
+export function allocationRefusalReason(n: NamenodeState, { writer, file, index }: Allocate): HdfsFailure | undefined {
   if (Object.hasOwn(n.open, writer)) return undefined
-  const revocation = revocationOf(n, writer, file)
+  const revocation = leaseRevocationReason(n, writer, file)
   if (revocation !== undefined) return revocation
   if (Object.hasOwn(n.files, file)) return { kind: 'fileExists', file }
   const other = findLeasedFile(n, file)
@@ -48,7 +48,7 @@ export function refusalOf(n: NamenodeState, { writer, file, index }: Allocate): 
   return index > 0 ? { kind: 'noSuchFile', file } : undefined
 }
 
-export function grantWriteLease(open: OpenFile, holder: Address, ctx: MapReduceContext): void {
+export function grantWriteLease(open: OpenHdfsFile, holder: Address, ctx: MapReduceContext): void {
   open.lease = { holder, blocks: [] }
   ctx.explain?.({
     line: 'allocate.lease',
@@ -58,7 +58,12 @@ export function grantWriteLease(open: OpenFile, holder: Address, ctx: MapReduceC
 }
 
 /** Remembers the size and the pipeline of a block, because the writer may never report them. */
-export function notePipeline(lease: WriteLease, index: number, bytes: number, pipeline: readonly string[]): void {
+export function recordWritePipeline(
+  lease: WriteLease,
+  index: number,
+  bytes: number,
+  pipeline: readonly string[],
+): void {
   const { targets = [], reportedBy = [] } = lease.blocks[index] ?? {}
   lease.blocks[index] = {
     bytes,
@@ -68,7 +73,7 @@ export function notePipeline(lease: WriteLease, index: number, bytes: number, pi
 }
 
 /** Records which blocks of open files a datanode has reported. */
-export function noteOpenReplicas(n: NamenodeState, datanode: string, onDisk: ReadonlySet<BlockId>): void {
+export function recordOpenFileReplicas(n: NamenodeState, datanode: string, onDisk: ReadonlySet<BlockId>): void {
   for (const { blocks, lease } of Object.values(n.open)) {
     lease?.blocks.forEach(({ reportedBy }, index) => {
       if (onDisk.has(blocks[index] as BlockId) && !reportedBy.includes(datanode)) reportedBy.push(datanode)
@@ -90,7 +95,7 @@ function recoverableBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
   return lease.blocks.flatMap(({ bytes, targets, reportedBy }, index) => {
     const isReported = reportedBy.length > 0
     if (!isReported && index === lease.blocks.length - 1) return []
-    return [known({ id: blocks[index] as BlockId, bytes, replicas: isReported ? reportedBy : targets })]
+    return [freezeBlockInfo({ id: blocks[index] as BlockId, bytes, replicas: isReported ? reportedBy : targets })]
   })
 }
 
@@ -105,7 +110,7 @@ export function deleteOpenFile(n: NamenodeState, file: string): boolean {
 }
 
 /** Closes the files whose leases have expired, and forgets abandoned temporary files. Returns their number. */
-export function expireWriters(n: NamenodeState, ctx: MapReduceContext): number {
+export function expireWriteLeases(n: NamenodeState, ctx: MapReduceContext): number {
   const expired = Object.entries(n.open).filter(([, { until = Number.POSITIVE_INFINITY }]) => n.tick >= until)
   for (const [writer, { file, blocks, lease }] of expired) {
     // A job may have completed a file of the same name meanwhile.
@@ -129,12 +134,12 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   n.files[open.file] = Object.freeze(blocks)
   n.revokedLeases ??= {}
   n.revokedLeases[writer] = { cause: 'expired', bytes }
-  const stored = counted(blocks.length, 'stored block')
+  const stored = formatNounCount(blocks.length, 'stored block')
   ctx.explain?.({ line: 'expire.writer', value: open.file, outcome: true })
   ctx.announce?.({
     line: 'expire.close',
-    value: counted(blocks.length, 'block'),
-    says: say`The lease of ${asObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeSegment(ctx.self)} ${changeSegment(`closes the file with its ${stored}`)} (${counted(bytes, 'byte')})`,
-    milestone: milestones.leaseRecovered(open.file),
+    value: formatNounCount(blocks.length, 'block'),
+    says: say`The lease of ${nodeAsObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeSegment(ctx.self)} ${changeSegment(`closes the file with its ${stored}`)} (${formatNounCount(bytes, 'byte')})`,
+    milestone: mapReduceMilestones.leaseRecovered(open.file),
   })
 }

@@ -1,27 +1,27 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { NamenodeState } from './state.ts'
-import { acknowledgedBlocks, userWriter } from './writeLeases.ts'
+import { acknowledgedBlocks, userWriterId } from './writeLeases.ts'
 
 /**
  * `written`: the writer closed the file. `refused`: the name was taken. `recovered`: the lease expired, and the namenode
  * closed the file. `open`: the writer still holds the lease. `failed`: the write ended without a file. `pending`: the
  * writer has no answer and holds no lease.
  */
-export type WriteOutcome = 'written' | 'refused' | 'recovered' | 'open' | 'failed' | 'pending'
+export type HdfsWriteOutcome = 'written' | 'refused' | 'recovered' | 'open' | 'failed' | 'pending'
 
-export interface WriteResult {
-  readonly outcome: WriteOutcome
+export interface HdfsWriteResult {
+  readonly outcome: HdfsWriteOutcome
   /** The number of bytes that this write put into the file. */
   readonly stored_bytes: number
 }
 
 /** The outcome of a user's write. A crashed writer reports nothing, so the namenode's state decides then. */
-export function writeResultOf({ id, result }: UserOperation, n: NamenodeState): WriteResult {
-  const reply = result as { bytes?: number; outcome?: WriteOutcome } | undefined
+export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeState): HdfsWriteResult {
+  const reply = result as { bytes?: number; outcome?: HdfsWriteOutcome } | undefined
   if (reply?.bytes !== undefined) return { outcome: 'written', stored_bytes: reply.bytes }
-  const revoked = n.revokedLeases?.[userWriter(id)]
+  const revoked = n.revokedLeases?.[userWriterId(id)]
   if (revoked?.cause === 'expired') return { outcome: 'recovered', stored_bytes: revoked.bytes }
-  const open = n.open[userWriter(id)]
+  const open = n.open[userWriterId(id)]
   if (open?.lease !== undefined) {
     const blocks = acknowledgedBlocks({ ...open, lease: open.lease })
     return { outcome: 'open', stored_bytes: blocks.reduce((sum, { bytes }) => sum + bytes, 0) }
@@ -31,9 +31,9 @@ export function writeResultOf({ id, result }: UserOperation, n: NamenodeState): 
 }
 
 /** The lengths of the files that a write of `bytes` has created. A late duplicate of its first request may create a second file. */
-export function fileLengthsOf(write: UserOperation, bytes: number, n: NamenodeState): number[] {
-  const { outcome } = writeResultOf(write, n)
-  const revoked = n.revokedLeases?.[userWriter(write.id)]
+export function writtenFileLengths(write: UserOperation, bytes: number, n: NamenodeState): number[] {
+  const { outcome } = hdfsWriteResultOf(write, n)
+  const revoked = n.revokedLeases?.[userWriterId(write.id)]
   return [
     ...(outcome === 'refused' || outcome === 'recovered' ? [] : [bytes]),
     ...(revoked?.cause === 'expired' ? [revoked.bytes] : []),

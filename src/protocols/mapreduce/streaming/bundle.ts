@@ -1,13 +1,13 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
-import { functionsOf, READY_JOBS, type ReadyJob } from '../functions/readyJobs.ts'
-import { inputFiles } from '../input.ts'
-import { MAX_SEGMENTED_LENGTH, SEGMENTER_WINDOWS, SIMPLE_WORD } from '../plainWords.ts'
-import { mapOf } from '../settings.ts'
-import type { OwnJob } from '../state.ts'
+import { EXAMPLE_JOBS, type ExampleJob, exampleJobFunctions } from '../functions/readyJobs.ts'
+import { jobInputFiles } from '../input.ts'
+import { MAX_SEGMENTED_LENGTH, SEGMENTER_WINDOWS, SIMPLE_WORD_PATTERN } from '../plainWords.ts'
+import { mapInputModeOf } from '../settings.ts'
+import type { UserJobFunctions } from '../state.ts'
 import { combinerScript, mapperScript, partitionerScript, reducerScript } from './nodeScripts.ts'
-import { formatReadme } from './readme.ts'
-import { hadoopScript, pipeScript } from './shellScripts.ts'
+import { formatExportedJobReadme } from './readme.ts'
+import { hadoopStreamingScript, localPipelineScript } from './shellScripts.ts'
 
 /** The files of a job for Hadoop Streaming, by path. */
 export interface StreamingBundle {
@@ -17,16 +17,16 @@ export interface StreamingBundle {
 }
 
 /** Exports a job as Node.js scripts that read and write lines, with shell scripts to run them locally or on Hadoop. */
-export function streamingBundle(scenario: Scenario): StreamingBundle {
+export function createStreamingBundle(scenario: Scenario): StreamingBundle {
   const config = scenario.config as MapReduceConfig
   const { map, combine, reduce } = sourcesOf(config)
-  const inputs = inputFiles(config, scenario.files)
+  const inputs = jobInputFiles(config, scenario.files)
   const hasCombine = config.combiner && combine !== undefined
   const taskFiles = {
     'map.js': map,
     ...(hasCombine ? { 'combine.js': combine } : {}),
     'reduce.js': reduce,
-    'mapper.cjs': mapperScript(mapOf(config)),
+    'mapper.cjs': mapperScript(mapInputModeOf(config)),
     ...(config.combiner ? { 'combiner.cjs': combinerScript(hasCombine ? 'combine' : 'reduce') } : {}),
     'reducer.cjs': reducerScript(),
   }
@@ -34,28 +34,28 @@ export function streamingBundle(scenario: Scenario): StreamingBundle {
     texts: {
       ...taskFiles,
       ...(config.reducers > 1 ? { 'partitioner.cjs': partitionerScript(config) } : {}),
-      'hadoop.sh': hadoopScript(scenario.title, config, inputs, Object.keys(taskFiles)),
-      'pipe.sh': pipeScript(config, inputs),
-      'README.md': formatReadme(scenario),
+      'hadoop.sh': hadoopStreamingScript(scenario.title, config, inputs, Object.keys(taskFiles)),
+      'pipe.sh': localPipelineScript(config, inputs),
+      'README.md': formatExportedJobReadme(scenario),
     },
     input: Object.fromEntries(inputs.map(({ name, data }) => [`input/${name}`, data])),
   }
 }
 
 /** Returns the user-defined functions, or equivalent source code for the built-in word count. */
-function sourcesOf(config: MapReduceConfig): OwnJob {
+function sourcesOf(config: MapReduceConfig): UserJobFunctions {
   if (config.job !== 'wordcount') return config.job
-  const how = mapOf(config)
-  const wordCount = functionsOf(READY_JOBS[0] as ReadyJob, how)
-  return how === 'plainWords' ? { ...wordCount, map: PLAIN_WORDS_MAP } : wordCount
+  const mode = mapInputModeOf(config)
+  const wordCount = exampleJobFunctions(EXAMPLE_JOBS[0] as ExampleJob, mode)
+  return mode === 'plainWords' ? { ...wordCount, map: PLAIN_WORDS_MAP } : wordCount
 }
 
-/** The same algorithm as `plainWords`. */
+/** The same algorithm as `normalizeWords`. */
 const PLAIN_WORDS_MAP = String.raw`const segmenter = new Intl.Segmenter('en', { granularity: 'word' })
 
 // Splits a token into lowercase words without punctuation.
 function wordsOf(token) {
-  const simple = ${SIMPLE_WORD}.exec(token)
+  const simple = ${SIMPLE_WORD_PATTERN}.exec(token)
   if (simple) return [simple[1].toLowerCase()]
   // The segmenter is slow on long strings.
   const parts = token.length > ${MAX_SEGMENTED_LENGTH} ? token.match(${SEGMENTER_WINDOWS}) : [token]

@@ -1,7 +1,7 @@
 import type { MapReduceConfig, Partitioner } from '../config.ts'
-import type { FunctionName } from '../failures.ts'
-import { CONVERSIONS } from '../functions/prelude.ts'
-import type { MapFunction } from '../state.ts'
+import type { JobFunctionName } from '../failures.ts'
+import { VALUE_CONVERSION_SOURCE } from '../functions/prelude.ts'
+import type { MapInputMode } from '../state.ts'
 import { SANDBOX_BUILT_INS } from './sandboxBuiltIns.ts'
 
 // Hadoop links each file of a job into the task's folder from a different place, so the scripts cannot require each other.
@@ -59,7 +59,7 @@ function load(name) {
 function createWrappers() {
   'use strict'
   const { Array, Number, String } = globalThis
-${indent(CONVERSIONS)}
+${indent(VALUE_CONVERSION_SOURCE)}
   return (userFunction) => ({
     map(key, value) {
       const pairs = userFunction(key, value)
@@ -114,7 +114,7 @@ main().catch((error) => {
 })
 `
 
-export function mapperScript(how: MapFunction): string {
+export function mapperScript(mode: MapInputMode): string {
   return script(
     `// Applies map.js to each line of standard input and writes "key<tab>value" lines.
 // Usage: node mapper.cjs [FIRST_LINE [LAST_LINE]]`,
@@ -124,10 +124,10 @@ const [first = 1, last = Infinity] = process.argv.slice(2).map(Number)
 // Hadoop gives each map task its own split. A byte order mark is skipped only at the start of the file.
 const isStartOfFile = Number(process.env.mapreduce_map_input_start ?? 0) === 0
 let number = 0
-await forEachLine(${how === 'pairs' ? /\n/ : /\r\n|\r|\n/}, (line) => {
+await forEachLine(${mode === 'pairs' ? /\n/ : /\r\n|\r|\n/}, (line) => {
   if (++number > last) return false
   if (number === 1 && isStartOfFile) line = line.replace(/^\ufeff/, '')
-  if (number >= first) output += ${how === 'pairs' ? 'map(...parsePair(line))' : 'map(file, line)'}
+  if (number >= first) output += ${mode === 'pairs' ? 'map(...parsePair(line))' : 'map(file, line)'}
 })`,
     LINE_IO,
     LOADER,
@@ -135,7 +135,7 @@ await forEachLine(${how === 'pairs' ? /\n/ : /\r\n|\r|\n/}, (line) => {
 }
 
 /** @param name the function to combine with. A job without a combine function uses reduce. */
-export function combinerScript(name: Exclude<FunctionName, 'map'>): string {
+export function combinerScript(name: Exclude<JobFunctionName, 'map'>): string {
   return script(
     `// Applies ${name}.js to the sorted output of one map task.`,
     String.raw`const { reduce } = load('${name}')

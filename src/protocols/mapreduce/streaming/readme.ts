@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 
-export function formatReadme({ title, config, without = [], instead = {} }: Scenario): string {
+export function formatExportedJobReadme({ title, config, without = [], instead = {} }: Scenario): string {
   const { combiner, reducers, partitioner } = config as MapReduceConfig
   const hasChangedLines = without.length + Object.keys(instead).length > 0
   const differences = [

@@ -1,8 +1,8 @@
 import type { MapReduceConfig } from '../config.ts'
-import { recordsIn } from '../records.ts'
-import { mapOf } from '../settings.ts'
-import { splitRanges } from '../splits.ts'
-import type { InputFile } from '../state.ts'
+import { readSplitRecords } from '../records.ts'
+import { mapInputModeOf } from '../settings.ts'
+import { inputSplitRanges } from '../splits.ts'
+import type { JobInputFile } from '../state.ts'
 
 /** Quotes text so that the shell reads it as one literal word. */
 const quote = (text: string) => `'${text.replaceAll("'", String.raw`'\''`)}'`
@@ -13,10 +13,13 @@ const FIND_FOLDER = 'here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd)'
  * One command for each of the page's map tasks, because the result of a combiner can depend on the splits. The last task
  * of a file reads to its end, so the script still reads every line if the user edits the file.
  */
-function mapCommands({ name, data }: InputFile, config: MapReduceConfig): string[] {
+function mapCommands({ name, data }: JobInputFile, config: MapReduceConfig): string[] {
   const command = `map_task "$here"/${quote(`input/${name}`)}`
-  const lineCounts = splitRanges(data.length, config.split_bytes ?? config.block_bytes)
-    .map((range) => recordsIn({ ...range, fileBytes: data.length }, data.slice(range.offset), mapOf(config)).length)
+  const lineCounts = inputSplitRanges(data.length, config.split_bytes ?? config.block_bytes)
+    .map(
+      (range) =>
+        readSplitRecords({ ...range, fileBytes: data.length }, data.slice(range.offset), mapInputModeOf(config)).length,
+    )
     .filter((count) => count > 0)
   if (lineCounts.length <= 1) return [command]
   let next = 1
@@ -28,7 +31,7 @@ function mapCommands({ name, data }: InputFile, config: MapReduceConfig): string
 }
 
 /** Runs the job locally. Stages exchange files, because a POSIX shell reports only the last status of a pipeline. */
-export function pipeScript(config: MapReduceConfig, inputs: readonly InputFile[]): string {
+export function localPipelineScript(config: MapReduceConfig, inputs: readonly JobInputFile[]): string {
   const { combiner, reducers } = config
   const mapper = 'mapreduce_map_input_file=$1 node "$here/mapper.cjs" $2 $3 < "$1"'
   const mapStages = combiner
@@ -83,10 +86,10 @@ function jobNameOf(title: string): string {
 }
 
 /** @param taskFiles the files that Hadoop copies to every task. */
-export function hadoopScript(
+export function hadoopStreamingScript(
   title: string,
   { combiner, reducers }: MapReduceConfig,
-  inputs: readonly InputFile[],
+  inputs: readonly JobInputFile[],
   taskFiles: readonly string[],
 ): string {
   const name = jobNameOf(title)

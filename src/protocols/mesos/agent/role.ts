@@ -1,43 +1,43 @@
 import { callSegment, changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import {
-  formatTask,
+  formatMesosTask,
+  formatShortList,
+  formatTaskWithJob,
   type MesosCommand,
   type MesosContext,
   type MesosMessage,
   type MesosTimer,
-  shortList,
-  taskWords,
-  type Update,
+  type TaskStatusUpdate,
 } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { amounts, words } from '../resources.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { copyResources, formatResources } from '../resources.ts'
 import {
   type AgentState,
-  type Attempt,
-  type Ending,
-  type Launch,
-  MAX_SESSIONS,
-  MAX_TRIES,
-  type RunningTask,
-  sameAttempt,
+  type AgentTask,
+  isSameAttempt,
+  MAX_AGENT_SESSIONS,
+  MAX_MESOS_SEND_ATTEMPTS,
+  type MesosTaskAttempt,
+  type TaskLaunch,
+  type TerminalTaskState,
 } from '../state.ts'
 
 /**
  * A Mesos agent (called a slave in the lecture). It offers its resources through the master, starts executors for
  * frameworks, runs their tasks, and reports the tasks' status (CS162 slides 58 to 60; NSDI 2011, section 3.1).
  */
-export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand> = {
+export const mesosAgentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand> = {
   onCommand(a, command, ctx) {
     if (command.do === 'start') {
       beginSession(a, ctx)
     } else if (command.do === 'finish') {
       const task = a.tasks.find((one) => one.framework === command.framework && one.task === command.task)
-      if (task !== undefined) taskEnds(a, task, ctx)
+      if (task !== undefined) finishTask(a, task, ctx)
     }
   },
 
   onMessage(a, message, from, ctx) {
-    if (message.kind === 'newMaster') return follow(a, String(from), message.epoch, ctx)
+    if (message.kind === 'newMaster') return followNewLeader(a, String(from), message.epoch, ctx)
     if (from !== a.master) {
       ctx.announce?.({
         says: say`Agent ${nodeSegment(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeSegment(a.master)}`,
@@ -47,11 +47,11 @@ export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand>
     }
     switch (message.kind) {
       case 'agentRegistered':
-        return registered(a, message.session, ctx)
+        return onRegistered(a, message.session, ctx)
       case 'runTask':
         return runTask(a, message, ctx)
       case 'acknowledge':
-        return acknowledged(a, message.update, message.session, ctx)
+        return onAcknowledged(a, message.update, message.session, ctx)
       case 'shutdownFramework':
         return shutdownFramework(a, message.framework, ctx)
       case 'shutdownAgent':
@@ -62,11 +62,11 @@ export const agentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand>
   onTimer(a, timer, ctx) {
     if (timer.kind === 'report') {
       a.reporting = false
-      return a.registered ? report(a, ctx) : register(a, ctx)
+      return a.registered ? sendReport(a, ctx) : register(a, ctx)
     }
     if (timer.kind !== 'taskEnds') return
-    const task = a.tasks.find((one) => sameAttempt(one, timer))
-    if (task !== undefined) taskEnds(a, task, ctx)
+    const task = a.tasks.find((one) => isSameAttempt(one, timer))
+    if (task !== undefined) finishTask(a, task, ctx)
   },
 
   /** After a restart, the agent's tasks are gone. The master infers this from the new session number. */
@@ -94,7 +94,7 @@ function beginSession(a: AgentState, ctx: MesosContext, isRoutine = true): void 
 
 function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   a.tries++
-  if (a.tries < MAX_TRIES) scheduleReport(a, ctx)
+  if (a.tries < MAX_MESOS_SEND_ATTEMPTS) scheduleReport(a, ctx)
   ctx.send(a.master, {
     kind: 'registerAgent',
     session: a.session,
@@ -105,15 +105,15 @@ function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   })
   ctx.announce?.({
     line: 'register.send',
-    value: words(a.total),
-    says: say`Agent ${nodeSegment(ctx.self)} has ${words(a.total)} and is running ${countOf(a.tasks)}`,
+    value: formatResources(a.total),
+    says: say`Agent ${nodeSegment(ctx.self)} has ${formatResources(a.total)} and is running ${formatTaskCount(a.tasks)}`,
     sends: say`registers with the master`,
     ...(isRoutine ? { routine: true as const } : {}),
   })
 }
 
 /** Registers with a new or restarted leader, which learns the running tasks from the agents. */
-function follow(a: AgentState, master: string, epoch: number, ctx: MesosContext): void {
+function followNewLeader(a: AgentState, master: string, epoch: number, ctx: MesosContext): void {
   if (epoch < a.epoch || (epoch === a.epoch && a.registered)) return
   a.master = master
   a.epoch = epoch
@@ -122,7 +122,7 @@ function follow(a: AgentState, master: string, epoch: number, ctx: MesosContext)
   register(a, ctx)
 }
 
-function registered(a: AgentState, session: number, ctx: MesosContext): void {
+function onRegistered(a: AgentState, session: number, ctx: MesosContext): void {
   if (session === a.session) {
     a.registered = true
     scheduleReport(a, ctx)
@@ -139,8 +139,8 @@ function scheduleReport(a: AgentState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'report' }, a.report_us, 'background')
 }
 
-/** `agent.report()`: sends the agent's periodic status report to the master (slide 60). */
-function report(a: AgentState, ctx: MesosContext): void {
+/** `agent.sendReport()`: sends the agent's periodic status report to the master (slide 60). */
+function sendReport(a: AgentState, ctx: MesosContext): void {
   scheduleReport(a, ctx)
   for (const update of a.updates) update.sent++
   ctx.send(a.master, {
@@ -151,8 +151,8 @@ function report(a: AgentState, ctx: MesosContext): void {
   })
   ctx.announce?.({
     line: 'report.send',
-    value: countOf(a.tasks),
-    says: say`Agent ${nodeSegment(ctx.self)} is running ${countOf(a.tasks)}`,
+    value: formatTaskCount(a.tasks),
+    says: say`Agent ${nodeSegment(ctx.self)} is running ${formatTaskCount(a.tasks)}`,
     sends: say`sends its periodic report to the master`,
     routine: true,
   })
@@ -185,14 +185,14 @@ function runTask(
     framework,
     task,
     attempt,
-    ...amounts(launch),
+    ...copyResources(launch),
   })
   const timer =
     duration_us === null
       ? null
       : ctx.setTimer({ kind: 'taskEnds', framework, task, attempt }, duration_us, 'background')
-  a.tasks.push({ framework, task, job, attempt, ...amounts(launch), duration_us, operation, timer })
-  tell(a, { framework, task, attempt, state: 'running' }, ctx)
+  a.tasks.push({ framework, task, job, attempt, ...copyResources(launch), duration_us, operation, timer })
+  sendStatusUpdate(a, { framework, task, attempt, state: 'running' }, ctx)
   ctx.explain?.({
     line: 'run.executor',
     value: 'no executor',
@@ -202,8 +202,8 @@ function runTask(
     line: 'run.start',
     value: `${framework}, ${task}`,
     says: isFirst
-      ? say`Agent ${nodeSegment(ctx.self)} starts an executor for ${nodeSegment(framework)}, which ${changeSegment(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)}`
-      : say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`runs ${taskWords({ ...launch, task: formatTask(task) })}`)} with ${words(launch)} in ${nodeSegment(framework)}’s existing executor`,
+      ? say`Agent ${nodeSegment(ctx.self)} starts an executor for ${nodeSegment(framework)}, which ${changeSegment(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)}`
+      : say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)} in ${nodeSegment(framework)}’s existing executor`,
     sends: say`sends a status update to the master`,
   })
 }
@@ -211,36 +211,36 @@ function runTask(
 /**
  * Finishes a task. Its resources are free on the agent immediately, and at the master when the status update arrives.
  */
-function taskEnds(a: AgentState, task: RunningTask, ctx: MesosContext): void {
-  const name = `${task.framework}’s ${taskWords(task)}`
-  end(a, task, 'finished', ctx)
+function finishTask(a: AgentState, task: AgentTask, ctx: MesosContext): void {
+  const name = `${task.framework}’s ${formatTaskWithJob(task)}`
+  endTask(a, task, 'finished', ctx)
   ctx.announce?.({
     line: 'ends.send',
     value: `${task.task} finished`,
-    says: say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`finishes ${name}`)}, which used ${words(task)}`,
+    says: say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`finishes ${name}`)}, which used ${formatResources(task)}`,
     sends: say`sends a status update to the master`,
-    milestone: milestones.finishTask(task.framework, task.task),
+    milestone: mesosMilestones.finishTask(task.framework, task.task),
   })
 }
 
-function end(a: AgentState, task: RunningTask, state: Ending, ctx: MesosContext): void {
+function endTask(a: AgentState, task: AgentTask, state: TerminalTaskState, ctx: MesosContext): void {
   if (task.timer !== null) ctx.cancelTimer(task.timer)
   ctx.reply(task.operation, { state })
   const attempt = attemptOf(task)
-  a.tasks = a.tasks.filter((one) => !sameAttempt(one, attempt))
+  a.tasks = a.tasks.filter((one) => !isSameAttempt(one, attempt))
   a.updates.push({ ...attempt, state, sent: 1 })
-  tell(a, { ...attempt, state }, ctx)
+  sendStatusUpdate(a, { ...attempt, state }, ctx)
 }
 
-function tell(a: AgentState, update: Update, ctx: MesosContext): void {
+function sendStatusUpdate(a: AgentState, update: TaskStatusUpdate, ctx: MesosContext): void {
   ctx.send(a.master, { kind: 'statusUpdate', session: a.session, agent: String(ctx.self), update })
 }
 
-function acknowledged(a: AgentState, update: Update, session: number, ctx: MesosContext): void {
-  if (session === a.session) a.updates = a.updates.filter((one) => !sameAttempt(one, update))
+function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number, ctx: MesosContext): void {
+  if (session === a.session) a.updates = a.updates.filter((one) => !isSameAttempt(one, update))
   ctx.announce?.({
     line: 'report.send',
-    says: say`Agent ${nodeSegment(ctx.self)} learns that ${nodeSegment(update.framework)} received the status update for ${formatTask(update.task)} (${update.state}), so the agent need not resend it`,
+    says: say`Agent ${nodeSegment(ctx.self)} learns that ${nodeSegment(update.framework)} received the status update for ${formatMesosTask(update.task)} (${update.state}), so the agent need not resend it`,
     routine: true,
   })
 }
@@ -249,11 +249,11 @@ function acknowledged(a: AgentState, update: Update, session: number, ctx: Mesos
 function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext): void {
   const tasks = a.tasks.filter((one) => one.framework === framework)
   delete a.executors[framework]
-  for (const task of tasks) end(a, task, 'killed', ctx)
+  for (const task of tasks) endTask(a, task, 'killed', ctx)
   ctx.announce?.({
     line: 'shutdown.kill',
-    value: shortList(tasks.map(({ task }) => task)),
-    says: say`Agent ${nodeSegment(ctx.self)} stops ${nodeSegment(framework)}’s executor and ${changeSegment(`kills ${countOf(tasks)}`)}`,
+    value: formatShortList(tasks.map(({ task }) => task)),
+    says: say`Agent ${nodeSegment(ctx.self)} stops ${nodeSegment(framework)}’s executor and ${changeSegment(`kills ${formatTaskCount(tasks)}`)}`,
     ...(tasks.length === 0 ? { routine: true as const } : { sends: say`sends status updates to the master` }),
   })
 }
@@ -276,9 +276,9 @@ function shutdown(
   }
   ctx.explain?.({
     line: 'shutdown.kill',
-    says: say`Agent ${nodeSegment(ctx.self)} was removed from the cluster by the master, so it ${changeSegment(`kills ${countOf(a.tasks)}`)}`,
+    says: say`Agent ${nodeSegment(ctx.self)} was removed from the cluster by the master, so it ${changeSegment(`kills ${formatTaskCount(a.tasks)}`)}`,
   })
-  if (!stop && a.session < MAX_SESSIONS) return beginSession(a, ctx, false)
+  if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, false)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })
   a.tasks = []
   a.executors = {}
@@ -286,11 +286,12 @@ function shutdown(
   ctx.stop()
 }
 
-const countOf = ({ length }: readonly unknown[]) => (length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`)
+const formatTaskCount = ({ length }: readonly unknown[]) =>
+  length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`
 
-function launchOf(running: RunningTask, agent: string): Launch {
+function launchOf(running: AgentTask, agent: string): TaskLaunch {
   const { framework, task, job, attempt, duration_us } = running
-  return { framework, task, job, attempt, agent, ...amounts(running), duration_us }
+  return { framework, task, job, attempt, agent, ...copyResources(running), duration_us }
 }
 
-const attemptOf = ({ framework, task, attempt }: Attempt): Attempt => ({ framework, task, attempt })
+const attemptOf = ({ framework, task, attempt }: MesosTaskAttempt): MesosTaskAttempt => ({ framework, task, attempt })

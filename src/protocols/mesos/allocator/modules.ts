@@ -1,8 +1,8 @@
 import type { AllocatorName } from '../config.ts'
-import { amountOf, KINDS, type Kind, percent, type Resources } from '../resources.ts'
+import { formatResourceShare, RESOURCE_KINDS, type ResourceKind, type Resources, resourceAmount } from '../resources.ts'
 
 /** A framework or a role, as compared by the allocation module. */
-export interface Candidate {
+export interface AllocationCandidate {
   readonly name: string
   readonly figure: number
   readonly allocations: number
@@ -13,19 +13,19 @@ export interface Candidate {
  * A framework's share of the cluster. `figure` is its sort key: the framework with the smallest key gets the next
  * offer.
  */
-export interface Standing {
+export interface FrameworkShare {
   readonly framework: string
   readonly allocated: Resources
   /** The framework's largest share of any resource, from 0 to 1. `resource` is the kind of that resource. */
   readonly dominant: number
-  readonly resource: Kind
+  readonly resource: ResourceKind
   readonly figure: number
   /** The framework's weight among the frameworks of its role. */
   readonly weight: number
   /** Number of allocations so far, counting one per agent per offer. */
   readonly allocations: number
   /** The roles that contain the framework, starting at the top level. Roles are compared before their frameworks. */
-  readonly roles: readonly Candidate[]
+  readonly roles: readonly AllocationCandidate[]
 }
 
 /**
@@ -45,29 +45,29 @@ export interface AllocationModule {
    */
   sortKey(allocated: Resources, weight: number, rank: number, total: Resources): number
   /** Formats a sort key for display: "20%". */
-  formatSortKey(figure: number): string
+  formatSortKey(sortKey: number): string
 }
 
-const shareOf = (part: Resources, total: Resources, kind: Kind) =>
-  amountOf(total, kind) === 0 ? 0 : amountOf(part, kind) / amountOf(total, kind)
+const shareOf = (part: Resources, total: Resources, kind: ResourceKind) =>
+  resourceAmount(total, kind) === 0 ? 0 : resourceAmount(part, kind) / resourceAmount(total, kind)
 
 /** The allocation modules that a scenario can choose. */
-export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
+export const ALLOCATION_MODULES: Readonly<Record<AllocatorName, AllocationModule>> = {
   /** Dominant Resource Fairness, weighted (Ghodsi et al., NSDI 2011, sections 4.1 and 4.3). */
   drf: {
     title: 'dominant share',
     line: 'f = lowest dominant share (DRF)',
     criterion: 'the lowest dominant share',
-    sortKey: (allocated, weight, _rank, total) => comparable(dominantShare(allocated, total).dominant / weight),
-    formatSortKey: percent,
+    sortKey: (allocated, weight, _rank, total) => roundForComparison(dominantShare(allocated, total).dominant / weight),
+    formatSortKey: formatResourceShare,
   },
   /** Fair sharing of CPUs only. Memory is ignored. */
   fair: {
     title: 'CPU share',
     line: 'f = lowest CPU share',
     criterion: 'the lowest CPU share',
-    sortKey: (allocated, weight, _rank, total) => comparable(shareOf(allocated, total, 'cpus') / weight),
-    formatSortKey: percent,
+    sortKey: (allocated, weight, _rank, total) => roundForComparison(shareOf(allocated, total, 'cpus') / weight),
+    formatSortKey: formatResourceShare,
   },
   /** A fixed order, given by the scenario's list of frameworks. */
   priority: {
@@ -75,19 +75,19 @@ export const allocators: Readonly<Record<AllocatorName, AllocationModule>> = {
     line: 'f = highest priority',
     criterion: 'the highest priority',
     sortKey: (_allocated, _weight, rank) => rank,
-    formatSortKey: (figure) => `rank ${figure + 1}`,
+    formatSortKey: (sortKey) => `rank ${sortKey + 1}`,
   },
 }
 
 /** Rounds away floating-point error, so that equal shares such as 4/18 and 2/9 compare as equal. */
-const comparable = (figure: number) => Math.round(figure * 1e9) / 1e9
+const roundForComparison = (sortKey: number) => Math.round(sortKey * 1e9) / 1e9
 
 /**
  * Returns the largest share of any resource that `allocated` has in `total`. On a tie, the first resource kind wins.
  */
-export function dominantShare(allocated: Resources, total: Resources): { dominant: number; resource: Kind } {
-  let [resource, dominant]: [Kind, number] = [KINDS[0], shareOf(allocated, total, KINDS[0])]
-  for (const kind of KINDS) {
+export function dominantShare(allocated: Resources, total: Resources): { dominant: number; resource: ResourceKind } {
+  let [resource, dominant]: [ResourceKind, number] = [RESOURCE_KINDS[0], shareOf(allocated, total, RESOURCE_KINDS[0])]
+  for (const kind of RESOURCE_KINDS) {
     const share = shareOf(allocated, total, kind)
     if (share > dominant) [resource, dominant] = [kind, share]
   }

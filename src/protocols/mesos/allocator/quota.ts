@@ -1,36 +1,39 @@
-import { amountOf, KINDS, type Kind, kindsOf, type Resources } from '../resources.ts'
+import { RESOURCE_KINDS, type ResourceKind, type Resources, resourceAmount, resourceKindsOf } from '../resources.ts'
 
 /**
  * The resources guaranteed to a top-level role, and the maximum that it may hold. Omitted kinds are neither guaranteed
  * nor limited.
  */
-export interface Quota {
+export interface RoleQuota {
   readonly guarantee: Partial<Resources>
   readonly limit: Partial<Resources>
 }
 
-const NO_QUOTA: Quota = { guarantee: {}, limit: {} }
+const NO_QUOTA: RoleQuota = { guarantee: {}, limit: {} }
 
-export const quotaOf = (quotas: Readonly<Record<string, Quota>>, role: string): Quota => quotas[role] ?? NO_QUOTA
+export const quotaOfRole = (quotas: Readonly<Record<string, RoleQuota>>, role: string): RoleQuota =>
+  quotas[role] ?? NO_QUOTA
 
 /** Returns how much of each resource a role still needs to reach its guarantee. */
-export function unmet({ guarantee }: Quota, consumed: Resources): Record<Kind, number> {
-  return each((kind) => Math.max(0, (guarantee[kind] ?? 0) - amountOf(consumed, kind)))
+export function unmetGuarantee({ guarantee }: RoleQuota, consumed: Resources): Record<ResourceKind, number> {
+  return mapResourceKinds((kind) => Math.max(0, (guarantee[kind] ?? 0) - resourceAmount(consumed, kind)))
 }
 
 /** Returns how much more of each resource a role may hold before it reaches its limit. */
-export function leftOfLimit({ limit }: Quota, consumed: Resources): Resources {
-  return each((kind) => Math.max(0, (limit[kind] ?? Number.POSITIVE_INFINITY) - amountOf(consumed, kind)))
+export function remainingQuotaLimit({ limit }: RoleQuota, consumed: Resources): Resources {
+  return mapResourceKinds((kind) =>
+    Math.max(0, (limit[kind] ?? Number.POSITIVE_INFINITY) - resourceAmount(consumed, kind)),
+  )
 }
 
 /** Returns the smallest amount among the arguments, for each resource kind that `first` has. */
-export function least(first: Resources, ...others: readonly Resources[]): Resources {
-  const smallest = (kind: Kind) => Math.min(...[first, ...others].map((one) => amountOf(one, kind)))
-  return Object.fromEntries(kindsOf(first).map((kind) => [kind, smallest(kind)])) as unknown as Resources
+export function minResources(first: Resources, ...others: readonly Resources[]): Resources {
+  const smallest = (kind: ResourceKind) => Math.min(...[first, ...others].map((one) => resourceAmount(one, kind)))
+  return Object.fromEntries(resourceKindsOf(first).map((kind) => [kind, smallest(kind)])) as unknown as Resources
 }
 
-export function each(amount: (kind: Kind) => number): Record<Kind, number> {
+export function mapResourceKinds(amount: (kind: ResourceKind) => number): Record<ResourceKind, number> {
   const found = { cpus: 0, mem_gb: 0, gpus: 0, net_mbps: 0 }
-  for (const kind of KINDS) found[kind] = Math.round(amount(kind) * 1000) / 1000
+  for (const kind of RESOURCE_KINDS) found[kind] = Math.round(amount(kind) * 1000) / 1000
   return found
 }

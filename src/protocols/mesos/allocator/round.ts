@@ -1,40 +1,57 @@
-import { amountOf, amounts, KINDS, minus, NOTHING, type Part, plus, type Resources, usable } from '../resources.ts'
-import type { Standing } from './modules.ts'
-import { each, least, leftOfLimit, type Quota, quotaOf, unmet } from './quota.ts'
-import type { Precedence, Sorter } from './sorter.ts'
+import {
+  type AgentResources,
+  addResources,
+  copyResources,
+  isOfferable,
+  NO_RESOURCES,
+  RESOURCE_KINDS,
+  type Resources,
+  resourceAmount,
+  subtractResources,
+} from '../resources.ts'
+import type { FrameworkShare } from './modules.ts'
+import {
+  mapResourceKinds,
+  minResources,
+  quotaOfRole,
+  type RoleQuota,
+  remainingQuotaLimit,
+  unmetGuarantee,
+} from './quota.ts'
+import type { AllocationSorter, SorterPrecedence } from './sorter.ts'
 
 /**
  * A framework that was skipped in an allocation round. `suppressed`: it wants no offers. `filtered`: it has declined
  * the free resources. `quota`: its role has reached its limit. `kept`: the free resources are reserved for another
  * role's guarantee.
  */
-export interface PassedOver {
+export interface SkippedFramework {
   readonly framework: string
   readonly because: 'suppressed' | 'filtered' | 'quota' | 'kept'
 }
 
 /** The resources that one framework receives in a round, and why it was picked for the first of those agents. */
-export interface Grant {
+export interface AllocationGrant {
   readonly framework: string
-  readonly parts: Part[]
+  readonly parts: AgentResources[]
   /** The shares of all frameworks when this framework was first picked, in allocation order. */
-  readonly standings: readonly Standing[]
+  readonly standings: readonly FrameworkShare[]
   /** The frameworks that ranked higher but were skipped. */
-  readonly passed: readonly PassedOver[]
+  readonly passed: readonly SkippedFramework[]
   /** Why this framework ranks above the next one. Undefined if there is no next framework. */
-  readonly precedence: Precedence | undefined
+  readonly precedence: SorterPrecedence | undefined
 }
 
-export interface Round {
+export interface AllocationRoundInput {
   /** Orders the frameworks. The round updates it after every allocation. */
-  readonly sorter: Sorter
+  readonly sorter: AllocationSorter
   /** The agents with free resources, in the order in which they are allocated. */
-  readonly agents: readonly Part[]
+  readonly agents: readonly AgentResources[]
   /** The free resources of the whole cluster, including agents that are not in `agents`. */
   readonly free: Resources
-  readonly quotas: Readonly<Record<string, Quota>>
+  readonly quotas: Readonly<Record<string, RoleQuota>>
   /** Returns why a framework must not be offered these resources, or undefined if it may be. */
-  readonly skipReason: (framework: string, part: Part) => 'suppressed' | 'filtered' | undefined
+  readonly skipReason: (framework: string, part: AgentResources) => 'suppressed' | 'filtered' | undefined
 }
 
 /**
@@ -42,41 +59,41 @@ export interface Round {
  * free resources, and its share is updated before the next agent is considered. Roles with an unmet guarantee go first.
  * Then all roles get resources, up to their limits, as long as enough stays free for the guarantees of other roles.
  */
-export function allocationRound(round: Round): Grant[] {
-  const grants = new Map<string, Grant>()
+export function runAllocationRound(round: AllocationRoundInput): AllocationGrant[] {
+  const grants = new Map<string, AllocationGrant>()
   const left = round.agents.map((part) => ({ ...part }))
   const state = { free: round.free }
-  if (Object.keys(round.quotas).length > 0) giveGuarantees(round, left, state, grants)
-  for (const part of left) giveInTurn(round, part, state, grants)
+  if (Object.keys(round.quotas).length > 0) allocateGuarantees(round, left, state, grants)
+  for (const part of left) allocateInOrder(round, part, state, grants)
   return [...grants.values()]
 }
 
-type Mutable = { -readonly [K in keyof Resources]: Resources[K] } & { readonly agent: string }
+type MutableAgentResources = { -readonly [K in keyof Resources]: Resources[K] } & { readonly agent: string }
 
-function giveGuarantees(
-  round: Round,
-  left: readonly Mutable[],
+function allocateGuarantees(
+  round: AllocationRoundInput,
+  left: readonly MutableAgentResources[],
   state: { free: Resources },
-  grants: Map<string, Grant>,
+  grants: Map<string, AllocationGrant>,
 ): void {
   const { sorter, quotas } = round
   for (const part of left) {
     // The order is computed once, before this agent's resources are allocated.
     for (const [role, members] of sorter.orderByRole()) {
-      const quota = quotaOf(quotas, role.name)
+      const quota = quotaOfRole(quotas, role.name)
       for (const framework of members) {
-        const missing = unmet(quota, role.allocated)
-        if (!KINDS.some((kind) => missing[kind] > 0) || !usable(part)) break
+        const missing = unmetGuarantee(quota, role.allocated)
+        if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0) || !isOfferable(part)) break
         // The role gets its unmet guarantee, the resource kinds for which it has no guarantee, and any surplus that is
         // not reserved for other roles, all up to its limit.
-        const spare = minus(state.free, promised(round))
-        const beyond = each((kind) => {
-          const wanted = quota.guarantee[kind] === undefined ? amountOf(part, kind) : missing[kind]
-          return wanted + Math.max(0, amountOf(spare, kind))
+        const spare = subtractResources(state.free, totalUnmetGuarantees(round))
+        const beyond = mapResourceKinds((kind) => {
+          const wanted = quota.guarantee[kind] === undefined ? resourceAmount(part, kind) : missing[kind]
+          return wanted + Math.max(0, resourceAmount(spare, kind))
         })
-        const amount = least(part, beyond, leftOfLimit(quota, role.allocated))
+        const amount = minResources(part, beyond, remainingQuotaLimit(quota, role.allocated))
         if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
-        give(round, framework, part, amount, state, grants)
+        grantResources(round, framework, part, amount, state, grants)
       }
     }
   }
@@ -86,8 +103,13 @@ function giveGuarantees(
  * Allocates an agent's free resources to the highest-ranked eligible framework. If a quota reduces the offer, the next
  * framework gets the rest.
  */
-function giveInTurn(round: Round, part: Mutable, state: { free: Resources }, grants: Map<string, Grant>): void {
-  if (!usable(part)) return
+function allocateInOrder(
+  round: AllocationRoundInput,
+  part: MutableAgentResources,
+  state: { free: Resources },
+  grants: Map<string, AllocationGrant>,
+): void {
+  if (!isOfferable(part)) return
   const { sorter, quotas } = round
   const hasQuotas = Object.keys(quotas).length > 0
   // Without quotas, the order need not be copied: the first eligible framework takes everything, so the loop ends as
@@ -96,54 +118,60 @@ function giveInTurn(round: Round, part: Mutable, state: { free: Resources }, gra
     let amount: Resources = part
     if (hasQuotas) {
       const role = sorter.topLevelRoleOf(framework)
-      const spare = each((kind) => Math.max(0, amountOf(state.free, kind) - amountOf(promised(round), kind)))
-      amount = least(part, spare, leftOfLimit(quotaOf(quotas, role.name), role.allocated))
+      const spare = mapResourceKinds((kind) =>
+        Math.max(0, resourceAmount(state.free, kind) - resourceAmount(totalUnmetGuarantees(round), kind)),
+      )
+      amount = minResources(part, spare, remainingQuotaLimit(quotaOfRole(quotas, role.name), role.allocated))
     }
     // Filters are checked against the amount that would be offered, which a quota may have reduced.
     if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
-    give(round, framework, part, amount, state, grants)
-    if (!usable(part)) return
+    grantResources(round, framework, part, amount, state, grants)
+    if (!isOfferable(part)) return
   }
 }
 
 /** Returns the resources that must stay free for unmet guarantees, including those of roles that have no framework. */
-function promised({ sorter, quotas }: Round): Resources {
+function totalUnmetGuarantees({ sorter, quotas }: AllocationRoundInput): Resources {
   const held = new Map(sorter.topLevelRoles.map(({ name, allocated }) => [name, allocated]))
   return Object.entries(quotas)
-    .map(([role, quota]) => unmet(quota, held.get(role) ?? NOTHING))
-    .reduce(plus, NOTHING)
+    .map(([role, quota]) => unmetGuarantee(quota, held.get(role) ?? NO_RESOURCES))
+    .reduce(addResources, NO_RESOURCES)
 }
 
-function give(
-  round: Round,
+function grantResources(
+  round: AllocationRoundInput,
   framework: string,
-  part: Mutable,
+  part: MutableAgentResources,
   amount: Resources,
   state: { free: Resources },
-  grants: Map<string, Grant>,
+  grants: Map<string, AllocationGrant>,
 ): void {
-  const given = amounts(amount)
-  if (!usable(given)) return
+  const given = copyResources(amount)
+  if (!isOfferable(given)) return
   const known = grants.get(framework)
   if (known === undefined) grants.set(framework, firstGrant(round, framework, { ...part, ...given }))
   else known.parts.push({ agent: part.agent, ...given })
   round.sorter.charge(framework, given)
-  Object.assign(part, minus(part, given))
-  state.free = minus(state.free, given)
+  Object.assign(part, subtractResources(part, given))
+  state.free = subtractResources(state.free, given)
 }
 
-function firstGrant({ sorter, skipReason, quotas }: Round, framework: string, part: Part): Grant {
+function firstGrant(
+  { sorter, skipReason, quotas }: AllocationRoundInput,
+  framework: string,
+  part: AgentResources,
+): AllocationGrant {
   const standings = sorter.shares()
-  const place = standings.findIndex((one) => one.framework === framework)
+  const index = standings.findIndex((one) => one.framework === framework)
   const isFull = (one: string) => {
     const { name, allocated } = sorter.topLevelRoleOf(one)
-    return !usable(least(part, leftOfLimit(quotaOf(quotas, name), allocated)))
+    return !isOfferable(minResources(part, remainingQuotaLimit(quotaOfRole(quotas, name), allocated)))
   }
-  const passed = standings.slice(0, place).map((one) => ({
+  const passed = standings.slice(0, index).map((one) => ({
     framework: one.framework,
     because: skipReason(one.framework, part) ?? (isFull(one.framework) ? ('quota' as const) : ('kept' as const)),
   }))
-  const next = standings[place + 1]
+  const next = standings[index + 1]
   const precedence = next && sorter.precedence(framework, next.framework)
   return { framework, parts: [part], standings, passed, precedence }
 }

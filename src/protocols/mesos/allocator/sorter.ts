@@ -1,8 +1,8 @@
-import { NOTHING, plus, type Resources } from '../resources.ts'
-import { type AllocationModule, type Candidate, dominantShare, type Standing } from './modules.ts'
+import { addResources, NO_RESOURCES, type Resources } from '../resources.ts'
+import { type AllocationCandidate, type AllocationModule, dominantShare, type FrameworkShare } from './modules.ts'
 
 /** The sorter's input for one framework. */
-export interface Claim {
+export interface SorterEntry {
   readonly framework: string
   /** The framework's role. `a/b` is a role nested in the role `a`. */
   readonly role: string
@@ -19,9 +19,9 @@ export interface Claim {
 }
 
 /** A node of the sorter's tree: a role or a framework. Its totals include all its descendants. */
-export interface Client {
+export interface SorterClient {
   readonly name: string
-  readonly parent: Client | undefined
+  readonly parent: SorterClient | undefined
   readonly weight: number
   readonly rank: number
   allocated: Resources
@@ -29,91 +29,91 @@ export interface Client {
   /** The sort key. The sibling with the smallest key gets the next offer. */
   figure: number
   /** Sorted in allocation order. */
-  readonly children: Client[]
+  readonly children: SorterClient[]
   /** True for a framework, false for a role. */
   readonly isFramework: boolean
 }
 
 /** A top-level role and the total resources of its frameworks. */
-export interface Holder {
+export interface TopLevelRole {
   readonly name: string
   allocated: Resources
 }
 
 /** Why one client ranks above another: `by` names the first criterion in which they differ. */
-export interface Precedence {
+export interface SorterPrecedence {
   readonly by: 'figure' | 'allocations' | 'name'
-  readonly first: Client
-  readonly second: Client
+  readonly first: SorterClient
+  readonly second: SorterClient
 }
 
 /**
  * Maintains the order in which roles, and the frameworks within each role, are offered resources. Siblings are kept
  * sorted, so an allocation needs only a binary search on each level instead of a full sort.
  */
-export class Sorter {
+export class AllocationSorter {
   readonly #module: AllocationModule
   readonly #total: Resources
-  readonly #root: Client
-  readonly #frameworks = new Map<string, Client>()
-  readonly topLevelRoles: readonly Holder[]
+  readonly #root: SorterClient
+  readonly #frameworks = new Map<string, SorterClient>()
+  readonly topLevelRoles: readonly TopLevelRole[]
   /** The top-level role of each framework, by framework name. */
-  readonly #topLevelRoleOf = new Map<string, Holder>()
+  readonly #topLevelRoleOf = new Map<string, TopLevelRole>()
   /** Number of sibling comparisons so far, as a measure of the sorting cost. */
   comparisons = 0
 
   constructor(
     module: AllocationModule,
-    claims: readonly Claim[],
+    claims: readonly SorterEntry[],
     weightOf: (role: string) => number,
     total: Resources,
   ) {
     this.#module = module
     this.#total = total
-    this.#root = client('', undefined, 1, 0)
-    const roles = new Map<string, Client>()
+    this.#root = createClient('', undefined, 1, 0)
+    const roles = new Map<string, SorterClient>()
     for (const { role } of claims) this.#role(role, roles, weightOf)
-    const holders = new Map<string, Holder>()
+    const topRoles = new Map<string, TopLevelRole>()
     for (const claim of claims) {
-      const holder = holders.get(claim.topRole) ?? { name: claim.topRole, allocated: NOTHING }
-      holders.set(claim.topRole, holder)
-      holder.allocated = plus(holder.allocated, claim.allocated)
-      this.#topLevelRoleOf.set(claim.framework, holder)
-      const role = roles.get(claim.role) as Client
+      const topRole = topRoles.get(claim.topRole) ?? { name: claim.topRole, allocated: NO_RESOURCES }
+      topRoles.set(claim.topRole, topRole)
+      topRole.allocated = addResources(topRole.allocated, claim.allocated)
+      this.#topLevelRoleOf.set(claim.framework, topRole)
+      const role = roles.get(claim.role) as SorterClient
       // If a role has subroles, its own frameworks go into a virtual subrole "." that competes with the other subroles.
       const hasRoles = role.children.some(({ isFramework }) => !isFramework)
       const parent = hasRoles ? this.#role(`${claim.role}/.`, roles, () => 1) : role
-      const own = client(claim.framework, parent, claim.weight, claim.rank, true)
-      parent.children.push(own)
-      this.#frameworks.set(claim.framework, own)
-      for (let one: Client | undefined = own; one !== undefined; one = one.parent) {
-        one.allocated = plus(one.allocated, claim.allocated)
+      const client = createClient(claim.framework, parent, claim.weight, claim.rank, true)
+      parent.children.push(client)
+      this.#frameworks.set(claim.framework, client)
+      for (let one: SorterClient | undefined = client; one !== undefined; one = one.parent) {
+        one.allocated = addResources(one.allocated, claim.allocated)
         one.allocations += claim.allocations
       }
     }
-    this.topLevelRoles = [...holders.values()]
+    this.topLevelRoles = [...topRoles.values()]
     this.#sort(this.#root)
   }
 
   /** Returns the top-level roles with their frameworks, both in allocation order. */
-  orderByRole(): Map<Holder, string[]> {
-    const turn = new Map<Holder, string[]>()
+  orderByRole(): Map<TopLevelRole, string[]> {
+    const ordered = new Map<TopLevelRole, string[]>()
     for (const framework of this.order()) {
-      const holder = this.topLevelRoleOf(framework)
-      turn.set(holder, [...(turn.get(holder) ?? []), framework])
+      const topRole = this.topLevelRoleOf(framework)
+      ordered.set(topRole, [...(ordered.get(topRole) ?? []), framework])
     }
-    return turn
+    return ordered
   }
 
-  topLevelRoleOf(framework: string): Holder {
-    return this.#topLevelRoleOf.get(framework) as Holder
+  topLevelRoleOf(framework: string): TopLevelRole {
+    return this.#topLevelRoleOf.get(framework) as TopLevelRole
   }
 
   /**
    * Yields all frameworks, or those under `from`, in allocation order. Do not call `charge` while iterating; copy the
    * result first.
    */
-  *order(from: Client = this.#root): Generator<string> {
+  *order(from: SorterClient = this.#root): Generator<string> {
     for (const child of from.children) {
       if (child.isFramework) yield child.name
       else yield* this.order(child)
@@ -122,21 +122,21 @@ export class Sorter {
 
   /** Adds resources to a framework and its roles, which moves them back in the allocation order. */
   charge(framework: string, resources: Resources): void {
-    const holder = this.topLevelRoleOf(framework)
-    holder.allocated = plus(holder.allocated, resources)
-    let own = this.#frameworks.get(framework) as Client
-    while (own.parent !== undefined) {
-      const { children } = own.parent
-      own.allocated = plus(own.allocated, resources)
-      own.allocations++
-      own.figure = this.#sortKeyOf(own)
-      this.#reinsert(children, own)
-      own = own.parent
+    const topRole = this.topLevelRoleOf(framework)
+    topRole.allocated = addResources(topRole.allocated, resources)
+    let client = this.#frameworks.get(framework) as SorterClient
+    while (client.parent !== undefined) {
+      const { children } = client.parent
+      client.allocated = addResources(client.allocated, resources)
+      client.allocations++
+      client.figure = this.#sortKeyOf(client)
+      this.#reinsert(children, client)
+      client = client.parent
     }
   }
 
   /** Returns the current shares of all frameworks, in allocation order. */
-  shares(from: Client = this.#root, roles: readonly Candidate[] = []): Standing[] {
+  shares(from: SorterClient = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
     return from.children.flatMap((child) => {
       const { name, allocated, figure, weight, allocations } = child
       if (!child.isFramework) return this.shares(child, [...roles, { name, figure, weight, allocations }])
@@ -149,37 +149,38 @@ export class Sorter {
    * Returns why `first` ranks above `second`. If they belong to different roles, compares the highest roles that
    * differ.
    */
-  precedence(first: string, second: string): Precedence {
+  precedence(first: string, second: string): SorterPrecedence {
     const [a, b] = [this.#pathTo(first), this.#pathTo(second)]
     const level = a.findIndex((one, i) => one !== b[i])
-    const [x, y] = [a[level] as Client, b[level] as Client]
+    const [x, y] = [a[level] as SorterClient, b[level] as SorterClient]
     const by = x.figure !== y.figure ? 'figure' : x.allocations !== y.allocations ? 'allocations' : 'name'
     return { by, first: { ...x }, second: { ...y } }
   }
 
   /** Returns the path from the root of the tree down to the framework. */
-  #pathTo(framework: string): Client[] {
-    const line: Client[] = []
-    for (let own = this.#frameworks.get(framework); own !== undefined; own = own.parent) line.unshift(own)
-    return line
+  #pathTo(framework: string): SorterClient[] {
+    const path: SorterClient[] = []
+    for (let client = this.#frameworks.get(framework); client !== undefined; client = client.parent)
+      path.unshift(client)
+    return path
   }
 
-  #role(path: string, roles: Map<string, Client>, weightOf: (role: string) => number): Client {
+  #role(path: string, roles: Map<string, SorterClient>, weightOf: (role: string) => number): SorterClient {
     const known = roles.get(path)
     if (known !== undefined) return known
-    const cut = path.lastIndexOf('/')
-    const parent = cut < 0 ? this.#root : this.#role(path.slice(0, cut), roles, weightOf)
-    const own = client(path, parent, weightOf(path), 0)
-    parent.children.push(own)
-    roles.set(path, own)
-    return own
+    const lastSlash = path.lastIndexOf('/')
+    const parent = lastSlash < 0 ? this.#root : this.#role(path.slice(0, lastSlash), roles, weightOf)
+    const client = createClient(path, parent, weightOf(path), 0)
+    parent.children.push(client)
+    roles.set(path, client)
+    return client
   }
 
-  #sortKeyOf(one: Client): number {
+  #sortKeyOf(one: SorterClient): number {
     return this.#module.sortKey(one.allocated, one.weight, one.rank, this.#total)
   }
 
-  #sort(from: Client): void {
+  #sort(from: SorterClient): void {
     for (const child of from.children) {
       this.#sort(child)
       child.figure = this.#sortKeyOf(child)
@@ -188,26 +189,32 @@ export class Sorter {
   }
 
   /** Orders by sort key, then by number of allocations, then by name, like the Mesos sorter. */
-  #compare(a: Client, b: Client): number {
+  #compare(a: SorterClient, b: SorterClient): number {
     this.comparisons++
     return a.figure - b.figure || a.allocations - b.allocations || (a.name < b.name ? -1 : 1)
   }
 
   /** Moves a client whose sort key has changed to its new position. */
-  #reinsert(siblings: Client[], moved: Client): void {
+  #reinsert(siblings: SorterClient[], moved: SorterClient): void {
     if (siblings.length === 1) return
     siblings.splice(siblings.indexOf(moved), 1)
     let [from, to] = [0, siblings.length]
     while (from < to) {
       const middle = (from + to) >> 1
-      if (this.#compare(siblings[middle] as Client, moved) < 0) from = middle + 1
+      if (this.#compare(siblings[middle] as SorterClient, moved) < 0) from = middle + 1
       else to = middle
     }
     siblings.splice(from, 0, moved)
   }
 }
 
-function client(name: string, parent: Client | undefined, weight: number, rank: number, isFramework = false): Client {
-  const counts = { allocated: NOTHING, allocations: 0, figure: 0 }
+function createClient(
+  name: string,
+  parent: SorterClient | undefined,
+  weight: number,
+  rank: number,
+  isFramework = false,
+): SorterClient {
+  const counts = { allocated: NO_RESOURCES, allocations: 0, figure: 0 }
   return { name, parent, weight, rank, ...counts, children: [], isFramework }
 }

@@ -1,14 +1,14 @@
 import type { MesosContext } from '../messages.ts'
-import type { Answer, FrameworkState } from '../state.ts'
+import type { FrameworkState, OfferReply } from '../state.ts'
 
 /** Sends a reply to offers, and keeps it until the master's heartbeats no longer list those offers as open. */
-export function reply(f: FrameworkState, answer: Answer, ctx: MesosContext): void {
+export function sendOfferReply(f: FrameworkState, answer: OfferReply, ctx: MesosContext): void {
   f.answers.push(answer)
-  ctx.send(f.master, copyOf(answer))
+  ctx.send(f.master, copyOfferReply(answer))
 }
 
 /** Returns a deep copy, because a message must not share objects with a node's state. */
-export const copyOf = (answer: Answer): Answer =>
+export const copyOfferReply = (answer: OfferReply): OfferReply =>
   answer.kind === 'accept'
     ? { ...answer, offers: [...answer.offers], launches: answer.launches.map((one) => ({ ...one })) }
     : { ...answer, offers: [...answer.offers], agents: answer.agents && [...answer.agents] }

@@ -1,26 +1,26 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { type ManualLaunch, type MesosCommand, type MesosContext, shortList } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { demandOf, type Part } from '../resources.ts'
-import { newTask } from '../specs.ts'
+import { formatShortList, type ManualLaunch, type MesosCommand, type MesosContext } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { type AgentResources, resourceDemandOf } from '../resources.ts'
+import { createFrameworkTask } from '../specs.ts'
 import type { FrameworkState } from '../state.ts'
-import { reply } from './answers.ts'
-import { explainLaunches, launch } from './queue.ts'
-import { forgetOffers } from './thinking.ts'
+import { sendOfferReply } from './answers.ts'
+import { explainLaunches, markTaskLaunched } from './queue.ts'
+import { discardOffers } from './thinking.ts'
 
 /** Launches the tasks that the user chose on the open offers, and declines the remaining resources. */
-export function answerByHand(
+export function acceptOffersManually(
   f: FrameworkState,
   { launches, refuse_us }: Extract<MesosCommand, { do: 'accept' }>,
   ctx: MesosContext,
 ): void {
-  if (f.offers.length === 0) return nothingToAnswer(ctx)
+  if (f.offers.length === 0) return explainNoOpenOffer(ctx)
   const sent = launches.flatMap((one) =>
-    takesOn(f, one) ? [launch(f, one.task, one.agent, offerOf(f, one.agent), ctx)] : [],
+    prepareTask(f, one) ? [markTaskLaunched(f, one.task, one.agent, offerOf(f, one.agent), ctx)] : [],
   )
   const offers = f.offers.map(({ id }) => id)
-  reply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)
-  forgetOffers(f, () => true, ctx)
+  sendOfferReply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)
+  discardOffers(f, () => true, ctx)
   if (sent.length > 0) return explainLaunches(sent, false, ctx)
   ctx.explain?.({
     line: 'offer.reply',
@@ -33,16 +33,16 @@ export function answerByHand(
  * Creates or updates the task for a manual launch. Returns false unless the task is waiting, or is new and has resource
  * amounts.
  */
-function takesOn(f: FrameworkState, { task: name, duration_us, ...given }: ManualLaunch): boolean {
+function prepareTask(f: FrameworkState, { task: name, duration_us, ...given }: ManualLaunch): boolean {
   const known = f.tasks[name]
-  const needs = demandOf(given, known)
+  const needs = resourceDemandOf(given, known)
   if (needs === undefined) return false
   if (known !== undefined) {
     if (known.state !== 'waiting') return false
     f.tasks[name] = { ...known, prefers: [...known.prefers], ...needs }
     return true
   }
-  f.tasks[name] = newTask({ name, job: null, ...needs, duration_us, prefers: [] })
+  f.tasks[name] = createFrameworkTask({ name, job: null, ...needs, duration_us, prefers: [] })
   return true
 }
 
@@ -56,30 +56,30 @@ function offerOf(f: FrameworkState, agent: string): number {
 }
 
 /** Declines all open offers, or only their resources on the given agents. */
-export function declineByHand(
+export function declineOffersManually(
   f: FrameworkState,
   { agents, refuse_us }: Extract<MesosCommand, { do: 'decline' }>,
   ctx: MesosContext,
 ): void {
-  const refused = (part: Part) => agents === null || agents.includes(part.agent)
-  const concerned = f.offers.filter(({ parts }) => parts.some(refused))
-  if (concerned.length === 0) return nothingToAnswer(ctx)
-  const offers = concerned.map(({ id }) => id)
-  reply(f, { kind: 'decline', offers, agents, refuse_us: refuse_us ?? f.refuse_us, again: false }, ctx)
-  forgetOffers(f, ({ parts }) => parts.every(refused), ctx)
+  const refused = (part: AgentResources) => agents === null || agents.includes(part.agent)
+  const affected = f.offers.filter(({ parts }) => parts.some(refused))
+  if (affected.length === 0) return explainNoOpenOffer(ctx)
+  const offers = affected.map(({ id }) => id)
+  sendOfferReply(f, { kind: 'decline', offers, agents, refuse_us: refuse_us ?? f.refuse_us, again: false }, ctx)
+  discardOffers(f, ({ parts }) => parts.every(refused), ctx)
   f.offers = f.offers.map((offer) => ({
     ...offer,
     parts: offer.parts.filter((part) => !refused(part)).map((part) => ({ ...part })),
   }))
-  const what = agents === null ? 'decline' : `decline(${shortList(agents)})`
+  const what = agents === null ? 'decline' : `decline(${formatShortList(agents)})`
   ctx.announce?.({
     line: 'offer.reply',
-    says: say`Framework ${nodeSegment(ctx.self)} declines ${changeSegment(agents === null ? 'the offer' : `the resources on ${shortList(agents)}`)} at your request`,
+    says: say`Framework ${nodeSegment(ctx.self)} declines ${changeSegment(agents === null ? 'the offer' : `the resources on ${formatShortList(agents)}`)} at your request`,
     sends: say`sends ${callSegment(what)} to the master`,
-    milestone: milestones.decline(ctx.self),
+    milestone: mesosMilestones.decline(ctx.self),
   })
 }
 
-function nothingToAnswer(ctx: MesosContext): void {
+function explainNoOpenOffer(ctx: MesosContext): void {
   ctx.explain?.({ says: say`Framework ${nodeSegment(ctx.self)} has no open offer to answer` })
 }

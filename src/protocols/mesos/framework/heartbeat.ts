@@ -1,16 +1,16 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Believed, MesosContext, MesosMessage, Offered } from '../messages.ts'
+import type { ExpectedTask, MesosContext, MesosMessage, OfferPayload } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
-import { copyOf } from './answers.ts'
-import { resourceOffer } from './offers.ts'
-import { handOver } from './queue.ts'
-import { forgetOffers } from './thinking.ts'
+import { copyOfferReply } from './answers.ts'
+import { onResourceOffer } from './offers.ts'
+import { submitToGlobalScheduler } from './queue.ts'
+import { discardOffers } from './thinking.ts'
 
 /**
  * Answers the master's heartbeat, which lists the unanswered offers. The framework handles any offer that it never
  * received and resends any reply that was lost.
  */
-export function heartbeat(
+export function onMasterHeartbeat(
   f: FrameworkState,
   { offers, latest }: Extract<MesosMessage, { kind: 'heartbeat' }>,
   ctx: MesosContext,
@@ -18,10 +18,10 @@ export function heartbeat(
   const isOpen = (id: number) => offers.some(({ offer }) => offer === id)
   // A newer offer may have overtaken this heartbeat, in which case the heartbeat does not list it.
   const mayBeOpen = (id: number) => id > latest || isOpen(id)
-  forgetOffers(f, ({ id }) => !mayBeOpen(id), ctx)
+  discardOffers(f, ({ id }) => !mayBeOpen(id), ctx)
   f.answers = f.answers.filter((answer) => answer.offers.some(mayBeOpen))
   const lost = f.answers.filter((answer) => answer.offers.some(isOpen))
-  for (const answer of lost) ctx.send(f.master, copyOf(answer))
+  for (const answer of lost) ctx.send(f.master, copyOfferReply(answer))
   const missed = offers.filter(({ offer }) => !f.seen.includes(offer))
   if (lost.length > 0) {
     ctx.explain?.({
@@ -36,8 +36,8 @@ export function heartbeat(
     ctx.explain?.({
       says: say`Framework ${nodeSegment(ctx.self)} learns from a heartbeat about ${changeSegment('an offer that it had missed')}`,
     })
-  for (const offer of missed) resourceOffer(f, copyOffer(offer), ctx)
-  if (f.queue.length > 0) handOver(f, ctx)
+  for (const offer of missed) onResourceOffer(f, copyOffer(offer), ctx)
+  if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
   const { suppressed, wishes, instructed } = f
   f.instructed = false
   ctx.send(f.master, {
@@ -45,11 +45,11 @@ export function heartbeat(
     suppressed,
     wishes,
     instructed,
-    tasks: believedOf(f, String(ctx.self)),
+    tasks: expectedTasksOf(f, String(ctx.self)),
   })
 }
 
-const copyOffer = ({ offer, parts, tasks, again }: Offered): Offered => ({
+const copyOffer = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload => ({
   offer,
   again,
   tasks: tasks?.map((one) => ({ ...one })),
@@ -57,7 +57,7 @@ const copyOffer = ({ offer, parts, tasks, again }: Offered): Offered => ({
 })
 
 /** Returns the tasks that the framework considers staging or running. */
-export function believedOf(f: FrameworkState, framework: string): Believed[] {
+export function expectedTasksOf(f: FrameworkState, framework: string): ExpectedTask[] {
   return Object.entries(f.tasks).flatMap(([task, { state, attempt, agent, offer }]) =>
     state === 'staging' || state === 'running'
       ? [{ framework, task, attempt, agent: agent ?? '', offer: offer ?? 0, runs: state === 'running' }]

@@ -1,18 +1,24 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { type MesosContext, type Offered, shortList } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { type Part, sum, words } from '../resources.ts'
-import { type FrameworkState, MEMORY, type Placement, type ReceivedOffer, remember } from '../state.ts'
-import { reply } from './answers.ts'
-import { plan } from './placement.ts'
-import { explainLaunches, isIdle, launch, suppress } from './queue.ts'
-import { planned, think, thinkingTime } from './thinking.ts'
-import { noteWaits } from './waits.ts'
+import { formatShortList, type MesosContext, type OfferPayload } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { type AgentResources, formatResources, sumResources } from '../resources.ts'
+import {
+  type FrameworkState,
+  MAX_REMEMBERED_OFFERS,
+  type MesosTaskPlacement,
+  pushBounded,
+  type ReceivedOffer,
+} from '../state.ts'
+import { sendOfferReply } from './answers.ts'
+import { planLaunches } from './placement.ts'
+import { explainLaunches, markTaskLaunched, shouldSuppressOffers, suppressOffers } from './queue.ts'
+import { decisionTimeForOffer, markJobsPlanned, startOfferDecision } from './thinking.ts'
+import { updateLocalityWaits } from './waits.ts'
 
 /**
  * `f.resourceOffer(offer)`: the framework chooses tasks for an offer. This is the second level of two-level scheduling.
  */
-export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosContext): void {
+export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: MesosContext): void {
   const { offer, parts, tasks } = offered
   if (f.seen.includes(offer)) {
     ctx.announce?.({
@@ -21,72 +27,77 @@ export function resourceOffer(f: FrameworkState, offered: Offered, ctx: MesosCon
     })
     return
   }
-  remember(f.seen, offer, MEMORY)
-  if (tasks !== undefined) return launchAsTold(f, offer, tasks, ctx)
+  pushBounded(f.seen, offer, MAX_REMEMBERED_OFFERS)
+  if (tasks !== undefined) return launchAssignedTasks(f, offer, tasks, ctx)
   if (f.policy === 'manual') {
     f.offers.push({ id: offer, parts: parts.map((part) => ({ ...part })) })
     ctx.announce?.({
       line: 'offer.pick',
       value: 'you decide',
-      says: say`Framework ${nodeSegment(ctx.self)} is offered ${changeSegment(words(sum(parts)))} on ${agentsInWords(parts)}. You are its scheduler, so you decide how to answer`,
-      milestone: milestones.awaitUser(ctx.self),
+      says: say`Framework ${nodeSegment(ctx.self)} is offered ${changeSegment(formatResources(sumResources(parts)))} on ${formatAgents(parts)}. You are its scheduler, so you decide how to answer`,
+      milestone: mesosMilestones.awaitUser(ctx.self),
     })
     return
   }
-  const think_us = thinkingTime(f, parts)
-  if (think_us === 0 && f.offers.length === 0) return answer(f, offered, ctx)
+  const think_us = decisionTimeForOffer(f, parts)
+  if (think_us === 0 && f.offers.length === 0) return answerOffer(f, offered, ctx)
   f.offers.push({ id: offer, parts: parts.map((part) => ({ ...part })) })
   ctx.explain?.({
     line: 'offer.think',
     value: `${think_us / 1e6} s`,
-    says: say`Framework ${nodeSegment(ctx.self)} sees ${words(sum(parts))} available on ${agentsInWords(parts)} and ${changeSegment(`needs ${think_us / 1e6} s to decide`)}`,
+    says: say`Framework ${nodeSegment(ctx.self)} sees ${formatResources(sumResources(parts))} available on ${formatAgents(parts)} and ${changeSegment(`needs ${think_us / 1e6} s to decide`)}`,
   })
-  if (f.offers.length === 1) think(f, ctx)
+  if (f.offers.length === 1) startOfferDecision(f, ctx)
 }
 
 /** Answers the oldest offer after its decision time has elapsed, then starts deciding on the next offer. */
-export function thoughtOver(f: FrameworkState, offer: number, ctx: MesosContext): void {
+export function onOfferDecided(f: FrameworkState, offer: number, ctx: MesosContext): void {
   const held = f.offers.find(({ id }) => id === offer) as ReceivedOffer
   const parts = held.parts.map((part) => ({ ...part }))
   f.offers = f.offers.filter(({ id }) => id !== offer)
-  planned(f, parts)
-  answer(f, { offer, parts, again: false }, ctx)
-  think(f, ctx)
+  markJobsPlanned(f, parts)
+  answerOffer(f, { offer, parts, again: false }, ctx)
+  startOfferDecision(f, ctx)
 }
 
-function answer(f: FrameworkState, { offer, parts, again }: Offered, ctx: MesosContext): void {
-  const decision = plan(f, parts)
+function answerOffer(f: FrameworkState, { offer, parts, again }: OfferPayload, ctx: MesosContext): void {
+  const decision = planLaunches(f, parts)
   const { launches, waiting, atLimit } = decision
   const refuse_us = atLimit && launches.length > 0 ? 0 : f.refuse_us
   if (launches.length > 0) {
-    const sent = launches.map(({ task, agent }) => launch(f, task, agent, offer, ctx))
-    reply(f, { kind: 'accept', offers: [offer], launches: sent, refuse_us }, ctx)
-    explainLaunches(launches, isIdle(f) && !f.suppressed, ctx, f.scheduler)
+    const sent = launches.map(({ task, agent }) => markTaskLaunched(f, task, agent, offer, ctx))
+    sendOfferReply(f, { kind: 'accept', offers: [offer], launches: sent, refuse_us }, ctx)
+    explainLaunches(launches, shouldSuppressOffers(f) && !f.suppressed, ctx, f.scheduler)
   } else {
-    reply(f, { kind: 'decline', offers: [offer], agents: null, refuse_us, again }, ctx)
+    sendOfferReply(f, { kind: 'decline', offers: [offer], agents: null, refuse_us, again }, ctx)
     explainDecline(f, parts, waiting, ctx)
   }
-  noteWaits(f, decision, ctx)
-  if (isIdle(f)) suppress(f, ctx)
+  updateLocalityWaits(f, decision, ctx)
+  if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
 /** Launches the tasks that the global scheduler has assigned, if they are still waiting. */
-function launchAsTold(f: FrameworkState, offer: number, tasks: readonly Placement[], ctx: MesosContext): void {
+function launchAssignedTasks(
+  f: FrameworkState,
+  offer: number,
+  tasks: readonly MesosTaskPlacement[],
+  ctx: MesosContext,
+): void {
   const launches = tasks.filter(({ task }) => f.tasks[task]?.state === 'waiting')
-  const sent = launches.map(({ task, agent }) => launch(f, task, agent, offer, ctx))
-  reply(f, { kind: 'accept', offers: [offer], launches: sent, refuse_us: 0 }, ctx)
-  explainLaunches(launches, isIdle(f) && !f.suppressed, ctx, f.scheduler)
-  if (isIdle(f)) suppress(f, ctx)
+  const sent = launches.map(({ task, agent }) => markTaskLaunched(f, task, agent, offer, ctx))
+  sendOfferReply(f, { kind: 'accept', offers: [offer], launches: sent, refuse_us: 0 }, ctx)
+  explainLaunches(launches, shouldSuppressOffers(f) && !f.suppressed, ctx, f.scheduler)
+  if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
 function explainDecline(
   f: FrameworkState,
-  parts: readonly Part[],
+  parts: readonly AgentResources[],
   waiting: readonly string[],
   ctx: MesosContext,
 ): void {
   if (ctx.announce === undefined) return
-  const refused = say`${callSegment(`decline(${agentsInWords(parts)})`)}`
+  const refused = say`${callSegment(`decline(${formatAgents(parts)})`)}`
   const first = f.tasks[waiting[0] ?? '']
   ctx.announce({
     line: 'offer.pick',
@@ -96,12 +107,12 @@ function explainDecline(
         ? say`Framework ${nodeSegment(ctx.self)} waits for agent ${first.prefers.join(' or ')}, where the input of ${waiting[0] as string} is stored`
         : f.queue.length === 0
           ? say`Framework ${nodeSegment(ctx.self)} has no waiting tasks`
-          : say`Framework ${nodeSegment(ctx.self)} has no task that fits the offer of ${words(sum(parts))} on ${agentsInWords(parts)}`,
+          : say`Framework ${nodeSegment(ctx.self)} has no task that fits the offer of ${formatResources(sumResources(parts))} on ${formatAgents(parts)}`,
     sends: say`replies with ${refused}`,
-    milestone: milestones.decline(ctx.self),
+    milestone: mesosMilestones.decline(ctx.self),
   })
 }
 
-function agentsInWords(parts: readonly Part[]): string {
-  return shortList(parts.map(({ agent }) => agent))
+function formatAgents(parts: readonly AgentResources[]): string {
+  return formatShortList(parts.map(({ agent }) => agent))
 }

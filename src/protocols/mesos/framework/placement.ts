@@ -1,8 +1,8 @@
-import { fits, minus, type Part, type Resources } from '../resources.ts'
-import type { FrameworkState, Task } from '../state.ts'
+import { type AgentResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
+import type { FrameworkState, FrameworkTask } from '../state.ts'
 
 /** The tasks that a scheduler chooses for an offer. */
-export interface Plan {
+export interface LaunchPlan {
   readonly launches: readonly {
     readonly task: string
     readonly agent: string
@@ -16,13 +16,13 @@ export interface Plan {
 }
 
 /** Returns the name of a task's job. All tasks without a job are treated as one job named "". */
-export const jobOf = ({ job }: Pick<Task, 'job'>): string => job ?? ''
+export const jobNameOfTask = ({ job }: Pick<FrameworkTask, 'job'>): string => job ?? ''
 
 /** Returns whether a job has waited long enough to run on any agent. */
 const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boolean => waits[job]?.timer === null
 
 /** The part of a framework's state that `planLaunches` reads. */
-export type Planner = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>
+export type LaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>
 
 /**
  * Picks tasks that fit the offer, one job at a time, as Zaharia et al. do for a node n with a free slot (EuroSys 2010,
@@ -34,17 +34,17 @@ export type Planner = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' 
  *
  * Tasks that can run anywhere are spread over the agents round-robin.
  */
-export function plan(planner: Planner, parts: readonly Part[]): Plan {
+export function planLaunches(planner: LaunchPlanInput, parts: readonly AgentResources[]): LaunchPlan {
   const { policy, tasksPerOffer, tasks } = planner
-  const offer = new Room(parts)
-  const launches: Plan['launches'][number][] = []
+  const offer = new RemainingOffer(parts)
+  const launches: LaunchPlan['launches'][number][] = []
   const waiting: string[] = []
   const limit = tasksPerOffer ?? Number.POSITIVE_INFINITY
-  for (const [job, names] of jobsIn(planner)) {
+  for (const [job, names] of waitingTasksByJob(planner)) {
     const elsewhere: string[] = []
     for (const name of names) {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }
-      const agent = offer.take(tasks[name] as Task, 'preferred')
+      const agent = offer.take(tasks[name] as FrameworkTask, 'preferred')
       if (agent === undefined) elsewhere.push(name)
       else launches.push({ task: name, agent, isLocal: true })
     }
@@ -52,7 +52,7 @@ export function plan(planner: Planner, parts: readonly Part[]): Plan {
     const takesAny = policy !== 'delay' || (hasWaited(planner, job) && !hasLocal)
     for (const name of elsewhere) {
       if (launches.length >= limit) return { launches, waiting, atLimit: true }
-      const task = tasks[name] as Task
+      const task = tasks[name] as FrameworkTask
       if (task.prefers.length > 0 && !takesAny) {
         if (offer.canFit(task)) waiting.push(name)
         continue
@@ -65,10 +65,10 @@ export function plan(planner: Planner, parts: readonly Part[]): Plan {
 }
 
 /** Groups the waiting tasks by job, in queue order. */
-function jobsIn({ queue, tasks }: Planner): Map<string, string[]> {
+function waitingTasksByJob({ queue, tasks }: LaunchPlanInput): Map<string, string[]> {
   const jobs = new Map<string, string[]>()
   for (const name of queue) {
-    const job = jobOf(tasks[name] as Task)
+    const job = jobNameOfTask(tasks[name] as FrameworkTask)
     const known = jobs.get(job)
     if (known === undefined) jobs.set(job, [name])
     else known.push(name)
@@ -77,13 +77,13 @@ function jobsIn({ queue, tasks }: Planner): Map<string, string[]> {
 }
 
 /** The resources that remain of an offer while tasks are being placed. */
-class Room {
+class RemainingOffer {
   readonly #agents: readonly string[]
   readonly #left: Map<string, Resources>
   /** Index of the agent at which the next round-robin search starts. */
   #nextIndex = 0
 
-  constructor(parts: readonly Part[]) {
+  constructor(parts: readonly AgentResources[]) {
     this.#agents = parts.map(({ agent }) => agent)
     this.#left = new Map(parts.map((part) => [part.agent, part]))
   }
@@ -92,21 +92,21 @@ class Room {
    * Reserves resources for a task and returns the chosen agent. Returns undefined if the task fits on no eligible
    * agent.
    */
-  take(task: Task, which: 'preferred' | 'any'): string | undefined {
+  take(task: FrameworkTask, which: 'preferred' | 'any'): string | undefined {
     const agent = which === 'preferred' ? task.prefers.find((one) => this.#fits(task, one)) : this.#next(task)
     if (agent === undefined) return undefined
-    const left = minus(this.#left.get(agent) as Resources, task)
+    const left = subtractResources(this.#left.get(agent) as Resources, task)
     if (left.cpus > 0 && left.mem_gb > 0) this.#left.set(agent, left)
     else this.#left.delete(agent)
     this.#nextIndex = this.#agents.indexOf(agent) + 1
     return agent
   }
 
-  canFit(task: Task): boolean {
+  canFit(task: FrameworkTask): boolean {
     return this.#next(task) !== undefined
   }
 
-  #next(task: Task): string | undefined {
+  #next(task: FrameworkTask): string | undefined {
     if (this.#left.size === 0) return undefined
     const { length } = this.#agents
     for (let i = 0; i < length; i++) {
@@ -116,8 +116,8 @@ class Room {
     return undefined
   }
 
-  #fits(task: Task, agent: string): boolean {
+  #fits(task: FrameworkTask, agent: string): boolean {
     const left = this.#left.get(agent)
-    return left !== undefined && fits(task, left)
+    return left !== undefined && resourcesFit(task, left)
   }
 }

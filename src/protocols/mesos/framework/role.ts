@@ -1,27 +1,46 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { Lines } from '../bends.ts'
-import { type MesosCommand, type MesosContext, type MesosMessage, type MesosTimer, shortList } from '../messages.ts'
-import { newTask, type TaskSpec } from '../specs.ts'
-import { type FrameworkState, infoOf, MAX_ATTEMPTS, MAX_TRIES, type Task } from '../state.ts'
-import { answerByHand, declineByHand } from './byHand.ts'
-import { conflicted } from './conflict.ts'
-import { heartbeat } from './heartbeat.ts'
-import { resourceOffer, thoughtOver } from './offers.ts'
-import { askAgain, handOver, isIdle, requeue, suppress, wantOffers } from './queue.ts'
-import { forgetOffers } from './thinking.ts'
-import { updated } from './updates.ts'
-import { patienceEnds } from './waits.ts'
+import type { MesosCodeFlags } from '../bends.ts'
+import {
+  formatShortList,
+  type MesosCommand,
+  type MesosContext,
+  type MesosMessage,
+  type MesosTimer,
+} from '../messages.ts'
+import { createFrameworkTask, type MesosTaskSpec } from '../specs.ts'
+import {
+  copyFrameworkInfo,
+  type FrameworkState,
+  type FrameworkTask,
+  MAX_LAUNCH_ATTEMPTS,
+  MAX_MESOS_SEND_ATTEMPTS,
+} from '../state.ts'
+import { acceptOffersManually, declineOffersManually } from './byHand.ts'
+import { onCommitConflict } from './conflict.ts'
+import { onMasterHeartbeat } from './heartbeat.ts'
+import { onOfferDecided, onResourceOffer } from './offers.ts'
+import {
+  requeueTask,
+  reviveIfSuppressed,
+  reviveOffers,
+  shouldSuppressOffers,
+  submitToGlobalScheduler,
+  suppressOffers,
+} from './queue.ts'
+import { discardOffers } from './thinking.ts'
+import { onFrameworkStatusUpdate } from './updates.ts'
+import { onLocalityWaitExpired } from './waits.ts'
 
-const RETRY_us = fromSeconds(1)
+const REGISTRATION_RETRY_us = fromSeconds(1)
 
 /**
  * Creates the role of a framework's scheduler, which answers the master's offers with tasks (CS162 slides 57 to 61). In
  * two-level scheduling, the frameworks decide which task runs on which agent.
  */
-export const frameworkRole = ({
+export const createFrameworkRole = ({
   requeuesLostTasks,
-}: Lines): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
+}: MesosCodeFlags): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(f, command, ctx) {
     f.instructed = command.do !== 'start'
     switch (command.do) {
@@ -30,18 +49,18 @@ export const frameworkRole = ({
       case 'submit':
         return submit(f, command.tasks, ctx)
       case 'accept':
-        return answerByHand(f, command, ctx)
+        return acceptOffersManually(f, command, ctx)
       case 'decline':
-        return declineByHand(f, command, ctx)
+        return declineOffersManually(f, command, ctx)
       case 'revive':
         if (!f.registered) return registerAgain(f, ctx)
-        return askAgain(
+        return reviveOffers(
           f,
           say`Framework ${nodeSegment(ctx.self)} wants offers again, including resources that it declined earlier`,
           ctx,
         )
       case 'suppress':
-        suppress(f, ctx)
+        suppressOffers(f, ctx)
         ctx.explain?.({ says: say`Framework ${nodeSegment(ctx.self)} does not need resources for now` })
         return
       case 'configure':
@@ -50,7 +69,7 @@ export const frameworkRole = ({
   },
 
   onMessage(f, message, from, ctx) {
-    if (message.kind === 'newMaster') return follow(f, String(from), message.epoch, ctx)
+    if (message.kind === 'newMaster') return followNewLeader(f, String(from), message.epoch, ctx)
     if (message.kind === 'teardown' && message.epoch >= f.epoch) return teardown(f, String(from), ctx)
     if (from !== f.master) {
       ctx.announce?.({
@@ -61,24 +80,24 @@ export const frameworkRole = ({
     }
     switch (message.kind) {
       case 'frameworkRegistered':
-        return registered(f, message.scheduler, ctx)
+        return onRegistered(f, message.scheduler, ctx)
       case 'heartbeat':
-        return heartbeat(f, message, ctx)
+        return onMasterHeartbeat(f, message, ctx)
       case 'offer':
-        return resourceOffer(f, message, ctx)
+        return onResourceOffer(f, message, ctx)
       case 'rescind':
-        return rescinded(f, message.offer, ctx)
+        return onOfferRescinded(f, message.offer, ctx)
       case 'conflict':
-        return conflicted(f, message, ctx)
+        return onCommitConflict(f, message, ctx)
       case 'statusUpdate':
-        return updated(f, message, requeuesLostTasks, ctx)
+        return onFrameworkStatusUpdate(f, message, requeuesLostTasks, ctx)
     }
   },
 
   onTimer(f, timer, ctx) {
     if (timer.kind === 'register') register(f, false, ctx)
-    if (timer.kind === 'patience') patienceEnds(f, timer.job, ctx)
-    if (timer.kind === 'thought') thoughtOver(f, timer.offer, ctx)
+    if (timer.kind === 'patience') onLocalityWaitExpired(f, timer.job, ctx)
+    if (timer.kind === 'thought') onOfferDecided(f, timer.offer, ctx)
   },
 
   /**
@@ -96,7 +115,7 @@ export const frameworkRole = ({
 
 function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void {
   f.tries++
-  const info = infoOf(f)
+  const info = copyFrameworkInfo(f)
   ctx.send(f.master, {
     kind: 'registerFramework',
     info,
@@ -104,10 +123,11 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
     wishes: f.wishes,
     failover,
   })
-  f.retry = f.tries < MAX_TRIES ? ctx.setTimer({ kind: 'register' }, RETRY_us, 'background') : null
+  f.retry =
+    f.tries < MAX_MESOS_SEND_ATTEMPTS ? ctx.setTimer({ kind: 'register' }, REGISTRATION_RETRY_us, 'background') : null
   ctx.announce?.({
     line: 'register.framework',
-    says: say`Framework ${nodeSegment(ctx.self)} has ${tasksInWords(f.queue)} waiting to run`,
+    says: say`Framework ${nodeSegment(ctx.self)} has ${formatTaskCount(f.queue)} waiting to run`,
     sends: say`registers with the master`,
     routine: true,
   })
@@ -123,22 +143,22 @@ function registerAgain(f: FrameworkState, ctx: MesosContext): void {
 }
 
 /** Registers with a new leader. Offers and replies are discarded, because the new leader has no record of them. */
-function follow(f: FrameworkState, master: string, epoch: number, ctx: MesosContext): void {
+function followNewLeader(f: FrameworkState, master: string, epoch: number, ctx: MesosContext): void {
   if (epoch < f.epoch || (epoch === f.epoch && f.registered)) return
   f.master = master
   f.epoch = epoch
   f.registered = false
-  forgetOffers(f, () => true, ctx)
+  discardOffers(f, () => true, ctx)
   f.answers = []
   f.tries = 0
   if (f.retry !== null) ctx.cancelTimer(f.retry)
   register(f, false, ctx)
 }
 
-function registered(f: FrameworkState, scheduler: FrameworkState['scheduler'], ctx: MesosContext): void {
+function onRegistered(f: FrameworkState, scheduler: FrameworkState['scheduler'], ctx: MesosContext): void {
   f.registered = true
   f.scheduler = scheduler
-  if (f.queue.length > 0) handOver(f, ctx)
+  if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
   if (f.retry !== null) ctx.cancelTimer(f.retry)
   f.retry = null
   ctx.announce?.({
@@ -159,46 +179,46 @@ function configure(
   ctx.explain?.({
     says: say`Framework ${nodeSegment(ctx.self)} now ${changeSegment(`blocks new offers of declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
   })
-  if (isIdle(f)) suppress(f, ctx)
+  if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
-function submit(f: FrameworkState, tasks: readonly TaskSpec[], ctx: MesosContext): void {
+function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosContext): void {
   const added = tasks.filter(({ name }) => f.tasks[name] === undefined)
   for (const task of added) {
-    f.tasks[task.name] = newTask(task)
+    f.tasks[task.name] = createFrameworkTask(task)
     f.queue.push(task.name)
   }
   const names = added.map(({ name }) => name)
   ctx.explain?.({
     line: 'submit.queue',
-    value: shortList(names),
-    says: say`Framework ${nodeSegment(ctx.self)} adds ${changeSegment(names.length === 0 ? 'no new tasks' : shortList(names))} to its queue`,
+    value: formatShortList(names),
+    says: say`Framework ${nodeSegment(ctx.self)} adds ${changeSegment(names.length === 0 ? 'no new tasks' : formatShortList(names))} to its queue`,
   })
-  if (names.length > 0) wantOffers(f, ctx)
+  if (names.length > 0) reviveIfSuppressed(f, ctx)
 }
 
 /** Discards an offer that the master has rescinded, and requeues the tasks that are still staging on that offer. */
-function rescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
-  forgetOffers(f, ({ id }) => id === offer, ctx)
+function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
+  discardOffers(f, ({ id }) => id === offer, ctx)
   const launched = Object.keys(f.tasks).filter((name) => {
-    const task = f.tasks[name] as Task
+    const task = f.tasks[name] as FrameworkTask
     return task.state === 'staging' && task.offer === offer
   })
-  const back = [...launched].reverse().filter((name) => requeue(f, name))
-  const failed = launched.filter((name) => !back.includes(name))
+  const requeued = [...launched].reverse().filter((name) => requeueTask(f, name))
+  const failed = launched.filter((name) => !requeued.includes(name))
   ctx.explain?.({
     line: 'offer.rescinded',
     says:
-      back.length === 0
+      requeued.length === 0
         ? say`Framework ${nodeSegment(ctx.self)} discards the offer, because the master has withdrawn it`
-        : say`Framework ${nodeSegment(ctx.self)} discards the withdrawn offer and ${changeSegment(`puts ${shortList(back)} back in its queue`)}`,
+        : say`Framework ${nodeSegment(ctx.self)} discards the withdrawn offer and ${changeSegment(`puts ${formatShortList(requeued)} back in its queue`)}`,
   })
   if (failed.length > 0) {
     ctx.explain?.({
-      says: say`It abandons ${changeSegment(shortList(failed))}, because ${MAX_ATTEMPTS} attempts to launch used offers that were no longer open`,
+      says: say`It abandons ${changeSegment(formatShortList(failed))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`,
     })
   }
-  if (back.length > 0 || f.scheduler === 'global') wantOffers(f, ctx)
+  if (requeued.length > 0 || f.scheduler === 'global') reviveIfSuppressed(f, ctx)
 }
 
 function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
@@ -214,6 +234,6 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   ctx.stop()
 }
 
-function tasksInWords(queue: readonly string[]): string {
+function formatTaskCount(queue: readonly string[]): string {
   return queue.length === 1 ? '1 task' : `${queue.length === 0 ? 'no' : queue.length} tasks`
 }

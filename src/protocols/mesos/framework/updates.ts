@@ -1,20 +1,25 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { formatTask, type MesosContext, type MesosMessage, taskWords } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { type FrameworkState, MAX_ATTEMPTS, type Task } from '../state.ts'
-import { requeue, wantOffers } from './queue.ts'
+import { formatMesosTask, formatTaskWithJob, type MesosContext, type MesosMessage } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS } from '../state.ts'
+import { requeueTask, reviveIfSuppressed } from './queue.ts'
 
 type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
 
 /** `f.statusUpdate(task)`: updates the framework's record of a task that it launched. */
-export function updated(f: FrameworkState, message: StatusUpdate, requeues: boolean, ctx: MesosContext): void {
+export function onFrameworkStatusUpdate(
+  f: FrameworkState,
+  message: StatusUpdate,
+  requeues: boolean,
+  ctx: MesosContext,
+): void {
   const { update, agent, session } = message
   const task = f.tasks[update.task]
-  const isNews = task !== undefined && task.attempt === update.attempt && changes(task, update.state)
-  if (isNews) apply(f, task, update, requeues, ctx)
+  const isNew = task !== undefined && task.attempt === update.attempt && isNewStatus(task, update.state)
+  if (isNew) applyStatusUpdate(f, task, update, requeues, ctx)
   else {
     ctx.announce?.({
-      says: say`Framework ${nodeSegment(ctx.self)} ignores a duplicate or outdated status update for ${formatTask(update.task)} on agent ${nodeSegment(agent)} (${update.state})`,
+      says: say`Framework ${nodeSegment(ctx.self)} ignores a duplicate or outdated status update for ${formatMesosTask(update.task)} on agent ${nodeSegment(agent)} (${update.state})`,
       routine: true,
     })
   }
@@ -25,15 +30,15 @@ export function updated(f: FrameworkState, message: StatusUpdate, requeues: bool
 }
 
 /** Returns whether the update changes the state that the framework has recorded for the task. */
-function changes(task: Task, state: StatusUpdate['update']['state']): boolean {
+function isNewStatus(task: FrameworkTask, state: StatusUpdate['update']['state']): boolean {
   if (state === 'running') return task.state === 'staging'
   if (state === 'finished') return task.state !== 'finished'
   return task.state === 'staging' || task.state === 'running'
 }
 
-function apply(
+function applyStatusUpdate(
   f: FrameworkState,
-  task: Task,
+  task: FrameworkTask,
   update: StatusUpdate['update'],
   requeues: boolean,
   ctx: MesosContext,
@@ -45,7 +50,7 @@ function apply(
     ctx.announce?.({
       line: 'update.state',
       value: 'running',
-      says: say`Framework ${nodeSegment(ctx.self)} learns that ${changeSegment(`${formatTask(name)} is running`)} on agent ${where}`,
+      says: say`Framework ${nodeSegment(ctx.self)} learns that ${changeSegment(`${formatMesosTask(name)} is running`)} on agent ${where}`,
       routine: true,
     })
     return
@@ -56,7 +61,7 @@ function apply(
     ctx.explain?.({
       line: 'update.state',
       value: update.state,
-      says: say`Framework ${nodeSegment(ctx.self)} learns that ${taskWords({ task: formatTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${changeSegment(update.state)}`,
+      says: say`Framework ${nodeSegment(ctx.self)} learns that ${formatTaskWithJob({ task: formatMesosTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${changeSegment(update.state)}`,
       sends: say`acknowledges the status update`,
     })
     return
@@ -65,18 +70,18 @@ function apply(
     task.state = 'failed'
     return
   }
-  if (!requeue(f, name)) {
+  if (!requeueTask(f, name)) {
     ctx.explain?.({
       line: 'update.requeue',
-      says: say`Framework ${nodeSegment(ctx.self)} abandons ${changeSegment(formatTask(name))} after ${MAX_ATTEMPTS} failed attempts`,
+      says: say`Framework ${nodeSegment(ctx.self)} abandons ${changeSegment(formatMesosTask(name))} after ${MAX_LAUNCH_ATTEMPTS} failed attempts`,
     })
     return
   }
   ctx.announce?.({
     line: 'update.requeue',
     value: name,
-    says: say`Framework ${nodeSegment(ctx.self)} learns that ${formatTask(name)} was lost on agent ${where}, so it ${changeSegment('queues the task again')}`,
-    milestone: milestones.loseTask(ctx.self, name),
+    says: say`Framework ${nodeSegment(ctx.self)} learns that ${formatMesosTask(name)} was lost on agent ${where}, so it ${changeSegment('queues the task again')}`,
+    milestone: mesosMilestones.loseTask(ctx.self, name),
   })
-  wantOffers(f, ctx)
+  reviveIfSuppressed(f, ctx)
 }

@@ -1,19 +1,20 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { type MesosContext, shortList } from '../messages.ts'
-import type { FrameworkState, Task } from '../state.ts'
-import { jobOf, type Plan } from './placement.ts'
-import { askAgain } from './queue.ts'
+import { formatShortList, type MesosContext } from '../messages.ts'
+import type { FrameworkState, FrameworkTask } from '../state.ts'
+import { jobNameOfTask, type LaunchPlan } from './placement.ts'
+import { reviveOffers } from './queue.ts'
 
 // Delay scheduling (Zaharia et al., EuroSys 2010): a job is skipped, for a limited time, while it is offered only
 // agents that do not store its input. After that time, it accepts any agent until it launches a local task again.
 
 /** Returns whether a task of the framework is waiting for an agent that stores its input. */
-export const waitsForInput = ({ queue, tasks, waits }: FrameworkState): boolean =>
-  queue.some((name) => (waits[jobOf(tasks[name] as Task)]?.timer ?? null) !== null)
+export const isWaitingForLocality = ({ queue, tasks, waits }: FrameworkState): boolean =>
+  queue.some((name) => (waits[jobNameOfTask(tasks[name] as FrameworkTask)]?.timer ?? null) !== null)
 
 /** Resets the wait of each job that launched a local task, and starts the wait of each job that was skipped. */
-export function noteWaits(f: FrameworkState, { launches, waiting }: Plan, ctx: MesosContext): void {
-  const jobsOf = (names: readonly string[]) => new Set(names.map((name) => jobOf(f.tasks[name] as Task)))
+export function updateLocalityWaits(f: FrameworkState, { launches, waiting }: LaunchPlan, ctx: MesosContext): void {
+  const jobsOf = (names: readonly string[]) =>
+    new Set(names.map((name) => jobNameOfTask(f.tasks[name] as FrameworkTask)))
   for (const job of jobsOf(launches.filter(({ isLocal }) => isLocal).map(({ task }) => task))) {
     const timer = f.waits[job]?.timer ?? null
     if (timer !== null) ctx.cancelTimer(timer)
@@ -25,8 +26,8 @@ export function noteWaits(f: FrameworkState, { launches, waiting }: Plan, ctx: M
 }
 
 /** Lets a job run on any agent, because its maximum wait for data locality has elapsed. */
-export function patienceEnds(f: FrameworkState, job: string, ctx: MesosContext): void {
-  const late = f.queue.filter((name) => jobOf(f.tasks[name] as Task) === job)
+export function onLocalityWaitExpired(f: FrameworkState, job: string, ctx: MesosContext): void {
+  const late = f.queue.filter((name) => jobNameOfTask(f.tasks[name] as FrameworkTask) === job)
   if (late.length === 0) {
     delete f.waits[job]
     ctx.announce?.({
@@ -36,6 +37,6 @@ export function patienceEnds(f: FrameworkState, job: string, ctx: MesosContext):
     return
   }
   f.waits[job] = { timer: null }
-  const says = say`Framework ${nodeSegment(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${shortList(late)} run ${changeSegment('on any agent')}`
-  askAgain(f, says, ctx)
+  const says = say`Framework ${nodeSegment(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${formatShortList(late)} run ${changeSegment('on any agent')}`
+  reviveOffers(f, says, ctx)
 }

@@ -1,48 +1,55 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import type { Lines } from '../bends.ts'
-import { type MesosContext, type MesosMessage, taskWords, type Update } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { amounts, NOTHING, plus, words } from '../resources.ts'
-import { type AgentEntry, type FrameworkEntry, infoOf, type Launch, type MasterState, sameAttempt } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import { allocate, rescind, somethingChanged } from './allocation.ts'
-import { isActive, isRemoved, rebook, unbook } from './book.ts'
-import { askFrameworks, awaitFramework } from './frameworks.ts'
-import { callFollowers, emptyEntry } from './leadership.ts'
+import type { MesosCodeFlags } from '../bends.ts'
+import { formatTaskWithJob, type MesosContext, type MesosMessage, type TaskStatusUpdate } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { addResources, copyResources, formatResources, NO_RESOURCES } from '../resources.ts'
+import {
+  type AgentEntry,
+  copyFrameworkInfo,
+  type FrameworkEntry,
+  isSameAttempt,
+  type MesosMasterState,
+  type TaskLaunch,
+} from '../state.ts'
+import { masterAsSubject } from '../subjects.ts'
+import { allocateResources, onClusterChanged, rescindOffer } from './allocation.ts'
+import { freeTaskResources, isFrameworkActive, isFrameworkRemoved, recordTaskAllocation } from './book.ts'
+import { addRecoveringFramework, sendFrameworkHeartbeats } from './frameworks.ts'
+import { announceNewMaster, emptyAgentEntry } from './leadership.ts'
 
-type From<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
+type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
 /**
  * Number of missed reports after which the master marks an agent dead. At one report every 15 s, that is 75 s, as in
  * Apache Mesos.
  */
-export const MISSING_REPORTS = 5
+export const MAX_MISSED_REPORTS = 5
 /** Agents have so long to come back to a new master (Apache Mesos docs, "High Availability"). */
-const RETURN_us = fromSeconds(600)
+const REREGISTER_TIMEOUT_us = fromSeconds(600)
 /**
  * Once the cluster has more agents than this, agent registrations are routine steps, at which playback does not stop.
  */
-const SMALL = 6
+const MAX_NARRATED_AGENTS = 6
 
 /** Registers an agent that joins for the first time, after a crash, or after a leader change. */
 export function registerAgent(
-  m: MasterState,
+  m: MesosMasterState,
   agent: string,
-  message: From<'registerAgent'>,
-  { countsTwice }: Lines,
+  message: MessageOfKind<'registerAgent'>,
+  { countsTwice }: MesosCodeFlags,
   ctx: MesosContext,
 ): void {
   const known = m.agents[agent]
   const { session, total } = message
   // A dropped session can never become active again, because its tasks may still be using resources.
-  const isGivenUp = known !== undefined && known.state !== 'active' && known.state !== 'recovering'
-  const isStale = known !== undefined && (session < known.session || (session === known.session && isGivenUp))
-  if (isStale || known?.state === 'removed') return turnAway(m, agent, session, ctx)
+  const wasDropped = known !== undefined && known.state !== 'active' && known.state !== 'recovering'
+  const isStale = known !== undefined && (session < known.session || (session === known.session && wasDropped))
+  if (isStale || known?.state === 'removed') return rejectAgent(m, agent, session, ctx)
   ctx.send(agent, { kind: 'agentRegistered', session })
   if (known?.session === session && known.state === 'active') {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} has already registered agent ${nodeSegment(agent)}`,
+      says: say`${masterAsSubject(ctx.self)} has already registered agent ${nodeSegment(agent)}`,
       sends: say`confirms the registration again`,
       routine: true,
     })
@@ -51,38 +58,39 @@ export function registerAgent(
   if (known?.state === 'active') dropAgent(m, agent, 'lost', ctx)
   const isBack = known?.state === 'recovering' && known.session === session
   if (known?.state === 'recovering' && !isBack) ctx.reply(known.operation, { state: 'lost' })
-  const operation = isBack ? known.operation : ctx.begin({ of: 'agent', agent, session, total: amounts(total) })
+  const operation = isBack ? known.operation : ctx.begin({ of: 'agent', agent, session, total: copyResources(total) })
   m.registry.agents[agent] = { session, state: 'admitted', operation }
   m.agents[agent] = {
-    ...emptyEntry(session, operation),
-    total: amounts(total),
+    ...emptyAgentEntry(session, operation),
+    total: copyResources(total),
     rack: message.rack,
     state: 'active',
-    free: countsTwice ? plus(total, total) : amounts(total),
+    free: countsTwice ? addResources(total, total) : copyResources(total),
     executors: Object.keys(message.executors),
   }
-  for (const [framework, info] of Object.entries(message.executors)) awaitFramework(m, framework, info, ctx)
-  for (const { agent: _, ...task } of message.tasks) rebook(m, agent, { ...task, state: 'running', missing: 0 })
-  const isLarge = Object.keys(m.agents).length > SMALL
+  for (const [framework, info] of Object.entries(message.executors)) addRecoveringFramework(m, framework, info, ctx)
+  for (const { agent: _, ...task } of message.tasks)
+    recordTaskAllocation(m, agent, { ...task, state: 'running', missing: 0 })
+  const isLarge = Object.keys(m.agents).length > MAX_NARRATED_AGENTS
   ctx.announce?.({
     line: 'register.agent',
-    value: words(total),
+    value: formatResources(total),
     says: isBack
-      ? say`${theMaster(ctx.self)} re-registers agent ${nodeSegment(agent)}, which has ${changeSegment(words((m.agents[agent] as AgentEntry).free))} free`
-      : say`${theMaster(ctx.self)} registers agent ${nodeSegment(agent)}, which has ${changeSegment(words(total))} free`,
+      ? say`${masterAsSubject(ctx.self)} re-registers agent ${nodeSegment(agent)}, which has ${changeSegment(formatResources((m.agents[agent] as AgentEntry).free))} free`
+      : say`${masterAsSubject(ctx.self)} registers agent ${nodeSegment(agent)}, which has ${changeSegment(formatResources(total))} free`,
     sends: say`sends ${nodeSegment(agent)} a confirmation`,
     ...(isLarge ? { routine: true as const } : {}),
   })
-  somethingChanged(m, ctx)
-  allocate(m, ctx, agent)
+  onClusterChanged(m, ctx)
+  allocateResources(m, ctx, agent)
 }
 
 /** Tells a dropped agent to register again, or to stop if the operator removed it. */
-function turnAway(m: MasterState, agent: string, session: number, ctx: MesosContext): void {
+function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: MesosContext): void {
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} has already removed agent ${nodeSegment(agent)} from the cluster`,
+    says: say`${masterAsSubject(ctx.self)} has already removed agent ${nodeSegment(agent)} from the cluster`,
     sends: stop ? say`tells ${nodeSegment(agent)} to shut down` : say`tells ${nodeSegment(agent)} to register again`,
   })
 }
@@ -91,35 +99,35 @@ function turnAway(m: MasterState, agent: string, session: number, ctx: MesosCont
  * Handles an agent's periodic report (slide 60): marks the agent alive and reconciles the allocation state with the
  * reported tasks.
  */
-export function reported(
-  m: MasterState,
+export function onAgentReport(
+  m: MesosMasterState,
   agent: string,
-  message: From<'report'>,
-  lines: Lines,
+  message: MessageOfKind<'report'>,
+  flags: MesosCodeFlags,
   ctx: MesosContext,
 ): void {
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'recovering') {
     ctx.send(agent, { kind: 'newMaster', epoch: m.epoch, again: true })
     ctx.explain?.({
-      says: say`${theMaster(ctx.self)} receives a report from agent ${nodeSegment(agent)}, which has not registered with it yet`,
+      says: say`${masterAsSubject(ctx.self)} receives a report from agent ${nodeSegment(agent)}, which has not registered with it yet`,
       sends: say`asks ${nodeSegment(agent)} to register`,
     })
     return
   }
   if (message.session < entry.session) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores an outdated report, because agent ${nodeSegment(agent)} has registered again since then`,
+      says: say`${masterAsSubject(ctx.self)} ignores an outdated report, because agent ${nodeSegment(agent)} has registered again since then`,
       routine: true,
     })
     return
   }
-  if (entry.state !== 'active') return turnAway(m, agent, message.session, ctx)
+  if (entry.state !== 'active') return rejectAgent(m, agent, message.session, ctx)
   if (entry.silent !== 0) entry.silent = 0
-  for (const update of message.updates) statusUpdate(m, agent, message.session, update, lines, ctx, true)
-  const hasRepeated = repeatLaunches(m, agent, message, ctx)
+  for (const update of message.updates) onMasterStatusUpdate(m, agent, message.session, update, flags, ctx, true)
+  const hasRepeated = resendLostLaunches(m, agent, message, ctx)
   const gone = new Set(
-    message.tasks.filter(({ framework }) => isRemoved(m, framework)).map(({ framework }) => framework),
+    message.tasks.filter(({ framework }) => isFrameworkRemoved(m, framework)).map(({ framework }) => framework),
   )
   for (const framework of gone) {
     ctx.send(agent, { kind: 'shutdownFramework', framework })
@@ -129,15 +137,15 @@ export function reported(
   ctx.announce?.({
     line: 'report.note',
     value: agent,
-    says: say`${theMaster(ctx.self)} receives a report from agent ${nodeSegment(agent)}, so it knows that the agent is alive`,
+    says: say`${masterAsSubject(ctx.self)} receives a report from agent ${nodeSegment(agent)}, so it knows that the agent is alive`,
     routine: true,
   })
 }
 
 /** Tells an agent to run a task. */
-export function sendLaunch(m: MasterState, launch: Launch, ctx: MesosContext): void {
+export function sendTaskLaunch(m: MesosMasterState, launch: TaskLaunch, ctx: MesosContext): void {
   const { session } = m.agents[launch.agent] as AgentEntry
-  const info = infoOf(m.frameworks[launch.framework] as FrameworkEntry)
+  const info = copyFrameworkInfo(m.frameworks[launch.framework] as FrameworkEntry)
   ctx.send(launch.agent, { kind: 'runTask', session, launch, info })
 }
 
@@ -145,10 +153,15 @@ export function sendLaunch(m: MasterState, launch: Launch, ctx: MesosContext): v
  * Resends each launch that two consecutive reports did not list, assuming that the message was lost. Returns whether
  * any launch was resent.
  */
-function repeatLaunches(m: MasterState, agent: string, message: From<'report'>, ctx: MesosContext): boolean {
+function resendLostLaunches(
+  m: MesosMasterState,
+  agent: string,
+  message: MessageOfKind<'report'>,
+  ctx: MesosContext,
+): boolean {
   let hasRepeated = false
   for (const task of (m.agents[agent] as AgentEntry).tasks) {
-    const isKnown = message.tasks.some((one) => sameAttempt(one, task))
+    const isKnown = message.tasks.some((one) => isSameAttempt(one, task))
     if (task.state !== 'staging') continue
     if (isKnown) {
       task.state = 'running'
@@ -157,8 +170,8 @@ function repeatLaunches(m: MasterState, agent: string, message: From<'report'>, 
     task.missing++
     if (task.missing < 2) continue
     const { framework, task: name, job, attempt, duration_us } = task
-    const launch = { framework, task: name, job, attempt, agent, ...amounts(task), duration_us }
-    sendLaunch(m, launch, ctx)
+    const launch = { framework, task: name, job, attempt, agent, ...copyResources(task), duration_us }
+    sendTaskLaunch(m, launch, ctx)
     hasRepeated = true
     ctx.explain?.({
       line: 'accept.run',
@@ -172,73 +185,73 @@ function repeatLaunches(m: MasterState, agent: string, message: From<'report'>, 
  * `master.statusUpdate(task)`: frees the resources of a task that has ended and forwards the update. An update repeated
  * in a report is not a routine step, because it shows that the original or its acknowledgment was lost.
  */
-export function statusUpdate(
-  m: MasterState,
+export function onMasterStatusUpdate(
+  m: MesosMasterState,
   agent: string,
   session: number,
-  update: Update,
-  { freesEndedTasks }: Lines,
+  update: TaskStatusUpdate,
+  { freesEndedTasks }: MesosCodeFlags,
   ctx: MesosContext,
   isRepeated = false,
 ): void {
   const entry = m.agents[agent]
   if (entry?.state !== 'active' || entry.session !== session) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores the status update, because the earlier registration of agent ${nodeSegment(agent)} is no longer valid`,
+      says: say`${masterAsSubject(ctx.self)} ignores the status update, because the earlier registration of agent ${nodeSegment(agent)} is no longer valid`,
       routine: true,
     })
     return
   }
-  const booked = entry.tasks.find((one) => sameAttempt(one, update))
+  const allocatedTask = entry.tasks.find((one) => isSameAttempt(one, update))
   const { framework, task, state } = update
-  const isGone = isRemoved(m, framework)
+  const isFrameworkGone = isFrameworkRemoved(m, framework)
   // The master itself acknowledges updates for a removed framework. A framework that has yet to re-register gets the
   // update when the agent repeats it.
-  const passesOn = isGone
+  const forwardText = isFrameworkGone
     ? say`acknowledges the update to agent ${nodeSegment(agent)}`
     : say`forwards the status update to ${nodeSegment(framework)}`
-  if (isGone) ctx.send(agent, { kind: 'acknowledge', session, agent, update })
-  else if (isActive(m, framework)) ctx.send(framework, { kind: 'statusUpdate', session, agent, update })
-  if (booked === undefined || state === 'running') {
-    if (booked !== undefined && booked.state === 'staging') booked.state = 'running'
+  if (isFrameworkGone) ctx.send(agent, { kind: 'acknowledge', session, agent, update })
+  else if (isFrameworkActive(m, framework)) ctx.send(framework, { kind: 'statusUpdate', session, agent, update })
+  if (allocatedTask === undefined || state === 'running') {
+    if (allocatedTask !== undefined && allocatedTask.state === 'staging') allocatedTask.state = 'running'
     ctx.announce?.({
       line: 'status.forward',
       value: `${task} ${state}`,
-      says: say`${theMaster(ctx.self)} learns that ${nodeSegment(framework)}’s ${task} on agent ${nodeSegment(agent)} is ${state}`,
-      sends: passesOn,
+      says: say`${masterAsSubject(ctx.self)} learns that ${nodeSegment(framework)}’s ${task} on agent ${nodeSegment(agent)} is ${state}`,
+      sends: forwardText,
       ...(isRepeated ? {} : { routine: true as const }),
     })
     return
   }
-  const name = taskWords(booked)
-  if (freesEndedTasks) unbook(m, agent, booked)
+  const name = formatTaskWithJob(allocatedTask)
+  if (freesEndedTasks) freeTaskResources(m, agent, allocatedTask)
   ctx.explain?.({ line: 'status.ended', value: state, outcome: true })
   ctx.explain?.({
     line: 'status.free',
-    value: words(booked),
-    says: say`${theMaster(ctx.self)} frees ${changeSegment(words(booked))} on agent ${nodeSegment(agent)}, because ${nodeSegment(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
-    sends: passesOn,
+    value: formatResources(allocatedTask),
+    says: say`${masterAsSubject(ctx.self)} frees ${changeSegment(formatResources(allocatedTask))} on agent ${nodeSegment(agent)}, because ${nodeSegment(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
+    sends: forwardText,
   })
-  somethingChanged(m, ctx)
+  onClusterChanged(m, ctx)
 }
 
 /** The master's periodic failure detection: marks silent agents dead and sends heartbeats to the frameworks. */
-export function watch(m: MasterState, ctx: MesosContext): void {
+export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   const silent: string[] = []
   for (const name of Object.keys(m.agents)) {
     const entry = m.agents[name] as AgentEntry
     if (entry.state === 'removed') continue
     entry.silent++
-    if (entry.state === 'active' && entry.silent > MISSING_REPORTS) silent.push(name)
-    if (entry.state === 'recovering' && entry.silent * m.report_us > RETURN_us) silent.push(name)
+    if (entry.state === 'active' && entry.silent > MAX_MISSED_REPORTS) silent.push(name)
+    if (entry.state === 'recovering' && entry.silent * m.report_us > REREGISTER_TIMEOUT_us) silent.push(name)
   }
-  if (m.epoch > 1) callFollowers(m, ctx)
-  askFrameworks(m, ctx)
+  if (m.epoch > 1) announceNewMaster(m, ctx)
+  sendFrameworkHeartbeats(m, ctx)
   if (silent.length === 0) {
     ctx.announce?.({
       line: 'watch.if',
-      says: say`${theMaster(ctx.self)} checks for failed agents. No agent has missed ${MISSING_REPORTS} reports, so none is marked dead`,
+      says: say`${masterAsSubject(ctx.self)} checks for failed agents. No agent has missed ${MAX_MISSED_REPORTS} reports, so none is marked dead`,
       routine: true,
     })
     return
@@ -247,22 +260,23 @@ export function watch(m: MasterState, ctx: MesosContext): void {
   for (const agent of silent) {
     ctx.announce?.({
       line: 'watch.drop',
-      says: say`${theMaster(ctx.self)} ${changeSegment('marks')} agent ${nodeSegment(agent)} ${changeSegment('dead')} after ${MISSING_REPORTS} missed reports`,
-      milestone: milestones.markDead(agent),
+      says: say`${masterAsSubject(ctx.self)} ${changeSegment('marks')} agent ${nodeSegment(agent)} ${changeSegment('dead')} after ${MAX_MISSED_REPORTS} missed reports`,
+      milestone: mesosMilestones.markDead(agent),
     })
     dropAgent(m, agent, 'lost', ctx)
   }
 }
 
 /** Marks an agent as lost or removed, rescinds the offers that include it, and reports its tasks as lost. */
-export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
+export function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
   const entry = m.agents[agent] as AgentEntry
-  for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent))) rescind(m, offer, ctx)
+  for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent)))
+    rescindOffer(m, offer, ctx)
   const lost = [...entry.tasks]
-  for (const booked of lost) {
-    const { framework, task, attempt } = booked
-    unbook(m, agent, booked)
-    if (!isActive(m, framework)) continue
+  for (const allocatedTask of lost) {
+    const { framework, task, attempt } = allocatedTask
+    freeTaskResources(m, agent, allocatedTask)
+    if (!isFrameworkActive(m, framework)) continue
     const update = { framework, task, attempt, state: 'lost' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
     ctx.explain?.({ sends: say`tells ${nodeSegment(framework)} that ${task} was lost` })
@@ -270,26 +284,26 @@ export function dropAgent(m: MasterState, agent: string, state: 'lost' | 'remove
   ctx.reply(entry.operation, { state })
   m.registry.agents[agent] = { session: entry.session, state, operation: entry.operation }
   entry.state = state
-  entry.allocated = NOTHING
-  entry.offered = NOTHING
-  entry.free = NOTHING
+  entry.allocated = NO_RESOURCES
+  entry.offered = NO_RESOURCES
+  entry.free = NO_RESOURCES
   entry.executors = []
-  somethingChanged(m, ctx)
+  onClusterChanged(m, ctx)
 }
 
 /** Removes an agent permanently, at the operator's request. */
-export function removeAgent(m: MasterState, agent: string, ctx: MesosContext): void {
+export function removeAgent(m: MesosMasterState, agent: string, ctx: MesosContext): void {
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'removed') {
     ctx.explain?.({
-      says: say`${theMaster(ctx.self)} cannot remove agent ${agent}, because no such agent is registered`,
+      says: say`${masterAsSubject(ctx.self)} cannot remove agent ${agent}, because no such agent is registered`,
     })
     return
   }
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} ${changeSegment('removes')} agent ${nodeSegment(agent)} from the cluster`,
+    says: say`${masterAsSubject(ctx.self)} ${changeSegment('removes')} agent ${nodeSegment(agent)} from the cluster`,
     sends: say`tells ${nodeSegment(agent)} to shut down`,
-    milestone: milestones.remove(agent),
+    milestone: mesosMilestones.remove(agent),
   })
   ctx.send(agent, { kind: 'shutdownAgent', session: entry.session, stop: true })
   dropAgent(m, agent, 'removed', ctx)

@@ -1,51 +1,58 @@
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { type AllocationModule, allocators, type Standing } from '../allocator/modules.ts'
-import { allocationRound, type Grant, type PassedOver } from '../allocator/round.ts'
-import { type Claim, type Precedence, Sorter } from '../allocator/sorter.ts'
-import { agentList, type MesosContext, shortList } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { amounts, type Part, plus, sum, usable, words } from '../resources.ts'
-import { allocateOtherwise } from '../schedulers/allocate.ts'
+import { ALLOCATION_MODULES, type AllocationModule, type FrameworkShare } from '../allocator/modules.ts'
+import { type AllocationGrant, runAllocationRound, type SkippedFramework } from '../allocator/round.ts'
+import { AllocationSorter, type SorterEntry, type SorterPrecedence } from '../allocator/sorter.ts'
+import { formatAgentList, formatShortList, type MesosContext } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
 import {
-  type Filter,
+  type AgentResources,
+  addResources,
+  copyResources,
+  formatResources,
+  isOfferable,
+  sumResources,
+} from '../resources.ts'
+import { runAlternativeScheduler } from '../schedulers/allocate.ts'
+import {
+  type AllocationReason,
   type FrameworkEntry,
-  type Launch,
-  LEDGER_LENGTH,
-  type MasterState,
+  MAX_LEDGER_LENGTH,
+  type MesosMasterState,
+  type OfferFilter,
   type OpenOffer,
-  type Reason,
-  remember,
+  pushBounded,
+  type TaskLaunch,
 } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import { activeAgents, candidates, clusterTotal, takeBack } from './book.ts'
-import { hasFilters, openOffer, whyRefused } from './offering.ts'
+import { masterAsSubject } from '../subjects.ts'
+import { activeAgents, frameworksWantingOffers, freeOfferedResources, totalClusterResources } from './book.ts'
+import { hasOfferFilters, offerSkipReason, sendResourceOffer } from './offering.ts'
 
 /**
- * `master.allocate()`: for each agent, the allocation module picks a framework, and the master offers it all of the
+ * `master.allocateResources()`: for each agent, the allocation module picks a framework, and the master offers it all of the
  * agent's free resources (CS162 slide 60). A framework that has recently declined those resources is skipped.
  *
  * @param only Restricts the round to an agent that has just registered.
  * @returns Whether any offer was made.
  */
-export function allocate(m: MasterState, ctx: MesosContext, only?: string): boolean {
-  if (m.scheduler !== undefined) return allocateOtherwise(m, m.scheduler, ctx)
-  if (missingAgents(m) > 0) return false
-  const all = activeAgents(m).flatMap(([agent, { free }]) => (usable(free) ? [{ agent, ...free }] : []))
+export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?: string): boolean {
+  if (m.scheduler !== undefined) return runAlternativeScheduler(m, m.scheduler, ctx)
+  if (countAwaitedAgents(m) > 0) return false
+  const all = activeAgents(m).flatMap(([agent, { free }]) => (isOfferable(free) ? [{ agent, ...free }] : []))
   const agents = only === undefined ? shuffled(all, ctx) : all.filter(({ agent }) => agent === only)
-  const grants = allocationRound({
+  const grants = runAllocationRound({
     sorter: sorterOf(m, 'tasksAndOffers'),
     agents,
-    free: sum(all),
+    free: sumResources(all),
     quotas: m.registry.quotas,
-    skipReason: (framework, part) => whyRefused(m, framework, part),
+    skipReason: (framework, part) => offerSkipReason(m, framework, part),
   })
   const inOrder = new Map(all.map(({ agent }, i) => [agent, i]))
-  const place = ({ agent }: Part) => inOrder.get(agent) as number
+  const indexOf = ({ agent }: AgentResources) => inOrder.get(agent) as number
   grants.forEach((grant, i) => {
-    grant.parts.sort((a, b) => place(a) - place(b))
+    grant.parts.sort((a, b) => indexOf(a) - indexOf(b))
     makeOffer(m, grant, i === 0, ctx)
   })
-  if (grants.length === 0 && only === undefined && all.length > 0 && !hasFilters(m)) m.fruitless++
+  if (grants.length === 0 && only === undefined && all.length > 0 && !hasOfferFilters(m)) m.fruitless++
   return grants.length > 0
 }
 
@@ -54,46 +61,46 @@ export function allocate(m: MasterState, ctx: MesosContext, only?: string): bool
  * master would give too much to roles with a quota. Apache Mesos waits until 80% of the agents are back or the others
  * are marked dead (`recover` in its hierarchical allocator).
  */
-function missingAgents(m: MasterState): number {
+function countAwaitedAgents(m: MesosMasterState): number {
   if (Object.keys(m.registry.quotas).length === 0) return 0
   const known = Object.values(m.agents).filter(({ state }) => state !== 'removed')
-  const back = known.filter(({ state }) => state !== 'recovering').length
-  return Math.max(0, Math.floor(known.length * 0.8) - back)
+  const reregistered = known.filter(({ state }) => state !== 'recovering').length
+  return Math.max(0, Math.floor(known.length * 0.8) - reregistered)
 }
 
 /** Returns a sentence that says the master is waiting for agents to re-register, or undefined if it is not waiting. */
-export function holdWords(m: MasterState, ctx: MesosContext): Sentence | undefined {
-  const missing = missingAgents(m)
+export function describeAllocationPause(m: MesosMasterState, ctx: MesosContext): Sentence | undefined {
+  const missing = countAwaitedAgents(m)
   const agents = missing === 1 ? '1 more agent has' : `${missing} more agents have`
   return missing === 0
     ? undefined
-    : say`${theMaster(ctx.self)} makes no offers until ${changeSegment(`${agents} re-registered`)}, so that it does not violate a quota`
+    : say`${masterAsSubject(ctx.self)} makes no offers until ${changeSegment(`${agents} re-registered`)}, so that it does not violate a quota`
 }
 
 /**
  * Runs an allocation round as a step of its own, and explains why if no offer is made. That step is routine unless the
  * user requested the round.
  */
-export function allocateNow(m: MasterState, ctx: MesosContext, isAsked = false): void {
-  if (allocate(m, ctx)) return
+export function allocateOrExplain(m: MesosMasterState, ctx: MesosContext, isUserRequest = false): void {
+  if (allocateResources(m, ctx)) return
   ctx.announce?.({
     line: 'allocate.offer',
     value: 'nothing',
-    says: whyNothing(m, ctx),
-    ...(isAsked ? {} : { routine: true as const }),
+    says: describeNoOffer(m, ctx),
+    ...(isUserRequest ? {} : { routine: true as const }),
   })
 }
 
-function whyNothing(m: MasterState, ctx: MesosContext): Sentence {
-  const hold = holdWords(m, ctx)
-  if (hold !== undefined) return hold
+function describeNoOffer(m: MesosMasterState, ctx: MesosContext): Sentence {
+  const pause = describeAllocationPause(m, ctx)
+  if (pause !== undefined) return pause
   const kept = Object.keys(m.registry.quotas).length > 0 ? ' that are not reserved by a quota' : ''
-  if (activeAgents(m).some(([, { free }]) => usable(free)))
-    return say`${theMaster(ctx.self)} makes no offer in this round, because no framework currently wants the free resources${kept}`
+  if (activeAgents(m).some(([, { free }]) => isOfferable(free)))
+    return say`${masterAsSubject(ctx.self)} makes no offer in this round, because no framework currently wants the free resources${kept}`
   const holders = [...new Set(m.offers.map(({ framework }) => framework))]
   return holders.length === 0
-    ? say`${theMaster(ctx.self)} has no free resources to offer`
-    : say`${theMaster(ctx.self)} has no free resources to offer, because ${shortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
+    ? say`${masterAsSubject(ctx.self)} has no free resources to offer`
+    : say`${masterAsSubject(ctx.self)} has no free resources to offer, because ${formatShortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
 }
 
 /** Shuffles the agents, as Mesos does, so that a framework does not always get the same machines. */
@@ -110,9 +117,9 @@ function shuffled<T>(agents: readonly T[], ctx: MesosContext): T[] {
  * Builds a sorter for the active frameworks. When resources are being allocated, open offers count toward a framework's
  * share.
  */
-function sorterOf(m: MasterState, counting: 'tasksAndOffers' | 'tasks'): Sorter {
+function sorterOf(m: MesosMasterState, counting: 'tasksAndOffers' | 'tasks'): AllocationSorter {
   const active = Object.entries(m.frameworks).filter(([, { state }]) => state === 'active')
-  const claims = active.map(([framework, entry]): Claim => {
+  const claims = active.map(([framework, entry]): SorterEntry => {
     const { allocated, offered, allocations, weight, group } = entry
     return {
       framework,
@@ -120,16 +127,21 @@ function sorterOf(m: MasterState, counting: 'tasksAndOffers' | 'tasks'): Sorter 
       role: m.allocator === 'priority' ? '*' : group,
       topRole: group.split('/')[0] as string,
       weight,
-      allocated: counting === 'tasks' ? amounts(allocated) : plus(allocated, offered),
+      allocated: counting === 'tasks' ? copyResources(allocated) : addResources(allocated, offered),
       allocations,
       rank: m.order.indexOf(framework),
     }
   })
-  return new Sorter(allocators[m.allocator], claims, (role) => weightOf(m, role), clusterTotal(m))
+  return new AllocationSorter(
+    ALLOCATION_MODULES[m.allocator],
+    claims,
+    (role) => weightOf(m, role),
+    totalClusterResources(m),
+  )
 }
 
 /** Returns the weight that the operator set for a role, or else the largest weight among the role's frameworks. */
-function weightOf(m: MasterState, role: string): number {
+function weightOf(m: MesosMasterState, role: string): number {
   const given = m.registry.weights[role]
   if (given !== undefined) return given
   const members = Object.values(m.frameworks).filter(({ group }) => group === role)
@@ -137,16 +149,16 @@ function weightOf(m: MasterState, role: string): number {
 }
 
 /** Returns the shares of all active frameworks in allocation order, counting tasks but not open offers. */
-export function turnOf(m: MasterState): Standing[] {
+export function rankFrameworks(m: MesosMasterState): FrameworkShare[] {
   return sorterOf(m, 'tasks').shares()
 }
 
 /**
  * @param isFirst Whether this is the first offer of the round. Only that offer explains why its framework was picked.
  */
-function makeOffer(m: MasterState, grant: Grant, isFirst: boolean, ctx: MesosContext): void {
+function makeOffer(m: MesosMasterState, grant: AllocationGrant, isFirst: boolean, ctx: MesosContext): void {
   const { framework, parts, standings, passed, precedence } = grant
-  const id = openOffer(m, framework, parts, ctx)
+  const id = sendResourceOffer(m, framework, parts, ctx)
   const decision = {
     offer: id,
     picked: framework,
@@ -155,13 +167,13 @@ function makeOffer(m: MasterState, grant: Grant, isFirst: boolean, ctx: MesosCon
     passed,
     reason: precedence === undefined ? null : reasonOf(precedence),
   }
-  remember(m.ledger, decision, LEDGER_LENGTH)
+  pushBounded(m.ledger, decision, MAX_LEDGER_LENGTH)
   explainOffer(m, grant, isFirst, ctx)
 }
 
 /** Converts the sorter's comparison into the plain data that the ledger stores. */
-function reasonOf({ by, first, second }: Precedence): Reason {
-  const of = ({ name, figure, allocations, weight }: Precedence['first']) => ({
+function reasonOf({ by, first, second }: SorterPrecedence): AllocationReason {
+  const of = ({ name, figure, allocations, weight }: SorterPrecedence['first']) => ({
     name,
     figure,
     allocations,
@@ -171,36 +183,36 @@ function reasonOf({ by, first, second }: Precedence): Reason {
 }
 
 function explainOffer(
-  m: MasterState,
-  { framework, parts, standings, passed, precedence }: Grant,
+  m: MesosMasterState,
+  { framework, parts, standings, passed, precedence }: AllocationGrant,
   isFirst: boolean,
   ctx: MesosContext,
 ): void {
   if (ctx.announce === undefined) return
-  const module = allocators[m.allocator]
-  const own = standings.find((one) => one.framework === framework) as Standing
-  const all = words(sum(parts))
+  const module = ALLOCATION_MODULES[m.allocator]
+  const own = standings.find((one) => one.framework === framework) as FrameworkShare
+  const all = formatResources(sumResources(parts))
   if (isFirst) {
     ctx.explain?.({ line: 'allocate.pick', value: `${framework}, ${module.formatSortKey(own.figure)}` })
     ctx.explain?.({
       line: 'allocate.offer',
       value: all,
-      says: say`${theMaster(ctx.self)} picks ${nodeSegment(framework)}${passed.length > 0 ? whyOthersNot(passed) : whyNext(module, precedence)}`,
+      says: say`${masterAsSubject(ctx.self)} picks ${nodeSegment(framework)}${passed.length > 0 ? describeSkipped(passed) : describePrecedence(module, precedence)}`,
     })
   }
   ctx.announce({
     line: 'allocate.send',
     value: `to ${framework}`,
-    sends: say`offers ${nodeSegment(framework)} ${changeSegment(all)} on ${agentList(parts)}`,
-    milestone: milestones.offer(framework),
+    sends: say`offers ${nodeSegment(framework)} ${changeSegment(all)} on ${formatAgentList(parts)}`,
+    milestone: mesosMilestones.offer(framework),
   })
 }
 
 /** Explains why a framework ranks above the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
-function whyNext(module: AllocationModule, precedence: Precedence | undefined): string {
+function describePrecedence(module: AllocationModule, precedence: SorterPrecedence | undefined): string {
   if (precedence === undefined) return ', the only framework'
   const { by, first, second } = precedence
-  const isWeighted = module !== allocators.priority && (first.weight !== 1 || second.weight !== 1)
+  const isWeighted = module !== ALLOCATION_MODULES.priority && (first.weight !== 1 || second.weight !== 1)
   if (by === 'figure')
     return `, which has ${module.criterion}${isWeighted ? ' per unit of weight' : ''} (${module.formatSortKey(first.figure)} vs. ${second.name}’s ${module.formatSortKey(second.figure)})`
   const tie = `, which ties with ${second.name} at ${module.formatSortKey(first.figure)}`
@@ -208,18 +220,19 @@ function whyNext(module: AllocationModule, precedence: Precedence | undefined): 
 }
 
 /** Explains why higher-ranked frameworks were skipped: ", because MPI does not want offers". */
-function whyOthersNot(passed: readonly PassedOver[]): string {
-  const of = (because: PassedOver['because']) =>
+function describeSkipped(passed: readonly SkippedFramework[]): string {
+  const of = (because: SkippedFramework['because']) =>
     passed.filter((one) => one.because === because).map(({ framework }) => framework)
-  const [silent, sated, full, last] = [of('suppressed'), of('filtered'), of('quota'), of('kept')]
-  const wants = silent.length === 1 ? 'does not want offers' : 'do not want offers'
-  const has = sated.length === 1 ? 'has declined the free resources' : 'have declined the free resources'
-  const may = full.length === 1 ? 'has reached its quota limit' : 'have reached their quota limits'
+  const [suppressed, filtered, atLimit, blockedByQuota] = [of('suppressed'), of('filtered'), of('quota'), of('kept')]
+  const wants = suppressed.length === 1 ? 'does not want offers' : 'do not want offers'
+  const has = filtered.length === 1 ? 'has declined the free resources' : 'have declined the free resources'
+  const may = atLimit.length === 1 ? 'has reached its quota limit' : 'have reached their quota limits'
   const reasons = [
-    silent.length > 0 && `${shortList(silent)} ${wants}`,
-    sated.length > 0 && `${shortList(sated)} ${has}`,
-    full.length > 0 && `${shortList(full)} ${may}`,
-    last.length > 0 && `the resources are reserved by a quota, so ${shortList(last)} cannot have them`,
+    suppressed.length > 0 && `${formatShortList(suppressed)} ${wants}`,
+    filtered.length > 0 && `${formatShortList(filtered)} ${has}`,
+    atLimit.length > 0 && `${formatShortList(atLimit)} ${may}`,
+    blockedByQuota.length > 0 &&
+      `the resources are reserved by a quota, so ${formatShortList(blockedByQuota)} cannot have them`,
   ].filter((reason) => reason !== false)
   return `, because ${reasons.join(' and ')}`
 }
@@ -228,33 +241,33 @@ function whyOthersNot(passed: readonly PassedOver[]): string {
  * Runs the periodic allocation round. Rounds occur at fixed intervals from the time the master became the leader,
  * regardless of when frameworks ask for offers.
  */
-export function allocateRegularly(m: MasterState, ctx: MesosContext): void {
+export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
-  if (candidates(m).length > 0) return allocateNow(m, ctx)
+  if (frameworksWantingOffers(m).length > 0) return allocateOrExplain(m, ctx)
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} makes no offer in this round, because no framework is asking for offers`,
+    says: say`${masterAsSubject(ctx.self)} makes no offer in this round, because no framework is asking for offers`,
     routine: true,
   })
 }
 
 /** Called when resources or demand have changed, so the next allocation round may succeed again. */
-export function somethingChanged(m: MasterState, ctx: MesosContext): void {
+export function onClusterChanged(m: MesosMasterState, ctx: MesosContext): void {
   m.fruitless = 0
-  allocateAtOnce(m, ctx)
+  scheduleImmediateAllocation(m, ctx)
 }
 
 /** Schedules an immediate allocation round, unless the architecture is Mesos, which waits for its periodic round. */
-export function allocateAtOnce(m: MasterState, ctx: MesosContext): void {
+export function scheduleImmediateAllocation(m: MesosMasterState, ctx: MesosContext): void {
   if (m.scheduler !== undefined) ctx.setTimer({ kind: 'allocateNow' }, 0, 'background')
 }
 
 /** Closes an offer that was answered or withdrawn. The caller must already have allocated or freed its resources. */
 export function closeOffer(
-  m: MasterState,
+  m: MesosMasterState,
   offer: OpenOffer,
   outcome: 'accepted' | 'declined' | 'rescinded' | 'conflict',
   ctx: MesosContext,
-  conflicts: readonly Launch[] = [],
+  conflicts: readonly TaskLaunch[] = [],
 ): void {
   if (offer.timer !== null) ctx.cancelTimer(offer.timer)
   const where = conflicts.map(({ task, agent }) => ({ task, agent }))
@@ -263,23 +276,23 @@ export function closeOffer(
 }
 
 /** Frees an offer's resources and closes the offer, without notifying the framework. */
-export function withdraw(m: MasterState, offer: OpenOffer, ctx: MesosContext): void {
-  for (const part of offer.parts) takeBack(m, offer.framework, part)
+export function withdrawOffer(m: MesosMasterState, offer: OpenOffer, ctx: MesosContext): void {
+  for (const part of offer.parts) freeOfferedResources(m, offer.framework, part)
   closeOffer(m, offer, 'rescinded', ctx)
 }
 
 /** Withdraws an offer that is no longer valid and notifies the framework. */
-export function rescind(m: MasterState, offer: OpenOffer, ctx: MesosContext): void {
-  withdraw(m, offer, ctx)
+export function rescindOffer(m: MesosMasterState, offer: OpenOffer, ctx: MesosContext): void {
+  withdrawOffer(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
   ctx.explain?.({ sends: say`withdraws its offer to ${nodeSegment(offer.framework)}` })
 }
 
 /** Stops offering these resources to the framework for `refuse_us`. Each decline creates its own filter. */
-export function addFilter(
-  m: MasterState,
+export function addOfferFilter(
+  m: MesosMasterState,
   framework: string,
-  parts: readonly Part[],
+  parts: readonly AgentResources[],
   refuse_us: number,
   ctx: MesosContext,
 ): void {
@@ -288,7 +301,7 @@ export function addFilter(
   const id = m.nextId++
   for (const { agent, ...part } of parts) {
     entry.filters[agent] ??= []
-    entry.filters[agent].push({ id, ...amounts(part) })
+    entry.filters[agent].push({ id, ...copyResources(part) })
   }
   // As in Mesos, a filter lasts at least until the next allocation round, so that another framework gets a turn.
   const lasts_us = Math.max(refuse_us, m.interval_us)
@@ -296,12 +309,12 @@ export function addFilter(
 }
 
 /** Removes an expired filter. This triggers no allocation; the next round considers the framework again. */
-export function filterEnds(m: MasterState, framework: string, filter: number, ctx: MesosContext): void {
+export function onOfferFilterExpired(m: MesosMasterState, framework: string, filter: number, ctx: MesosContext): void {
   const filters = m.frameworks[framework]?.filters ?? {}
   const agents = Object.keys(filters).filter((agent) => filters[agent]?.some(({ id }) => id === filter))
   const open: string[] = []
   for (const agent of agents) {
-    const left = (filters[agent] as Filter[]).filter(({ id }) => id !== filter)
+    const left = (filters[agent] as OfferFilter[]).filter(({ id }) => id !== filter)
     if (left.length > 0) filters[agent] = left
     else {
       delete filters[agent]
@@ -314,8 +327,8 @@ export function filterEnds(m: MasterState, framework: string, filter: number, ct
     value: framework,
     says:
       open.length === 0
-        ? say`${theMaster(ctx.self)} stops blocking offers of resources that ${nodeSegment(framework)} declined, but has nothing new to offer ${framework}`
-        : say`${theMaster(ctx.self)} has waited long enough and may again offer ${nodeSegment(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
+        ? say`${masterAsSubject(ctx.self)} stops blocking offers of resources that ${nodeSegment(framework)} declined, but has nothing new to offer ${framework}`
+        : say`${masterAsSubject(ctx.self)} has waited long enough and may again offer ${nodeSegment(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
     ...(isIdle ? { routine: true as const } : {}),
   })
 }

@@ -1,69 +1,86 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Lines } from '../bends.ts'
-import { besideLine, formatTask, type MesosContext, type MesosMessage, shortList } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { amounts, fits, minus, NOTHING, type Part, same, sum, usable, words } from '../resources.ts'
-import { isStillFree, tellConflicts } from '../schedulers/sharedState.ts'
-import { type Launch, type MasterState, MEMORY, type OpenOffer, remember } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import { sendLaunch } from './agents.ts'
-import { addFilter, allocate, allocateAtOnce, closeOffer, somethingChanged, withdraw } from './allocation.ts'
-import { book, isActive, isLocking, takeBack } from './book.ts'
-import { equalShares, takenWhole } from './fairness.ts'
-import { hearWish } from './frameworks.ts'
+import type { MesosCodeFlags } from '../bends.ts'
+import { formatLaunches, formatMesosTask, formatShortList, type MesosContext, type MesosMessage } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import {
+  type AgentResources,
+  copyResources,
+  formatResources,
+  isOfferable,
+  NO_RESOURCES,
+  resourcesEqual,
+  resourcesFit,
+  subtractResources,
+  sumResources,
+} from '../resources.ts'
+import { launchStillFits, reportCommitConflicts } from '../schedulers/sharedState.ts'
+import { MAX_REMEMBERED_OFFERS, type MesosMasterState, type OpenOffer, pushBounded, type TaskLaunch } from '../state.ts'
+import { masterAsSubject } from '../subjects.ts'
+import { sendTaskLaunch } from './agents.ts'
+import {
+  addOfferFilter,
+  allocateResources,
+  closeOffer,
+  onClusterChanged,
+  scheduleImmediateAllocation,
+  withdrawOffer,
+} from './allocation.ts'
+import { allocateTaskFromOffer, freeOfferedResources, isFrameworkActive, offersLockResources } from './book.ts'
+import { describeEqualShares, describeExcessShare } from './fairness.ts'
+import { applySuppressOrRevive } from './frameworks.ts'
 
-type Answer<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind: K }>
+type ReplyOfKind<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind: K }>
 
 /**
  * `master.accept(f, tasks)`: allocates resources to the tasks and treats the rest of the offer as declined (NSDI 2011,
  * section 3.1).
  */
-export function accept(
-  m: MasterState,
+export function onOfferAccepted(
+  m: MesosMasterState,
   framework: string,
-  answer: Answer<'accept'>,
-  { recordsAllocations }: Lines,
+  answer: ReplyOfKind<'accept'>,
+  { recordsAllocations }: MesosCodeFlags,
   ctx: MesosContext,
 ): void {
   const open = openOffers(m, framework, answer.offers)
-  if (open.length === 0) return tooLate(m, framework, answer, ctx)
-  const pool = poolOf(open)
-  const launched = answer.launches.filter((launch) => launchOn(m, pool, launch, recordsAllocations, ctx))
-  const rest = [...pool.values()].filter((part) => !same(part, NOTHING))
-  for (const part of rest) takeBack(m, framework, part)
+  if (open.length === 0) return rejectLateAccept(m, framework, answer, ctx)
+  const pool = mergeOffersByAgent(open)
+  const launched = answer.launches.filter((launch) => tryLaunch(m, pool, launch, recordsAllocations, ctx))
+  const rest = [...pool.values()].filter((part) => !resourcesEqual(part, NO_RESOURCES))
+  for (const part of rest) freeOfferedResources(m, framework, part)
   const refused = answer.launches.filter((launch) => !launched.includes(launch))
-  const conflicts = isLocking(m) ? [] : refused
+  const conflicts = offersLockResources(m) ? [] : refused
   for (const offer of open) {
     closeOffer(m, offer, outcomeOf(launched, conflicts), ctx, conflicts)
-    remember(m.accepted, offer.id, MEMORY)
+    pushBounded(m.accepted, offer.id, MAX_REMEMBERED_OFFERS)
   }
-  if (conflicts.length === 0) addFilter(m, framework, rest.filter(usable), answer.refuse_us, ctx)
+  if (conflicts.length === 0) addOfferFilter(m, framework, rest.filter(isOfferable), answer.refuse_us, ctx)
   m.fruitless = launched.length > 0 ? 0 : m.fruitless + 1
-  ctx.explain?.({ line: 'accept.book', value: words(sum(launched)) })
+  ctx.explain?.({ line: 'accept.book', value: formatResources(sumResources(launched)) })
   ctx.explain?.({
     line: 'accept.run',
-    value: besideLine(launched),
+    value: formatLaunches(launched),
     says:
       launched.length === 0
-        ? refused.length > 0 && !isLocking(m)
-          ? say`${theMaster(ctx.self)} rejects ${nodeSegment(framework)}’s tasks, because the chosen resources are no longer free`
-          : say`${theMaster(ctx.self)} frees the offered resources, because ${nodeSegment(framework)} launched no tasks`
-        : say`${theMaster(ctx.self)} allocates ${changeSegment(words(sum(launched)))} to ${nodeSegment(framework)}${aside(m, framework, launched, rest)}`,
+        ? refused.length > 0 && !offersLockResources(m)
+          ? say`${masterAsSubject(ctx.self)} rejects ${nodeSegment(framework)}’s tasks, because the chosen resources are no longer free`
+          : say`${masterAsSubject(ctx.self)} frees the offered resources, because ${nodeSegment(framework)} launched no tasks`
+        : say`${masterAsSubject(ctx.self)} allocates ${changeSegment(formatResources(sumResources(launched)))} to ${nodeSegment(framework)}${describeAllocationEffect(m, framework, launched, rest)}`,
     ...(launched.length > 0
       ? {
           sends:
             launched.length > 2
               ? say`sends ${launched.length} tasks to the agents`
-              : say`sends ${launched.map(({ task, agent }) => `${formatTask(task)} to ${agent}`).join(' and ')}`,
+              : say`sends ${launched.map(({ task, agent }) => `${formatMesosTask(task)} to ${agent}`).join(' and ')}`,
         }
       : {}),
   })
-  if (isLocking(m)) refuseLaunches(m, refused, ctx)
-  else tellConflicts(framework, answer.offers[0] as number, refused, ctx)
-  allocateAtOnce(m, ctx)
+  if (offersLockResources(m)) refuseLaunches(m, refused, ctx)
+  else reportCommitConflicts(framework, answer.offers[0] as number, refused, ctx)
+  scheduleImmediateAllocation(m, ctx)
 }
 
-function outcomeOf(launched: readonly Launch[], conflicts: readonly Launch[]) {
+function outcomeOf(launched: readonly TaskLaunch[], conflicts: readonly TaskLaunch[]) {
   if (launched.length > 0) return 'accepted'
   return conflicts.length > 0 ? 'conflict' : 'declined'
 }
@@ -71,25 +88,30 @@ function outcomeOf(launched: readonly Launch[], conflicts: readonly Launch[]) {
 /**
  * Returns an optional clause for the narration of an allocation, about the resulting shares or the unused resources.
  */
-function aside(m: MasterState, framework: string, launched: readonly Launch[], rest: readonly Part[]): string {
+function describeAllocationEffect(
+  m: MesosMasterState,
+  framework: string,
+  launched: readonly TaskLaunch[],
+  rest: readonly AgentResources[],
+): string {
   if (m.scheduler !== undefined) return ''
   return (
-    equalShares(m, framework) ??
-    takenWhole(m, framework, launched) ??
-    (rest.length === 0 ? '' : ` and frees the remaining ${words(sum(rest))}`)
+    describeEqualShares(m, framework) ??
+    describeExcessShare(m, framework, launched) ??
+    (rest.length === 0 ? '' : ` and frees the remaining ${formatResources(sumResources(rest))}`)
   )
 }
 
-function openOffers(m: MasterState, framework: string, ids: readonly number[]): OpenOffer[] {
+function openOffers(m: MesosMasterState, framework: string, ids: readonly number[]): OpenOffer[] {
   return m.offers.filter((offer) => offer.framework === framework && ids.includes(offer.id))
 }
 
 /** Returns the total resources of the offers, by agent. */
-function poolOf(offers: readonly OpenOffer[]): Map<string, Part> {
-  const pool = new Map<string, Part>()
+function mergeOffersByAgent(offers: readonly OpenOffer[]): Map<string, AgentResources> {
+  const pool = new Map<string, AgentResources>()
   for (const { agent, ...part } of offers.flatMap(({ parts }) => parts)) {
     const before = pool.get(agent)
-    pool.set(agent, { agent, ...sum(before === undefined ? [part] : [before, part]) })
+    pool.set(agent, { agent, ...sumResources(before === undefined ? [part] : [before, part]) })
   }
   return pool
 }
@@ -98,34 +120,46 @@ function poolOf(offers: readonly OpenOffer[]): Map<string, Part> {
  * Records a task's allocation and sends the task to its agent. Returns false if the task does not fit the available
  * resources.
  */
-function launchOn(m: MasterState, pool: Map<string, Part>, launch: Launch, books: boolean, ctx: MesosContext): boolean {
+function tryLaunch(
+  m: MesosMasterState,
+  pool: Map<string, AgentResources>,
+  launch: TaskLaunch,
+  recordsAllocations: boolean,
+  ctx: MesosContext,
+): boolean {
   const part = pool.get(launch.agent)
-  if (part === undefined || !fits(launch, part) || (!isLocking(m) && !isStillFree(m, launch))) return false
-  if (!books) {
-    sendLaunch(m, launch, ctx)
+  if (part === undefined || !resourcesFit(launch, part) || (!offersLockResources(m) && !launchStillFits(m, launch)))
+    return false
+  if (!recordsAllocations) {
+    sendTaskLaunch(m, launch, ctx)
     return true
   }
-  pool.set(launch.agent, { agent: launch.agent, ...minus(part, launch) })
+  pool.set(launch.agent, { agent: launch.agent, ...subtractResources(part, launch) })
   const { framework, task, job, attempt, duration_us } = launch
-  book(m, launch.agent, {
+  allocateTaskFromOffer(m, launch.agent, {
     framework,
     task,
     job,
     attempt,
-    ...amounts(launch),
+    ...copyResources(launch),
     duration_us,
     state: 'staging',
     missing: 0,
   })
-  sendLaunch(m, launch, ctx)
+  sendTaskLaunch(m, launch, ctx)
   return true
 }
 
 /** Rejects the launches of an accept that arrived after its offer was withdrawn. A duplicate accept is ignored. */
-function tooLate(m: MasterState, framework: string, { offers, launches }: Answer<'accept'>, ctx: MesosContext): void {
-  if (!isActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
+function rejectLateAccept(
+  m: MesosMasterState,
+  framework: string,
+  { offers, launches }: ReplyOfKind<'accept'>,
+  ctx: MesosContext,
+): void {
+  if (!isFrameworkActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores a duplicate or outdated reply from ${nodeSegment(framework)}`,
+      says: say`${masterAsSubject(ctx.self)} ignores a duplicate or outdated reply from ${nodeSegment(framework)}`,
       routine: true,
     })
     return
@@ -134,21 +168,21 @@ function tooLate(m: MasterState, framework: string, { offers, launches }: Answer
     line: 'accept.book',
     value: 'offer still open',
     outcome: false,
-    says: say`${theMaster(ctx.self)} rejects ${nodeSegment(framework)}’s reply, because the offer is no longer open`,
+    says: say`${masterAsSubject(ctx.self)} rejects ${nodeSegment(framework)}’s reply, because the offer is no longer open`,
   })
   refuseLaunches(m, launches, ctx)
 }
 
 /** Reports rejected launches to their framework as lost tasks. */
-function refuseLaunches(m: MasterState, launches: readonly Launch[], ctx: MesosContext): void {
+function refuseLaunches(m: MesosMasterState, launches: readonly TaskLaunch[], ctx: MesosContext): void {
   for (const { framework, task, attempt, agent } of launches) {
     const update = { framework, task, attempt, state: 'lost' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
   }
   const [first] = launches
-  if (first === undefined || !isActive(m, first.framework)) return
+  if (first === undefined || !isFrameworkActive(m, first.framework)) return
   ctx.explain?.({
-    sends: say`tells ${nodeSegment(first.framework)} that ${shortList(launches.map(({ task }) => task))} cannot run`,
+    sends: say`tells ${nodeSegment(first.framework)} that ${formatShortList(launches.map(({ task }) => task))} cannot run`,
   })
 }
 
@@ -156,29 +190,29 @@ function refuseLaunches(m: MasterState, launches: readonly Launch[], ctx: MesosC
  * `master.decline(f, offer)`: frees the resources for other frameworks, and stops offering them to this framework for a
  * while.
  */
-export function decline(
-  m: MasterState,
+export function onOfferDeclined(
+  m: MesosMasterState,
   framework: string,
-  answer: Answer<'decline'>,
-  { freesDeclined }: Lines,
+  answer: ReplyOfKind<'decline'>,
+  { freesDeclined }: MesosCodeFlags,
   ctx: MesosContext,
 ): void {
-  const refused: Part[] = []
+  const refused: AgentResources[] = []
   for (const offer of openOffers(m, framework, answer.offers)) {
-    const isRefused = ({ agent }: Part) => answer.agents === null || answer.agents.includes(agent)
+    const isRefused = ({ agent }: AgentResources) => answer.agents === null || answer.agents.includes(agent)
     refused.push(...offer.parts.filter(isRefused))
     offer.parts = offer.parts.filter((part) => !isRefused(part))
     if (offer.parts.length === 0) closeOffer(m, offer, 'declined', ctx)
   }
   if (refused.length === 0) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores the decline message, because the offer is no longer open`,
+      says: say`${masterAsSubject(ctx.self)} ignores the decline message, because the offer is no longer open`,
       routine: true,
     })
     return
   }
-  if (freesDeclined) for (const part of refused) takeBack(m, framework, part)
-  addFilter(
+  if (freesDeclined) for (const part of refused) freeOfferedResources(m, framework, part)
+  addOfferFilter(
     m,
     framework,
     refused.map((part) => ({ ...part })),
@@ -186,71 +220,81 @@ export function decline(
     ctx,
   )
   m.fruitless++
-  const where = shortList(refused.map(({ agent }) => agent))
-  ctx.explain?.({ line: 'decline.back', value: words(sum(refused)) })
+  const where = formatShortList(refused.map(({ agent }) => agent))
+  ctx.explain?.({ line: 'decline.back', value: formatResources(sumResources(refused)) })
   ctx.explain?.({
     line: 'decline.filter',
     value: answer.refuse_us === 0 ? 'none' : `${answer.refuse_us / 1e6} s`,
     says:
       answer.refuse_us === 0
-        ? say`${theMaster(ctx.self)} ${changeSegment('frees the resources')} that ${nodeSegment(framework)} declined on ${where}`
-        : say`${theMaster(ctx.self)} ${changeSegment('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${nodeSegment(framework)} for ${answer.refuse_us / 1e6} s`,
+        ? say`${masterAsSubject(ctx.self)} ${changeSegment('frees the resources')} that ${nodeSegment(framework)} declined on ${where}`
+        : say`${masterAsSubject(ctx.self)} ${changeSegment('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${nodeSegment(framework)} for ${answer.refuse_us / 1e6} s`,
   })
 }
 
 /** Rescinds an offer that the framework has not answered in time (NSDI 2011, section 3.2.3). */
-export function offerTimesOut(m: MasterState, id: number, ctx: MesosContext): void {
+export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosContext): void {
   const offer = m.offers.find((one) => one.id === id)
   if (offer === undefined) return
   const { framework } = offer
   const parts = offer.parts.map((part) => ({ ...part }))
-  withdraw(m, offer, ctx)
+  withdrawOffer(m, offer, ctx)
   // Skip the unresponsive framework for one round. Otherwise it would get the same offer forever, and the other
   // frameworks would starve.
-  if (isActive(m, framework)) addFilter(m, framework, parts, m.interval_us, ctx)
+  if (isFrameworkActive(m, framework)) addOfferFilter(m, framework, parts, m.interval_us, ctx)
   m.fruitless++
   ctx.send(framework, { kind: 'rescind', offer: id, again: offer.again })
   ctx.announce?.({
     line: 'rescind.back',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${changeSegment('withdraws the offer')}, because ${nodeSegment(framework)} did not answer in time`,
+    says: say`${masterAsSubject(ctx.self)} ${changeSegment('withdraws the offer')}, because ${nodeSegment(framework)} did not answer in time`,
     sends: say`notifies ${nodeSegment(framework)}`,
-    milestone: milestones.rescindOffer(framework),
+    milestone: mesosMilestones.rescindOffer(framework),
   })
 }
 
-export function suppressed(m: MasterState, framework: string, wishes: number, ctx: MesosContext): void {
+export function onSuppressOffers(
+  m: MesosMasterState,
+  framework: string,
+  sequenceNumber: number,
+  ctx: MesosContext,
+): void {
   const entry = m.frameworks[framework]
-  if (entry?.state !== 'active' || wishes <= entry.wishes) return knowsWish(framework, ctx)
-  hearWish(entry, { suppressed: true, wishes })
+  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes) return explainOutdatedRequest(framework, ctx)
+  applySuppressOrRevive(entry, { suppressed: true, wishes: sequenceNumber })
   m.fruitless = 0
   ctx.announce?.({
     line: 'suppress.note',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${changeSegment('stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} asked it to stop`,
+    says: say`${masterAsSubject(ctx.self)} ${changeSegment('stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} asked it to stop`,
     routine: true,
   })
 }
 
 /** Resumes offers to a framework and clears its filters. */
-export function revived(m: MasterState, framework: string, wishes: number, ctx: MesosContext): void {
+export function onReviveOffers(
+  m: MesosMasterState,
+  framework: string,
+  sequenceNumber: number,
+  ctx: MesosContext,
+): void {
   const entry = m.frameworks[framework]
-  if (entry?.state !== 'active' || wishes <= entry.wishes) return knowsWish(framework, ctx)
+  if (entry?.state !== 'active' || sequenceNumber <= entry.wishes) return explainOutdatedRequest(framework, ctx)
   // The message shows that the framework is reachable again, for example after a long network partition.
   entry.silent = 0
-  hearWish(entry, { suppressed: false, wishes })
+  applySuppressOrRevive(entry, { suppressed: false, wishes: sequenceNumber })
   ctx.explain?.({
     line: 'revive.note',
     value: framework,
     says: say`Offers to ${nodeSegment(framework)} ${changeSegment('resume')}`,
   })
-  somethingChanged(m, ctx)
-  allocate(m, ctx)
+  onClusterChanged(m, ctx)
+  allocateResources(m, ctx)
 }
 
-function knowsWish(framework: string, ctx: MesosContext): void {
+function explainOutdatedRequest(framework: string, ctx: MesosContext): void {
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} ignores an outdated request from ${nodeSegment(framework)}, because it already has newer information from that framework`,
+    says: say`${masterAsSubject(ctx.self)} ignores an outdated request from ${nodeSegment(framework)}, because it already has newer information from that framework`,
     routine: true,
   })
 }

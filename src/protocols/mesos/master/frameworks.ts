@@ -1,30 +1,41 @@
 import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { type Believed, type MesosContext, type MesosMessage, shortList } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { NOTHING, sum } from '../resources.ts'
-import { type FrameworkEntry, type FrameworkInfo, infoOf, type MasterState, sameAttempt } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import { allocate, somethingChanged, withdraw } from './allocation.ts'
-import { activeAgents, isRemoved } from './book.ts'
+import { type ExpectedTask, formatShortList, type MesosContext, type MesosMessage } from '../messages.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { NO_RESOURCES, sumResources } from '../resources.ts'
+import {
+  copyFrameworkInfo,
+  type FrameworkEntry,
+  type FrameworkInfo,
+  isSameAttempt,
+  type MesosMasterState,
+} from '../state.ts'
+import { masterAsSubject } from '../subjects.ts'
+import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
+import { activeAgents, isFrameworkRemoved } from './book.ts'
 
-type From<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
+type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
 /** Number of unanswered heartbeats after which the master marks a framework as disconnected. */
-export const MISSING_HEARTBEATS = 3
+export const MAX_UNANSWERED_HEARTBEATS = 3
 
 /** Handles a message from a removed framework: records that the framework has stopped, or tells it again to stop. */
-export function turnFrameworkAway(m: MasterState, framework: string, { kind }: MesosMessage, ctx: MesosContext): void {
+export function onRemovedFrameworkMessage(
+  m: MesosMasterState,
+  framework: string,
+  { kind }: MesosMessage,
+  ctx: MesosContext,
+): void {
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} learns that framework ${nodeSegment(framework)} has stopped`,
+      says: say`${masterAsSubject(ctx.self)} learns that framework ${nodeSegment(framework)} has stopped`,
       routine: true,
     })
     return
   }
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} has already removed framework ${nodeSegment(framework)}`,
+    says: say`${masterAsSubject(ctx.self)} has already removed framework ${nodeSegment(framework)}`,
     sends: say`tells ${nodeSegment(framework)} to stop`,
   })
 }
@@ -34,29 +45,29 @@ export function turnFrameworkAway(m: MasterState, framework: string, { kind }: M
  * follows immediately.
  */
 export function registerFramework(
-  m: MasterState,
+  m: MesosMasterState,
   framework: string,
-  message: From<'registerFramework'>,
+  message: MessageOfKind<'registerFramework'>,
   ctx: MesosContext,
 ): void {
   const known = m.frameworks[framework]
   ctx.send(framework, { kind: 'frameworkRegistered', scheduler: m.scheduler?.kind })
   if (known?.connected && !message.failover) {
-    if (hearWish(known, message)) somethingChanged(m, ctx)
+    if (applySuppressOrRevive(known, message)) onClusterChanged(m, ctx)
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} has already registered framework ${nodeSegment(framework)}`,
+      says: say`${masterAsSubject(ctx.self)} has already registered framework ${nodeSegment(framework)}`,
       routine: true,
     })
     return
   }
-  for (const offer of m.offers.filter((one) => one.framework === framework)) withdraw(m, offer, ctx)
-  if (known !== undefined) stopClock(known, ctx)
+  for (const offer of m.offers.filter((one) => one.framework === framework)) withdrawOffer(m, offer, ctx)
+  if (known !== undefined) cancelFailoverTimer(known, ctx)
   const held = activeAgents(m).flatMap(([, { tasks }]) => tasks.filter((task) => task.framework === framework))
   m.frameworks[framework] = {
     ...newEntry(message.info),
     suppressed: message.suppressed,
     wishes: message.wishes,
-    allocated: sum(held),
+    allocated: sumResources(held),
     allocations: known?.allocations ?? 0,
   }
   m.registry.frameworks[framework] = 'active'
@@ -66,15 +77,15 @@ export function registerFramework(
     value: framework,
     says:
       known === undefined
-        ? say`${theMaster(ctx.self)} registers framework ${changeSegment(framework)}`
-        : say`${theMaster(ctx.self)} ${changeSegment('re-registers')} framework ${nodeSegment(framework)}`,
+        ? say`${masterAsSubject(ctx.self)} registers framework ${changeSegment(framework)}`
+        : say`${masterAsSubject(ctx.self)} ${changeSegment('re-registers')} framework ${nodeSegment(framework)}`,
   })
-  somethingChanged(m, ctx)
-  allocate(m, ctx)
+  onClusterChanged(m, ctx)
+  allocateResources(m, ctx)
 }
 
 const newEntry = (info: FrameworkInfo): FrameworkEntry => ({
-  ...infoOf(info),
+  ...copyFrameworkInfo(info),
   state: 'active',
   suppressed: false,
   wishes: 0,
@@ -82,8 +93,8 @@ const newEntry = (info: FrameworkInfo): FrameworkEntry => ({
   silent: 0,
   failover: null,
   doubts: [],
-  allocated: NOTHING,
-  offered: NOTHING,
+  allocated: NO_RESOURCES,
+  offered: NO_RESOURCES,
   allocations: 0,
   filters: {},
 })
@@ -92,21 +103,26 @@ const newEntry = (info: FrameworkInfo): FrameworkEntry => ({
  * Adds an entry for an unknown framework whose executor an agent has reported. The framework must re-register within
  * its failover timeout.
  */
-export function awaitFramework(m: MasterState, framework: string, info: FrameworkInfo, ctx: MesosContext): void {
-  if (m.frameworks[framework] !== undefined || isRemoved(m, framework)) return
+export function addRecoveringFramework(
+  m: MesosMasterState,
+  framework: string,
+  info: FrameworkInfo,
+  ctx: MesosContext,
+): void {
+  if (m.frameworks[framework] !== undefined || isFrameworkRemoved(m, framework)) return
   const entry: FrameworkEntry = { ...newEntry(info), state: 'recovering', connected: false }
   m.frameworks[framework] = entry
-  startClock(framework, entry, ctx)
+  startFailoverTimer(framework, entry, ctx)
 }
 
 /** Starts the framework's failover timeout, during which its tasks keep running. */
-function startClock(framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
+function startFailoverTimer(framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
   if (entry.failover_us !== null)
     entry.failover = ctx.setTimer({ kind: 'failoverEnds', framework }, entry.failover_us, 'background')
 }
 
 /** Cancels the failover timeout, for example because the framework has reconnected or was removed. */
-export function stopClock(entry: FrameworkEntry, ctx: MesosContext): void {
+export function cancelFailoverTimer(entry: FrameworkEntry, ctx: MesosContext): void {
   if (entry.failover !== null) ctx.cancelTimer(entry.failover)
   entry.failover = null
 }
@@ -115,7 +131,7 @@ export function stopClock(entry: FrameworkEntry, ctx: MesosContext): void {
  * Applies a framework's suppress or revive request, unless its sequence number shows that it is outdated or repeated.
  * Returns true for a new revive request, which also clears the framework's filters.
  */
-export function hearWish(
+export function applySuppressOrRevive(
   entry: FrameworkEntry,
   { suppressed, wishes }: Pick<FrameworkEntry, 'suppressed' | 'wishes'>,
 ): boolean {
@@ -127,13 +143,13 @@ export function hearWish(
 }
 
 /** Sends each active framework a heartbeat that lists its unanswered offers, and counts the unanswered heartbeats. */
-export function askFrameworks(m: MasterState, ctx: MesosContext): void {
+export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext): void {
   for (const [framework, state] of Object.entries(m.registry.frameworks))
     if (state === 'removed') ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: true })
   for (const [framework, entry] of Object.entries(m.frameworks)) {
     entry.silent++
     if (entry.state !== 'active') continue
-    if (entry.connected && entry.silent > MISSING_HEARTBEATS) disconnect(m, framework, entry, ctx)
+    if (entry.connected && entry.silent > MAX_UNANSWERED_HEARTBEATS) disconnect(m, framework, entry, ctx)
     const open = m.offers.filter((offer) => offer.framework === framework)
     ctx.send(framework, {
       kind: 'heartbeat',
@@ -152,22 +168,22 @@ export function askFrameworks(m: MasterState, ctx: MesosContext): void {
  * Marks a framework as disconnected and withdraws its offers. Its tasks keep running until its failover timeout
  * expires.
  */
-function disconnect(m: MasterState, framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
+function disconnect(m: MesosMasterState, framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
   entry.connected = false
-  startClock(framework, entry, ctx)
+  startFailoverTimer(framework, entry, ctx)
   const open = m.offers.filter((offer) => offer.framework === framework)
-  for (const offer of open) withdraw(m, offer, ctx)
+  for (const offer of open) withdrawOffer(m, offer, ctx)
   ctx.announce?.({
     line: 'watch.away',
     value: framework,
-    says: say`${theMaster(ctx.self)} ${changeSegment(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} no longer answers heartbeats`,
-    milestone: milestones.disconnect(framework),
+    says: say`${masterAsSubject(ctx.self)} ${changeSegment(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} no longer answers heartbeats`,
+    milestone: mesosMilestones.disconnect(framework),
   })
-  somethingChanged(m, ctx)
+  onClusterChanged(m, ctx)
 }
 
 /** Removes a framework that has not reconnected within its failover timeout. */
-export function failoverEnds(m: MasterState, framework: string, ctx: MesosContext): void {
+export function onFailoverTimeout(m: MesosMasterState, framework: string, ctx: MesosContext): void {
   const seconds = ((m.frameworks[framework] as FrameworkEntry).failover_us as number) / 1e6
   removeFramework(m, framework, say`because the framework did not reconnect within ${seconds} s`, ctx)
 }
@@ -176,20 +192,25 @@ export function failoverEnds(m: MasterState, framework: string, ctx: MesosContex
  * Handles a heartbeat reply. It repeats whether the framework wants offers and which tasks it expects to be running, so
  * the master can detect lost requests and lost tasks.
  */
-export function isAlive(m: MasterState, framework: string, message: From<'alive'>, ctx: MesosContext): void {
+export function onFrameworkAlive(
+  m: MesosMasterState,
+  framework: string,
+  message: MessageOfKind<'alive'>,
+  ctx: MesosContext,
+): void {
   const entry = m.frameworks[framework]
   if (entry?.state !== 'active') {
     ctx.send(framework, { kind: 'newMaster', epoch: m.epoch, again: true })
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} has no registration for framework ${nodeSegment(framework)}`,
+      says: say`${masterAsSubject(ctx.self)} has no registration for framework ${nodeSegment(framework)}`,
       sends: say`asks ${nodeSegment(framework)} to register`,
       routine: true,
     })
     return
   }
   entry.silent = 0
-  if (message.instructed) somethingChanged(m, ctx)
-  const unknown = message.tasks.filter((task) => !isAccountedFor(m, task))
+  if (message.instructed) onClusterChanged(m, ctx)
+  const unknown = message.tasks.filter((task) => !isTaskAccountedFor(m, task))
   const names = unknown.map(({ task, attempt }) => `${task} ${attempt}`)
   // A launch or a status update may still be in flight, so a task counts as lost only if it is unknown in two
   // consecutive replies.
@@ -202,28 +223,28 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
   if (lost.length > 0)
     ctx.explain?.({
       line: 'status.forward',
-      says: say`${theMaster(ctx.self)} finds that no agent is running ${nodeSegment(framework)}’s ${shortList(lost.map(({ task }) => task))}`,
+      says: say`${masterAsSubject(ctx.self)} finds that no agent is running ${nodeSegment(framework)}’s ${formatShortList(lost.map(({ task }) => task))}`,
       sends: say`tells ${nodeSegment(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${changeSegment('lost')}`,
     })
-  for (const { agent, task, attempt } of message.tasks.filter((one) => hasNotHeard(m, one))) {
+  for (const { agent, task, attempt } of message.tasks.filter((one) => hasMissedRunningUpdate(m, one))) {
     const update = { framework, task, attempt, state: 'running' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
   }
-  const returns = !entry.connected
+  const hasReconnected = !entry.connected
   entry.connected = true
-  stopClock(entry, ctx)
-  const wantsOffers = hearWish(entry, message)
-  if (returns || wantsOffers) {
+  cancelFailoverTimer(entry, ctx)
+  const wantsOffers = applySuppressOrRevive(entry, message)
+  if (hasReconnected || wantsOffers) {
     ctx.explain?.({
       line: 'revive.note',
       value: framework,
-      says: say`${theMaster(ctx.self)} learns that ${nodeSegment(framework)} ${changeSegment(returns ? 'has reconnected' : 'wants offers')}`,
+      says: say`${masterAsSubject(ctx.self)} learns that ${nodeSegment(framework)} ${changeSegment(hasReconnected ? 'has reconnected' : 'wants offers')}`,
     })
-    somethingChanged(m, ctx)
-    allocate(m, ctx)
+    onClusterChanged(m, ctx)
+    allocateResources(m, ctx)
   } else if (lost.length === 0)
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} receives a heartbeat reply, so it knows that framework ${nodeSegment(framework)} is alive`,
+      says: say`${masterAsSubject(ctx.self)} receives a heartbeat reply, so it knows that framework ${nodeSegment(framework)} is alive`,
       routine: true,
     })
 }
@@ -232,44 +253,44 @@ export function isAlive(m: MasterState, framework: string, message: From<'alive'
  * Returns whether the task is or may be running: the master has recorded it, its launch is in flight, or its agent has
  * not re-registered yet.
  */
-export function isAccountedFor(m: MasterState, task: Believed): boolean {
+export function isTaskAccountedFor(m: MesosMasterState, task: ExpectedTask): boolean {
   if (m.offers.some(({ id }) => id === task.offer)) return true
   const agent = m.agents[task.agent]
-  return agent?.state === 'recovering' || agent?.tasks.some((booked) => sameAttempt(booked, task)) === true
+  return agent?.state === 'recovering' || agent?.tasks.some((booked) => isSameAttempt(booked, task)) === true
 }
 
 /** Returns whether the task is running but its framework has not received that status update. */
-export function hasNotHeard(m: MasterState, task: Believed): boolean {
-  const booked = m.agents[task.agent]?.tasks.find((one) => sameAttempt(one, task))
+export function hasMissedRunningUpdate(m: MesosMasterState, task: ExpectedTask): boolean {
+  const booked = m.agents[task.agent]?.tasks.find((one) => isSameAttempt(one, task))
   return !task.runs && booked?.state === 'running'
 }
 
 /** Removes a framework: tells its scheduler to stop and tells the agents to kill its tasks. */
-export function removeFramework(m: MasterState, framework: string, why: Sentence, ctx: MesosContext): void {
+export function removeFramework(m: MesosMasterState, framework: string, why: Sentence, ctx: MesosContext): void {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.state === 'removed') {
     ctx.explain?.({
-      says: say`${theMaster(ctx.self)} cannot remove framework ${framework}, because no such framework is registered`,
+      says: say`${masterAsSubject(ctx.self)} cannot remove framework ${framework}, because no such framework is registered`,
     })
     return
   }
-  stopClock(entry, ctx)
+  cancelFailoverTimer(entry, ctx)
   entry.state = 'removed'
   entry.silent = 0
   entry.filters = {}
   m.registry.frameworks[framework] = 'removed'
-  for (const offer of m.offers.filter((one) => one.framework === framework)) withdraw(m, offer, ctx)
+  for (const offer of m.offers.filter((one) => one.framework === framework)) withdrawOffer(m, offer, ctx)
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
   const hosts = activeAgents(m).filter(([, { executors }]) => executors.includes(framework))
   for (const [agent] of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })
-  const agents = shortList(hosts.map(([agent]) => agent))
+  const agents = formatShortList(hosts.map(([agent]) => agent))
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} ${changeSegment(`removes framework ${framework}`)} ${why}`,
+    says: say`${masterAsSubject(ctx.self)} ${changeSegment(`removes framework ${framework}`)} ${why}`,
     sends:
       hosts.length === 0
         ? say`tells ${nodeSegment(framework)} to stop`
         : say`tells ${nodeSegment(framework)} to stop and tells ${agents} to kill ${nodeSegment(framework)}’s tasks`,
-    milestone: milestones.remove(framework),
+    milestone: mesosMilestones.remove(framework),
   })
-  somethingChanged(m, ctx)
+  onClusterChanged(m, ctx)
 }

@@ -1,31 +1,31 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MesosContext, MesosMessage } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { NOTHING } from '../resources.ts'
-import { forget } from '../schedulers/start.ts'
-import { type AgentEntry, MAX_LEADERS, type MasterState, type Registry } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import { closeOffer, holdWords } from './allocation.ts'
-import { isRemoved } from './book.ts'
-import { stopClock } from './frameworks.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { NO_RESOURCES } from '../resources.ts'
+import { resetSchedulerQueue } from '../schedulers/start.ts'
+import { type AgentEntry, MAX_MASTER_EPOCH, type MasterRegistry, type MesosMasterState } from '../state.ts'
+import { masterAsSubject } from '../subjects.ts'
+import { closeOffer, describeAllocationPause } from './allocation.ts'
+import { isFrameworkRemoved } from './book.ts'
+import { cancelFailoverTimer } from './frameworks.ts'
 
 // In Mesos, the masters elect a leader through ZooKeeper, which also announces the leader to agents and frameworks
 // (NSDI 2011, section 3.6). Here, heartbeats between the masters replace ZooKeeper: the first standby whose session
 // times out takes over.
 
 /** Time between two heartbeats of the leader. */
-const SIGN_us = fromSeconds(2.5)
+const LEADER_HEARTBEAT_us = fromSeconds(2.5)
 /** Length of a ZooKeeper session: after this many missed heartbeats, the leader is considered dead. */
-const SESSION = 4
-export const SESSION_us = SESSION * SIGN_us
+const HEARTBEATS_PER_SESSION = 4
+export const ZOOKEEPER_SESSION_us = HEARTBEATS_PER_SESSION * LEADER_HEARTBEAT_us
 
 /** Starts this master as the leader at the beginning of a run. */
-export function beginAsLeader(m: MasterState, ctx: MesosContext): void {
+export function startAsInitialLeader(m: MesosMasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
-  if (m.masters.length > 1) ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
+  if (m.masters.length > 1) ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} starts and waits for agents and frameworks to register`,
+    says: say`${masterAsSubject(ctx.self)} starts and waits for agents and frameworks to register`,
     routine: true,
   })
 }
@@ -34,13 +34,13 @@ export function beginAsLeader(m: MasterState, ctx: MesosContext): void {
  * Starts or restarts a master. A single master becomes the leader immediately; one of several masters becomes a
  * standby.
  */
-export function begin(m: MasterState, ctx: MesosContext): void {
-  if (m.masters.length === 1) return lead(m, ctx)
+export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosContext): void {
+  if (m.masters.length === 1) return becomeLeadingMaster(m, ctx)
   m.leading = false
   m.missed = 0
-  ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
+  ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} starts as a standby, ready to take over if the leader fails`,
+    says: say`${masterAsSubject(ctx.self)} starts as a standby, ready to take over if the leader fails`,
     routine: true,
   })
 }
@@ -49,7 +49,7 @@ export function begin(m: MasterState, ctx: MesosContext): void {
  * Makes this master the leader. The registry provides the agents, weights and quotas. The master learns the running
  * tasks and allocations as agents and frameworks re-register. Earlier offers and filters are discarded.
  */
-export function lead(m: MasterState, ctx: MesosContext): void {
+export function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   m.leading = true
   // Each master uses its own set of epoch numbers, so two partitioned masters never choose the same epoch.
   do m.epoch++
@@ -59,45 +59,45 @@ export function lead(m: MasterState, ctx: MesosContext): void {
   m.agents = Object.fromEntries(
     Object.entries(m.registry.agents).map(([name, { session, state, operation }]) => [
       name,
-      { ...emptyEntry(session, operation), state: state === 'admitted' ? 'recovering' : state },
+      { ...emptyAgentEntry(session, operation), state: state === 'admitted' ? 'recovering' : state },
     ]),
   )
-  for (const entry of Object.values(m.frameworks)) stopClock(entry, ctx)
+  for (const entry of Object.values(m.frameworks)) cancelFailoverTimer(entry, ctx)
   m.frameworks = {}
-  forget(m.scheduler)
+  resetSchedulerQueue(m.scheduler)
   m.accepted = []
   m.calls = 0
   m.fruitless = 0
-  callFollowers(m, ctx)
+  announceNewMaster(m, ctx)
   startTimers(m, ctx)
   ctx.announce?.({
     line: 'lead.ask',
-    says: say`${theMaster(ctx.self)} ${changeSegment('becomes the leader')}. It has a list of the agents, but not of their tasks`,
+    says: say`${masterAsSubject(ctx.self)} ${changeSegment('becomes the leader')}. It has a list of the agents, but not of their tasks`,
     sends: say`asks all agents and frameworks to register again`,
-    milestone: milestones.becomeLeader(ctx.self),
+    milestone: mesosMilestones.becomeLeader(ctx.self),
   })
-  const hold = holdWords(m, ctx)
-  if (hold !== undefined) ctx.explain?.({ says: hold })
+  const pause = describeAllocationPause(m, ctx)
+  if (pause !== undefined) ctx.explain?.({ says: pause })
 }
 
 /**
  * Asks every node that has not registered with this leader to register. It is repeated until they do, to model
  * ZooKeeper's reliable notification.
  */
-export function callFollowers(m: MasterState, ctx: MesosContext): void {
+export function announceNewMaster(m: MesosMasterState, ctx: MesosContext): void {
   m.calls++
   const { agents, frameworks } = m.registry
   for (const name of new Set([...m.watchers, ...Object.keys(agents), ...Object.keys(frameworks)])) {
     const isKnown =
       (m.frameworks[name]?.state ?? 'recovering') !== 'recovering' ||
-      isRemoved(m, name) ||
+      isFrameworkRemoved(m, name) ||
       (m.agents[name]?.state ?? 'recovering') !== 'recovering'
     if (!isKnown) ctx.send(name, { kind: 'newMaster', epoch: m.epoch, again: m.calls > 1 })
   }
 }
 
 /** Starts the leader's failure detection and allocation timers. */
-function startTimers(m: MasterState, ctx: MesosContext): void {
+function startTimers(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
 }
@@ -105,39 +105,40 @@ function startTimers(m: MasterState, ctx: MesosContext): void {
 /**
  * The leader sends the registry to the standbys as its heartbeat. A standby counts missed heartbeats and may take over.
  */
-export function session(m: MasterState, ctx: MesosContext): void {
-  ctx.setTimer({ kind: 'session' }, SIGN_us, 'background')
+export function onMasterSessionTimer(m: MesosMasterState, ctx: MesosContext): void {
+  ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   if (m.leading) {
     for (const other of m.masters) {
-      if (other !== ctx.self) ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
+      if (other !== ctx.self) ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyRegistry(m.registry) })
     }
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} sends its list of agents to the standby masters. This tells them that the leader is still alive`,
+      says: say`${masterAsSubject(ctx.self)} sends its list of agents to the standby masters. This tells them that the leader is still alive`,
       routine: true,
     })
     return
   }
   m.missed++
   // The timeouts are staggered, so that the next master in line takes over before the following one times out.
-  const place = m.masters.indexOf(String(ctx.self)) || m.masters.length
-  if (m.missed >= SESSION * place && m.epoch < MAX_LEADERS) return lead(m, ctx)
+  const successionRank = m.masters.indexOf(String(ctx.self)) || m.masters.length
+  if (m.missed >= HEARTBEATS_PER_SESSION * successionRank && m.epoch < MAX_MASTER_EPOCH)
+    return becomeLeadingMaster(m, ctx)
   ctx.announce?.({
-    says: say`${theMaster(ctx.self)} checks whether it should replace the leader, and decides to remain a standby`,
+    says: say`${masterAsSubject(ctx.self)} checks whether it should replace the leader, and decides to remain a standby`,
     routine: true,
   })
 }
 
 /** Handles a leader's heartbeat. An old leader that was presumed dead steps down when it sees a newer epoch. */
-export function hearLeader(
-  m: MasterState,
+export function onRegistryMessage(
+  m: MesosMasterState,
   from: string,
   { epoch, registry }: Extract<MesosMessage, { kind: 'registry' }>,
   ctx: MesosContext,
 ): void {
   if (epoch < m.epoch) {
-    ctx.send(from, { kind: 'registry', epoch: m.epoch, registry: copyOf(m.registry) })
+    ctx.send(from, { kind: 'registry', epoch: m.epoch, registry: copyRegistry(m.registry) })
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} receives a message from an outdated leader`,
+      says: say`${masterAsSubject(ctx.self)} receives a message from an outdated leader`,
       sends: say`tells ${nodeSegment(from)} that there is a newer leader`,
       routine: true,
     })
@@ -147,27 +148,27 @@ export function hearLeader(
   m.leading = false
   m.missed = 0
   m.epoch = epoch
-  m.registry = copyOf(registry)
+  m.registry = copyRegistry(registry)
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
   ctx.announce?.(
     stepsDown
-      ? { says: say`${theMaster(ctx.self)} learns of a newer leader and ${changeSegment('becomes a standby')}` }
+      ? { says: say`${masterAsSubject(ctx.self)} learns of a newer leader and ${changeSegment('becomes a standby')}` }
       : {
-          says: say`${theMaster(ctx.self)} receives the list of agents from the leader, so it knows that the leader is alive`,
+          says: say`${masterAsSubject(ctx.self)} receives the list of agents from the leader, so it knows that the leader is alive`,
           routine: true,
         },
   )
 }
 
 /** Returns an agent entry without resources or tasks. */
-export function emptyEntry(session: number, operation: AgentEntry['operation']): Omit<AgentEntry, 'state'> {
+export function emptyAgentEntry(session: number, operation: AgentEntry['operation']): Omit<AgentEntry, 'state'> {
   return {
-    total: NOTHING,
+    total: NO_RESOURCES,
     rack: null,
     session,
-    allocated: NOTHING,
-    offered: NOTHING,
-    free: NOTHING,
+    allocated: NO_RESOURCES,
+    offered: NO_RESOURCES,
+    free: NO_RESOURCES,
     tasks: [],
     silent: 0,
     executors: [],
@@ -175,15 +176,15 @@ export function emptyEntry(session: number, operation: AgentEntry['operation']):
   }
 }
 
-function copyOf({ agents, frameworks, weights, quotas }: Registry): Registry {
-  const each = <T extends object>(all: Record<string, T>) =>
+function copyRegistry({ agents, frameworks, weights, quotas }: MasterRegistry): MasterRegistry {
+  const copyEntries = <T extends object>(all: Record<string, T>) =>
     Object.fromEntries(Object.entries(all).map(([name, one]) => [name, { ...one }]))
   const quotasCopy = Object.entries(quotas).map(([role, { guarantee, limit }]) => [
     role,
     { guarantee: { ...guarantee }, limit: { ...limit } },
   ])
   return {
-    agents: each(agents),
+    agents: copyEntries(agents),
     frameworks: { ...frameworks },
     weights: { ...weights },
     quotas: Object.fromEntries(quotasCopy),

@@ -1,7 +1,7 @@
 import type { MesosContext } from '../messages.ts'
-import { amounts, fits, type Part, usable } from '../resources.ts'
-import type { FrameworkEntry, MasterState, Placement } from '../state.ts'
-import { activeAgents, candidates, offerPart } from './book.ts'
+import { type AgentResources, copyResources, isOfferable, resourcesFit } from '../resources.ts'
+import type { FrameworkEntry, MesosMasterState, MesosTaskPlacement } from '../state.ts'
+import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './book.ts'
 
 /**
  * Offers resources to a framework. They stay locked until the framework answers, except with shared state.
@@ -9,25 +9,25 @@ import { activeAgents, candidates, offerPart } from './book.ts'
  * @param tasks The tasks to launch, if a global scheduler has already chosen them.
  * @returns The ID of the offer.
  */
-export function openOffer(
-  m: MasterState,
+export function sendResourceOffer(
+  m: MesosMasterState,
   framework: string,
-  parts: readonly Part[],
+  parts: readonly AgentResources[],
   ctx: MesosContext,
-  tasks?: readonly Placement[],
+  tasks?: readonly MesosTaskPlacement[],
 ): number {
   const id = m.nextId++
-  for (const part of parts) offerPart(m, framework, part)
+  for (const part of parts) markResourcesOffered(m, framework, part)
   const entry = m.frameworks[framework] as FrameworkEntry
   entry.allocations += parts.length
-  const resources = Object.fromEntries(parts.map(({ agent, ...part }) => [agent, amounts(part)]))
+  const resources = Object.fromEntries(parts.map(({ agent, ...part }) => [agent, copyResources(part)]))
   const operation = ctx.begin({ of: 'offer', offer: id, framework, resources })
   const timer =
     m.offerTimeout_us === null
       ? null
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
   const copies = () => parts.map((part) => ({ ...part }))
-  const again = isInVain(m)
+  const again = areOffersFutile(m)
   m.offers.push({ id, framework, operation, parts: copies(), timer, tasks, again })
   const placements = tasks?.map((one) => ({ ...one }))
   ctx.send(framework, { kind: 'offer', offer: id, parts: copies(), tasks: placements, again })
@@ -38,28 +38,32 @@ export function openOffer(
  * Returns whether so many offers or rounds have launched nothing that the run need not wait for another. A top-ranked
  * framework that always declines can starve the others forever, so the run would otherwise never end.
  */
-export function isInVain(m: MasterState): boolean {
-  const takers = candidates(m).length
-  return takers > 0 && m.fruitless >= 3 * takers
+export function areOffersFutile(m: MesosMasterState): boolean {
+  const frameworkCount = frameworksWantingOffers(m).length
+  return frameworkCount > 0 && m.fruitless >= 3 * frameworkCount
 }
 
 /**
  * Returns why a framework must not be offered these resources, or undefined if it may be. As in Mesos, a filter blocks
  * only amounts up to the declined amount, so an agent with more free resources is offered again.
  */
-export function whyRefused(m: MasterState, framework: string, part: Part): 'suppressed' | 'filtered' | undefined {
+export function offerSkipReason(
+  m: MesosMasterState,
+  framework: string,
+  part: AgentResources,
+): 'suppressed' | 'filtered' | undefined {
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.suppressed || !entry.connected) return 'suppressed'
-  return entry.filters[part.agent]?.some((filter) => fits(part, filter)) === true ? 'filtered' : undefined
+  return entry.filters[part.agent]?.some((filter) => resourcesFit(part, filter)) === true ? 'filtered' : undefined
 }
 
-export const hasFilters = (m: MasterState): boolean =>
-  candidates(m).some((name) => Object.keys(m.frameworks[name]?.filters ?? {}).length > 0)
+export const hasOfferFilters = (m: MesosMasterState): boolean =>
+  frameworksWantingOffers(m).some((name) => Object.keys(m.frameworks[name]?.filters ?? {}).length > 0)
 
 /** Returns the free resources of each agent, except those that this framework has declined. */
-export function freeFor(m: MasterState, framework: string): Part[] {
+export function offerableResourcesFor(m: MesosMasterState, framework: string): AgentResources[] {
   return activeAgents(m).flatMap(([agent, { free }]) => {
     const part = { agent, ...free }
-    return usable(free) && whyRefused(m, framework, part) === undefined ? [part] : []
+    return isOfferable(free) && offerSkipReason(m, framework, part) === undefined ? [part] : []
   })
 }

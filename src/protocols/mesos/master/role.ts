@@ -1,30 +1,51 @@
 import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
-import type { Quota } from '../allocator/quota.ts'
-import type { Lines } from '../bends.ts'
+import type { RoleQuota } from '../allocator/quota.ts'
+import type { MesosCodeFlags } from '../bends.ts'
 import type { MesosCommand, MesosContext, MesosMessage, MesosTimer } from '../messages.ts'
-import { amountOf, KINDS, kindWords, type Resources, sum, words } from '../resources.ts'
-import { decided, handedOver } from '../schedulers/global.ts'
-import type { MasterState } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import { registerAgent, removeAgent, reported, statusUpdate, watch } from './agents.ts'
-import { allocateNow, allocateRegularly, filterEnds, rescind, somethingChanged } from './allocation.ts'
-import { accept, decline, offerTimesOut, revived, suppressed } from './answers.ts'
-import { isRemoved } from './book.ts'
-import { failoverEnds, isAlive, registerFramework, removeFramework, turnFrameworkAway } from './frameworks.ts'
-import { begin, beginAsLeader, hearLeader, session } from './leadership.ts'
+import {
+  formatResourceAmount,
+  formatResources,
+  RESOURCE_KINDS,
+  type Resources,
+  resourceAmount,
+  sumResources,
+} from '../resources.ts'
+import { onGlobalJobDecided, onGlobalTasksSubmitted } from '../schedulers/global.ts'
+import type { MesosMasterState } from '../state.ts'
+import { masterAsSubject } from '../subjects.ts'
+import { detectClusterFailures, onAgentReport, onMasterStatusUpdate, registerAgent, removeAgent } from './agents.ts'
+import {
+  allocateOrExplain,
+  onClusterChanged,
+  onOfferFilterExpired,
+  rescindOffer,
+  runPeriodicAllocation,
+} from './allocation.ts'
+import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSuppressOffers } from './answers.ts'
+import { isFrameworkRemoved } from './book.ts'
+import {
+  onFailoverTimeout,
+  onFrameworkAlive,
+  onRemovedFrameworkMessage,
+  registerFramework,
+  removeFramework,
+} from './frameworks.ts'
+import { onMasterSessionTimer, onRegistryMessage, startAsInitialLeader, startOrRecoverMaster } from './leadership.ts'
 
 /**
  * Creates the role of the Mesos master. It tracks all allocations and offers each free resource to one framework at a
  * time (CS162 slides 58 and 60; Hindman et al., NSDI 2011, section 3). The frameworks decide which task runs on which
  * agent.
  */
-export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosTimer, MesosCommand> => ({
+export const createMesosMasterRole = (
+  flags: MesosCodeFlags,
+): Role<MesosMasterState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(m, command, ctx) {
     switch (command.do) {
       case 'start':
-        return m.leading ? beginAsLeader(m, ctx) : begin(m, ctx)
+        return m.leading ? startAsInitialLeader(m, ctx) : startOrRecoverMaster(m, ctx)
       case 'allocate':
-        return allocateNow(m, ctx, true)
+        return allocateOrExplain(m, ctx, true)
       case 'setWeight':
         return setWeight(m, command.role, command.weight, ctx)
       case 'setQuota':
@@ -38,72 +59,72 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
 
   onMessage(m, message, from, ctx) {
     const sender = String(from)
-    if (message.kind === 'registry') return hearLeader(m, sender, message, ctx)
+    if (message.kind === 'registry') return onRegistryMessage(m, sender, message, ctx)
     if (!m.leading) {
       ctx.announce?.({
-        says: say`${theMaster(ctx.self)} ignores the message, because it is only a standby`,
+        says: say`${masterAsSubject(ctx.self)} ignores the message, because it is only a standby`,
         routine: true,
       })
       return
     }
-    if (isRemoved(m, sender)) return turnFrameworkAway(m, sender, message, ctx)
+    if (isFrameworkRemoved(m, sender)) return onRemovedFrameworkMessage(m, sender, message, ctx)
     switch (message.kind) {
       case 'registerAgent':
-        return registerAgent(m, sender, message, lines, ctx)
+        return registerAgent(m, sender, message, flags, ctx)
       case 'report':
-        return reported(m, sender, message, lines, ctx)
+        return onAgentReport(m, sender, message, flags, ctx)
       case 'statusUpdate':
-        return statusUpdate(m, sender, message.session ?? 0, message.update, lines, ctx)
+        return onMasterStatusUpdate(m, sender, message.session ?? 0, message.update, flags, ctx)
       case 'acknowledge':
         ctx.send(message.agent, message)
         ctx.announce?.({
           line: 'status.forward',
-          says: say`${theMaster(ctx.self)} forwards ${nodeSegment(message.update.framework)}’s acknowledgment to agent ${nodeSegment(message.agent)}`,
+          says: say`${masterAsSubject(ctx.self)} forwards ${nodeSegment(message.update.framework)}’s acknowledgment to agent ${nodeSegment(message.agent)}`,
           routine: true,
         })
         return
       case 'registerFramework':
         return registerFramework(m, sender, message, ctx)
       case 'accept':
-        return accept(m, sender, message, lines, ctx)
+        return onOfferAccepted(m, sender, message, flags, ctx)
       case 'decline':
-        return decline(m, sender, message, lines, ctx)
+        return onOfferDeclined(m, sender, message, flags, ctx)
       case 'suppress':
-        return suppressed(m, sender, message.wishes, ctx)
+        return onSuppressOffers(m, sender, message.wishes, ctx)
       case 'revive':
-        return revived(m, sender, message.wishes, ctx)
+        return onReviveOffers(m, sender, message.wishes, ctx)
       case 'alive':
-        return isAlive(m, sender, message, ctx)
+        return onFrameworkAlive(m, sender, message, ctx)
       case 'handOver':
-        if (m.scheduler?.kind === 'global') handedOver(m, m.scheduler, sender, message.tasks, ctx)
+        if (m.scheduler?.kind === 'global') onGlobalTasksSubmitted(m, m.scheduler, sender, message.tasks, ctx)
     }
   },
 
   onTimer(m, timer, ctx) {
-    if (timer.kind === 'session') return session(m, ctx)
+    if (timer.kind === 'session') return onMasterSessionTimer(m, ctx)
     if (!m.leading || ('epoch' in timer && timer.epoch !== m.epoch)) {
       ctx.announce?.({
-        says: say`${theMaster(ctx.self)} ignores a timer left over from its earlier time as the leader`,
+        says: say`${masterAsSubject(ctx.self)} ignores a timer left over from its earlier time as the leader`,
         routine: true,
       })
       return
     }
     switch (timer.kind) {
       case 'allocate':
-        return allocateRegularly(m, ctx)
+        return runPeriodicAllocation(m, ctx)
       case 'allocateNow':
-        return allocateNow(m, ctx)
+        return allocateOrExplain(m, ctx)
       case 'decided':
-        if (m.scheduler?.kind === 'global') decided(m, m.scheduler, timer.tasks, ctx)
+        if (m.scheduler?.kind === 'global') onGlobalJobDecided(m, m.scheduler, timer.tasks, ctx)
         return
       case 'watch':
-        return watch(m, ctx)
+        return detectClusterFailures(m, ctx)
       case 'failoverEnds':
-        return failoverEnds(m, timer.framework, ctx)
+        return onFailoverTimeout(m, timer.framework, ctx)
       case 'offerTimeout':
-        return lines.rescindsOffers ? offerTimesOut(m, timer.offer, ctx) : undefined
+        return flags.rescindsOffers ? onOfferTimeout(m, timer.offer, ctx) : undefined
       case 'filterEnds':
-        return lines.endsFilters ? filterEnds(m, timer.framework, timer.filter, ctx) : undefined
+        return flags.endsFilters ? onOfferFilterExpired(m, timer.framework, timer.filter, ctx) : undefined
     }
   },
 
@@ -111,49 +132,53 @@ export const masterRole = (lines: Lines): Role<MasterState, MesosMessage, MesosT
    * A single master becomes the leader again, with only its registry. One of several masters becomes a standby, because
    * another master may have taken over.
    */
-  onRecover: begin,
+  onRecover: startOrRecoverMaster,
 })
 
-function setWeight(m: MasterState, role: string, weight: number, ctx: MesosContext): void {
+function setWeight(m: MesosMasterState, role: string, weight: number, ctx: MesosContext): void {
   m.registry.weights[role] = weight
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} gives role ${role} ${changeSegment(`a weight of ${weight}`)}, starting with the next allocation round`,
+    says: say`${masterAsSubject(ctx.self)} gives role ${role} ${changeSegment(`a weight of ${weight}`)}, starting with the next allocation round`,
   })
-  somethingChanged(m, ctx)
+  onClusterChanged(m, ctx)
 }
 
 /**
  * Takes effect at the next allocation. Tasks that run keep what they have: a limit below that is refused, and offers that
  * would lead beyond it are taken back (Apache Mesos docs, "Quota").
  */
-function setQuota(m: MasterState, role: string, quota: Quota, ctx: MesosContext): void {
+function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: MesosContext): void {
   const members = Object.entries(m.frameworks).filter(([, { group }]) => `${group}/`.startsWith(`${role}/`))
-  const isBeyond = (held: Resources) =>
-    KINDS.some((kind) => amountOf(held, kind) > (quota.limit[kind] ?? Number.POSITIVE_INFINITY))
-  const held = sum(members.map(([, { allocated }]) => allocated))
-  if (isBeyond(held)) {
+  const exceedsLimit = (held: Resources) =>
+    RESOURCE_KINDS.some((kind) => resourceAmount(held, kind) > (quota.limit[kind] ?? Number.POSITIVE_INFINITY))
+  const held = sumResources(members.map(([, { allocated }]) => allocated))
+  if (exceedsLimit(held)) {
     ctx.explain?.({
-      says: say`${theMaster(ctx.self)} ${changeSegment('rejects the quota')}, because role ${role} already holds ${words(held)}, which exceeds the limit`,
+      says: say`${masterAsSubject(ctx.self)} ${changeSegment('rejects the quota')}, because role ${role} already holds ${formatResources(held)}, which exceeds the limit`,
     })
     return
   }
   m.registry.quotas[role] = { guarantee: { ...quota.guarantee }, limit: { ...quota.limit } }
   ctx.explain?.({
-    says: say`${theMaster(ctx.self)} gives role ${role} ${changeSegment(quotaWords(quota))} for future allocations`,
+    says: say`${masterAsSubject(ctx.self)} gives role ${role} ${changeSegment(formatQuota(quota))} for future allocations`,
   })
   for (const offer of m.offers.filter((one) => members.some(([name]) => name === one.framework)))
-    if (isBeyond(sum(members.flatMap(([, { allocated, offered }]) => [allocated, offered])))) rescind(m, offer, ctx)
-  somethingChanged(m, ctx)
+    if (exceedsLimit(sumResources(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))
+      rescindOffer(m, offer, ctx)
+  onClusterChanged(m, ctx)
 }
 
-function quotaWords({ guarantee, limit }: Quota): string {
-  const kept = partialWords(guarantee)
-  const most = partialWords(limit)
-  return [kept === '' ? 'no guarantee' : `a guarantee of ${kept}`, ...(most === '' ? [] : [`a limit of ${most}`])].join(
-    ' and ',
-  )
+function formatQuota({ guarantee, limit }: RoleQuota): string {
+  const guaranteeText = formatPartialResources(guarantee)
+  const limitText = formatPartialResources(limit)
+  return [
+    guaranteeText === '' ? 'no guarantee' : `a guarantee of ${guaranteeText}`,
+    ...(limitText === '' ? [] : [`a limit of ${limitText}`]),
+  ].join(' and ')
 }
 
-function partialWords(some: Partial<Resources>): string {
-  return KINDS.flatMap((kind) => (some[kind] === undefined ? [] : [kindWords(kind, some[kind])])).join(', ')
+function formatPartialResources(some: Partial<Resources>): string {
+  return RESOURCE_KINDS.flatMap((kind) =>
+    some[kind] === undefined ? [] : [formatResourceAmount(kind, some[kind])],
+  ).join(', ')
 }

@@ -1,28 +1,28 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { somethingChanged } from '../master/allocation.ts'
-import { isActive } from '../master/book.ts'
+import { onClusterChanged } from '../master/allocation.ts'
+import { isFrameworkActive } from '../master/book.ts'
 import type { MesosContext } from '../messages.ts'
-import type { TaskSpec } from '../specs.ts'
-import type { FrameworkState, MasterState } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import { keyOf } from './assign.ts'
-import type { GlobalScheduler } from './state.ts'
+import type { MesosTaskSpec } from '../specs.ts'
+import type { FrameworkState, MesosMasterState } from '../state.ts'
+import { masterAsSubject } from '../subjects.ts'
+import { frameworkTaskKey } from './assign.ts'
+import type { GlobalSchedulerState } from './state.ts'
 
 // A monolithic scheduler (Schwarzkopf et al., EuroSys 2013, section 3.1): it has one queue and plans one job at a time.
 
 /**
  * Replaces a framework's entries in the global queue with its current waiting tasks. A repeated message has no effect.
  */
-export function handedOver(
-  m: MasterState,
-  scheduler: GlobalScheduler,
+export function onGlobalTasksSubmitted(
+  m: MesosMasterState,
+  scheduler: GlobalSchedulerState,
   framework: string,
-  tasks: readonly TaskSpec[],
+  tasks: readonly MesosTaskSpec[],
   ctx: MesosContext,
 ): void {
-  if (!isActive(m, framework)) {
+  if (!isFrameworkActive(m, framework)) {
     ctx.announce?.({
-      says: say`${theMaster(ctx.self)} ignores the tasks, because framework ${nodeSegment(framework)} has not registered yet`,
+      says: say`${masterAsSubject(ctx.self)} ignores the tasks, because framework ${nodeSegment(framework)} has not registered yet`,
       routine: true,
     })
     return
@@ -45,24 +45,24 @@ export function handedOver(
   ctx.announce?.({
     line: 'handOver.queue',
     value: `${fresh.length} from ${framework}`,
-    says: say`${theMaster(ctx.self)} adds ${changeSegment(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${nodeSegment(framework)} to the global queue`,
+    says: say`${masterAsSubject(ctx.self)} adds ${changeSegment(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${nodeSegment(framework)} to the global queue`,
     ...(fresh.length === 0 ? { routine: true as const } : {}),
   })
   if (fresh.length === 0) return
-  thinkOfNext(scheduler, ctx)
-  somethingChanged(m, ctx)
+  startNextDecision(scheduler, ctx)
+  onClusterChanged(m, ctx)
 }
 
 /** Returns the tasks that the framework has been told to launch in offers that it has not answered yet. */
-function assignedTo(m: MasterState, framework: string): Set<string> {
+function assignedTo(m: MesosMasterState, framework: string): Set<string> {
   const offers = m.offers.filter((offer) => offer.framework === framework)
   return new Set(offers.flatMap(({ tasks = [] }) => tasks.map(({ task }) => task)))
 }
 
 /** Returns whether the global scheduler has received every task in the framework's queue. */
-export function knowsTasksOf(
-  m: MasterState,
-  { waiting }: GlobalScheduler,
+export function hasAllWaitingTasksOf(
+  m: MesosMasterState,
+  { waiting }: GlobalSchedulerState,
   framework: string,
   { queue }: FrameworkState,
 ): boolean {
@@ -72,25 +72,30 @@ export function knowsTasksOf(
 }
 
 /** Starts the decision timer for the next job, unless the scheduler is still busy with another job. */
-function thinkOfNext(scheduler: GlobalScheduler, ctx: MesosContext): void {
+function startNextDecision(scheduler: GlobalSchedulerState, ctx: MesosContext): void {
   const next = scheduler.waiting.find(({ decided }) => !decided)
   if (scheduler.busy || next === undefined || scheduler.thinking === undefined) return
   const { decision_us, perTask_us } = scheduler.thinking
   const tasks = scheduler.waiting
     .filter(({ framework, job, decided }) => !decided && framework === next.framework && job === next.job)
-    .map(({ framework, name }) => keyOf(framework, name))
+    .map(({ framework, name }) => frameworkTaskKey(framework, name))
   scheduler.busy = true
   ctx.setTimer({ kind: 'decided', tasks }, decision_us + perTask_us * tasks.length, 'foreground')
 }
 
-export function decided(m: MasterState, scheduler: GlobalScheduler, tasks: readonly string[], ctx: MesosContext): void {
+export function onGlobalJobDecided(
+  m: MesosMasterState,
+  scheduler: GlobalSchedulerState,
+  tasks: readonly string[],
+  ctx: MesosContext,
+): void {
   scheduler.busy = false
-  for (const one of scheduler.waiting) if (tasks.includes(keyOf(one.framework, one.name))) one.decided = true
+  for (const one of scheduler.waiting) if (tasks.includes(frameworkTaskKey(one.framework, one.name))) one.decided = true
   ctx.explain?.({
     line: 'handOver.decide',
     value: tasks.length === 1 ? '1 task' : `${tasks.length} tasks`,
-    says: say`${theMaster(ctx.self)} has ${changeSegment(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
+    says: say`${masterAsSubject(ctx.self)} has ${changeSegment(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
   })
-  thinkOfNext(scheduler, ctx)
-  somethingChanged(m, ctx)
+  startNextDecision(scheduler, ctx)
+  onClusterChanged(m, ctx)
 }

@@ -1,16 +1,16 @@
 import type { ListingLine, ListingProcedure } from '../../../engine/run/protocol.ts'
-import { allocators } from '../allocator/modules.ts'
+import { ALLOCATION_MODULES } from '../allocator/modules.ts'
 import type { MesosConfig } from '../config.ts'
 
 /** Returns the procedures of the listing that differ between the scheduler architectures. */
 export function schedulingListing(config: MesosConfig): readonly ListingProcedure[] {
-  const think = thinks(config) ? [line('offer.think', 'plan the jobs (takes time)')] : []
+  const think = hasDecisionTime(config) ? [line('offer.think', 'plan the jobs (takes time)')] : []
   switch (config.scheduler) {
     case 'mesos':
       return [
         procedure('allocate', 'master.allocate()', [
           // The text of this line depends on the allocation module.
-          line('allocate.pick', allocators[config.allocator].line),
+          line('allocate.pick', ALLOCATION_MODULES[config.allocator].line),
           line('allocate.offer', 'offer = all free resources'),
           line('allocate.send', 'send offer to f'),
         ]),
@@ -59,7 +59,7 @@ export function schedulingListing(config: MesosConfig): readonly ListingProcedur
       return [
         procedure('handOver', 'master.submit(f, tasks)', [
           line('handOver.queue', 'add tasks to the global queue'),
-          ...(thinks(config) ? [line('handOver.decide', 'plan one job at a time')] : []),
+          ...(hasDecisionTime(config) ? [line('handOver.decide', 'plan one job at a time')] : []),
         ]),
         procedure('allocate', 'master.schedule()', [
           line('allocate.pick', 'tasks = next planned tasks that fit'),
@@ -90,6 +90,6 @@ const accept = procedure('accept', 'master.accept(f, tasks)', [
 ])
 
 /** Returns whether any scheduler takes time to decide. */
-function thinks(config: MesosConfig): boolean {
+function hasDecisionTime(config: MesosConfig): boolean {
   return [config, ...config.frameworks].some(({ decision_s = 0, per_task_s = 0 }) => decision_s + per_task_s > 0)
 }

@@ -1,16 +1,19 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { candidates } from '../master/book.ts'
-import { freeFor, openOffer } from '../master/offering.ts'
+import { frameworksWantingOffers } from '../master/book.ts'
+import { offerableResourcesFor, sendResourceOffer } from '../master/offering.ts'
 import type { MesosContext } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { sum, words } from '../resources.ts'
-import type { MasterState } from '../state.ts'
-import { theMaster } from '../subjects.ts'
-import type { StaticPartition } from './state.ts'
+import { mesosMilestones } from '../milestones.ts'
+import { formatResources, sumResources } from '../resources.ts'
+import type { MesosMasterState } from '../state.ts'
+import { masterAsSubject } from '../subjects.ts'
+import type { StaticPartitionState } from './state.ts'
 
 /** Splits the agents evenly among the frameworks, giving each framework a contiguous range. */
-export function partitioned(agents: readonly string[], frameworks: readonly string[]): StaticPartition['owners'] {
-  const ownerOf = (place: number) => frameworks[Math.floor((place * frameworks.length) / agents.length)]
+export function partitionAgents(
+  agents: readonly string[],
+  frameworks: readonly string[],
+): StaticPartitionState['owners'] {
+  const ownerOf = (index: number) => frameworks[Math.floor((index * frameworks.length) / agents.length)]
   return Object.fromEntries(agents.flatMap((agent, i) => (ownerOf(i) ? [[agent, ownerOf(i) as string]] : [])))
 }
 
@@ -18,7 +21,7 @@ export function partitioned(agents: readonly string[], frameworks: readonly stri
  * Returns the framework that owns an agent. An agent that joined later is assigned to the framework with the fewest
  * agents.
  */
-function ownerOf(m: MasterState, { owners }: StaticPartition, agent: string): string | undefined {
+function ownerOf(m: MesosMasterState, { owners }: StaticPartitionState, agent: string): string | undefined {
   const known = owners[agent]
   if (known !== undefined) return known
   const all = Object.values(owners)
@@ -31,19 +34,23 @@ function ownerOf(m: MasterState, { owners }: StaticPartition, agent: string): st
 }
 
 /** Offers each framework the free resources of its own agents, even if the agents of other frameworks are idle. */
-export function offerOwnAgents(m: MasterState, partition: StaticPartition, ctx: MesosContext): boolean {
+export function offerStaticPartitions(
+  m: MesosMasterState,
+  partition: StaticPartitionState,
+  ctx: MesosContext,
+): boolean {
   let hasOffered = false
-  for (const framework of candidates(m)) {
-    const parts = freeFor(m, framework).filter(({ agent }) => ownerOf(m, partition, agent) === framework)
+  for (const framework of frameworksWantingOffers(m)) {
+    const parts = offerableResourcesFor(m, framework).filter(({ agent }) => ownerOf(m, partition, agent) === framework)
     if (parts.length === 0) continue
-    openOffer(m, framework, parts, ctx)
+    sendResourceOffer(m, framework, parts, ctx)
     ctx.explain?.({ line: 'allocate.pick', value: framework })
-    ctx.explain?.({ line: 'allocate.offer', value: words(sum(parts)) })
+    ctx.explain?.({ line: 'allocate.offer', value: formatResources(sumResources(parts)) })
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      says: say`${theMaster(ctx.self)} gives ${nodeSegment(framework)} ${changeSegment(words(sum(parts)))} from ${framework}’s own partition`,
-      milestone: milestones.offerPartition(framework),
+      says: say`${masterAsSubject(ctx.self)} gives ${nodeSegment(framework)} ${changeSegment(formatResources(sumResources(parts)))} from ${framework}’s own partition`,
+      milestone: mesosMilestones.offerPartition(framework),
     })
     hasOffered = true
   }

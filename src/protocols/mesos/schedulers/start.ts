@@ -1,12 +1,12 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../config.ts'
-import { agentSpecs, thinkingOf } from '../specs.ts'
-import { partitioned } from './partition.ts'
-import { planFor } from './plan.ts'
+import { decisionTimeOf, toAgentSpecs } from '../specs.ts'
+import { partitionAgents } from './partition.ts'
+import { globalPlanFor } from './plan.ts'
 import type { SchedulerState } from './state.ts'
 
 /** Returns the initial state of the scenario's scheduler architecture, or undefined for Mesos. */
-export function schedulerOf(scenario: Scenario): SchedulerState | undefined {
+export function createSchedulerState(scenario: Scenario): SchedulerState | undefined {
   const config = scenario.config as MesosConfig
   switch (config.scheduler) {
     case 'mesos':
@@ -15,14 +15,14 @@ export function schedulerOf(scenario: Scenario): SchedulerState | undefined {
       const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name)
       return {
         kind: 'static',
-        owners: partitioned(names(agentSpecs(config.agents)), names(config.frameworks)),
+        owners: partitionAgents(names(toAgentSpecs(config.agents)), names(config.frameworks)),
       }
     }
     case 'global':
       return {
         kind: 'global',
-        order: planFor(scenario),
-        thinking: thinkingOf(config),
+        order: globalPlanFor(scenario),
+        thinking: decisionTimeOf(config),
         waiting: [],
         busy: false,
       }
@@ -34,7 +34,7 @@ export function schedulerOf(scenario: Scenario): SchedulerState | undefined {
 /**
  * Clears the global scheduler's queue, because a new leader does not have the tasks that were sent to the previous one.
  */
-export function forget(scheduler: SchedulerState | undefined): void {
+export function resetSchedulerQueue(scheduler: SchedulerState | undefined): void {
   if (scheduler?.kind !== 'global') return
   scheduler.waiting = []
   scheduler.busy = false

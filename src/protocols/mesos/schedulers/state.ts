@@ -6,7 +6,7 @@ import type { Resources } from '../resources.ts'
 // locked for it.
 
 /** How long a scheduler needs to place the tasks of a job: a constant time plus a time per task. */
-export interface Thinking {
+export interface SchedulerDecisionTime {
   readonly decision_us: Microseconds
   readonly perTask_us: Microseconds
   /**
@@ -17,14 +17,14 @@ export interface Thinking {
 }
 
 /** Static partitioning: each framework has its own agents (CS162 slides 48 to 51). */
-export interface StaticPartition {
+export interface StaticPartitionState {
   readonly kind: 'static'
   /** The framework that owns each agent. */
   owners: Record<string, string>
 }
 
 /** A task that a framework has submitted to the global scheduler. */
-export interface HandedOver extends Resources {
+export interface GlobalQueueTask extends Resources {
   readonly framework: string
   readonly name: string
   readonly job: string | null
@@ -35,12 +35,12 @@ export interface HandedOver extends Resources {
 }
 
 /** Global scheduling: one scheduler places the tasks of all frameworks (CS162 slides 54 to 56). */
-export interface GlobalScheduler {
+export interface GlobalSchedulerState {
   readonly kind: 'global'
   /** The plan: the tasks in start order, each as `framework/task`. */
   readonly order: readonly string[]
-  readonly thinking: Thinking | undefined
-  waiting: HandedOver[]
+  readonly thinking: SchedulerDecisionTime | undefined
+  waiting: GlobalQueueTask[]
   /** Whether the scheduler is deciding on a job. Other jobs wait until it has finished. */
   busy: boolean
 }
@@ -49,8 +49,8 @@ export interface GlobalScheduler {
  * Shared state: every framework sees all free resources and commits its placements. A conflict occurs if another
  * framework took the resources first.
  */
-export interface SharedState {
+export interface SharedStateScheduler {
   readonly kind: 'sharedState'
 }
 
-export type SchedulerState = StaticPartition | GlobalScheduler | SharedState
+export type SchedulerState = StaticPartitionState | GlobalSchedulerState | SharedStateScheduler

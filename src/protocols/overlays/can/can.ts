@@ -1,75 +1,81 @@
-import type { Id } from '../../dht/identifiers.ts'
-import { ascending } from '../../dht/identifiers.ts'
-import { askToJoin, forward, queryTimedOut, setOut } from '../forwarding.ts'
-import type { Overlay } from '../overlay.ts'
-import { NONE, newPeer } from '../peer.ts'
-import type { Rules } from '../rules.ts'
-import { canForwarder, handOnKeys, zoneGiven } from './join.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { sortIdsAscending } from '../../dht/identifiers.ts'
+import { handleQueryMessage, handleQueryTimeout, sendOverlayJoinQuery, startOverlayQuery } from '../forwarding.ts'
+import type { OverlayAlgorithm } from '../overlay.ts'
+import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
+import type { OverlaySettings } from '../rules.ts'
+import { canForwarder, handleCanZoneGrant, transferCanKeys } from './join.ts'
 import { canListing } from './listing.ts'
-import { neighbourIds, updated } from './neighbours.ts'
-import { beginSurvey, surveyAnswered, surveyed, surveyTimedOut, takeOver } from './repair.ts'
-import { canHop } from './routing.ts'
-import type { CanState, Holding, Neighbour } from './state.ts'
-import { anyOverlap, halvesFor, pointOf, sameZones, type Zone } from './zones.ts'
-import { ZoneTree } from './zoneTree.ts'
+import { getCanNeighborIds, handleCanUpdate } from './neighbours.ts'
+import {
+  handleCanProbe,
+  handleCanProbeReply,
+  handleCanRepairTimeout,
+  handleCanTakeover,
+  startCanRepair,
+} from './repair.ts'
+import { getCanNextHop } from './routing.ts'
+import type { CanNeighbor, CanState, CanZoneOwner } from './state.ts'
+import { anyZonesOverlap, areZonesEqual, type CanZone, getCanPoint, splitZoneAroundPoint } from './zones.ts'
+import { CanZoneTree } from './zoneTree.ts'
 
 /**
  * CAN (Ratnasamy et al. 2001): a key is a point in a coordinate space and belongs to the node whose zone contains that
  * point.
  */
-export const can: Overlay<CanState> = {
+export const canOverlay: OverlayAlgorithm<CanState> = {
   title: 'CAN',
   listing: canListing,
   properties: ['ZonesTile', 'NeighboursAgree'],
-  router: { nextHop: canHop, waits: true, remembersDead: true },
+  router: { nextHop: getCanNextHop, waits: true, remembersDead: true },
   readsAnyReplica: false,
   parameters: ({ dimensions }) => ({ dimensions: `d = ${dimensions}` }),
-  initialState: (rules) => ({ ...newPeer(rules), zones: NONE, neighbours: NONE }),
-  computeStates: computed,
-  startTask: (n, errand, ctx) => setOut(canForwarder, n, errand, ctx),
-  join: askToJoin,
-  repair: beginSurvey,
+  initialState: (rules) => ({ ...createOverlayPeer(rules), zones: EMPTY_LIST, neighbours: EMPTY_LIST }),
+  computeStates,
+  startTask: (n, task, ctx) => startOverlayQuery(canForwarder, n, task, ctx),
+  join: sendOverlayJoinQuery,
+  repair: startCanRepair,
   receive(n, message, from, ctx) {
     switch (message.kind) {
       case 'zone':
-        return zoneGiven(n, message, from, ctx)
+        return handleCanZoneGrant(n, message, from, ctx)
       case 'update':
-        updated(n, message, from, ctx)
-        return handOnKeys(n, ctx, message.view.zones)
+        handleCanUpdate(n, message, from, ctx)
+        return transferCanKeys(n, ctx, message.view.zones)
       case 'survey':
-        return surveyed(n, message, from, ctx)
+        return handleCanProbe(n, message, from, ctx)
       case 'view':
-        return surveyAnswered(n, message, from, ctx)
+        return handleCanProbeReply(n, message, from, ctx)
       case 'takeover':
-        return takeOver(n, message, from, ctx)
+        return handleCanTakeover(n, message, from, ctx)
       default:
-        return forward(canForwarder, n, message, from, ctx)
+        return handleQueryMessage(canForwarder, n, message, from, ctx)
     }
   },
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'hop' || waiting.for === 'answer') queryTimedOut(canForwarder, n, waiting, ctx)
-    else surveyTimedOut(n, waiting, ctx)
+    if (waiting.for === 'hop' || waiting.for === 'answer') handleQueryTimeout(canForwarder, n, waiting, ctx)
+    else handleCanRepairTimeout(n, waiting, ctx)
   },
-  contacts: neighbourIds,
-  tables: (n) => ({ zones: n.zones, neighbours: neighbourIds(n) }),
+  contacts: getCanNeighborIds,
+  tables: (n) => ({ zones: n.zones, neighbours: getCanNeighborIds(n) }),
   groundTruthInput: (n) => n.zones,
   groundTruth(members, rules) {
-    const tree = ZoneTree.of(
+    const tree = CanZoneTree.of(
       Array.from(members, ([id, { zones }]) => ({ id, zones })),
       rules.dimensions,
     )
     return {
-      ownerOf: (key) => ascending(tree.findOwnedZone(pointOf(key, rules))?.holders ?? NONE)[0],
+      ownerOf: (key) => sortIdsAscending(tree.findOwnedZone(getCanPoint(key, rules))?.holders ?? EMPTY_LIST)[0],
       violationsAt(n, self) {
         const isUntiled = tree
           .findAdjacent(n.zones)
           .some(
             ({ zone, holders }) =>
-              holders.length === 0 || (holders.some((id) => id !== self) && anyOverlap(n.zones, [zone])),
+              holders.length === 0 || (holders.some((id) => id !== self) && anyZonesOverlap(n.zones, [zone])),
           )
-        const knowsAll = neighbourIds(n).join() === tree.findNeighbors({ id: self, zones: n.zones }).join()
+        const knowsAll = getCanNeighborIds(n).join() === tree.findNeighbors({ id: self, zones: n.zones }).join()
         const agrees =
-          knowsAll && n.neighbours.every(({ id, zones }) => sameZones(zones, members.get(id)?.zones ?? NONE))
+          knowsAll && n.neighbours.every(({ id, zones }) => areZonesEqual(zones, members.get(id)?.zones ?? EMPTY_LIST))
         return [isUntiled && 'ZonesTile', !agrees && 'NeighboursAgree']
       },
     }
@@ -77,40 +83,40 @@ export const can: Overlay<CanState> = {
 }
 
 /** Computes the zones and neighbors that result when the nodes join in the given order. */
-function* computed(ids: readonly Id[], rules: Rules): Generator<readonly [Id, CanState]> {
-  const tree = ZoneTree.of([], rules.dimensions)
-  const holdings = new Map<Id, Holding>()
-  const give = (id: Id, zone: Zone) => {
+function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generator<readonly [DhtId, CanState]> {
+  const tree = CanZoneTree.of([], rules.dimensions)
+  const holdings = new Map<DhtId, CanZoneOwner>()
+  const give = (id: DhtId, zone: CanZone) => {
     tree.getOrCreateSubtree(zone).holders.push(id)
     holdings.set(id, { id, zones: Object.freeze([zone]) })
   }
   for (const id of ids) {
-    const point = pointOf(id, rules)
-    const part = tree.findOwnedZone(point)
-    if (part === undefined) give(id, tree.zone)
+    const point = getCanPoint(id, rules)
+    const subtree = tree.findOwnedZone(point)
+    if (subtree === undefined) give(id, tree.zone)
     else {
-      const [given, kept] = halvesFor(part.zone, point)
-      give(part.holders.pop() as Id, kept)
+      const [given, kept] = splitZoneAroundPoint(subtree.zone, point)
+      give(subtree.holders.pop() as DhtId, kept)
       give(id, given)
     }
   }
-  const views = new Map<Id, Neighbour>()
+  const views = new Map<DhtId, CanNeighbor>()
   for (const [id, holding] of holdings) {
     views.set(id, {
       id,
       zones: holding.zones,
       version: 0,
-      neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as Holding),
+      neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as CanZoneOwner),
     })
   }
   for (const { id, zones, neighbours } of views.values()) {
     yield [
       id,
       {
-        ...newPeer(rules),
+        ...createOverlayPeer(rules),
         isMember: true,
         zones,
-        neighbours: Object.freeze(neighbours.map((other) => views.get(other.id) as Neighbour)),
+        neighbours: Object.freeze(neighbours.map((other) => views.get(other.id) as CanNeighbor)),
       },
     ]
   }

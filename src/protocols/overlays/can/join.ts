@@ -1,81 +1,97 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Id } from '../../dht/identifiers.ts'
-import { endWait, idOf } from '../../dht/requests.ts'
-import { type Forwarder, moveKeys, serve } from '../forwarding.ts'
-import type { Message, PeerContext } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import type { Query } from '../peer.ts'
-import { runs } from '../rules.ts'
-import { me, tellLate } from '../words.ts'
-import { neighbourIds, sendUpdate, setZones, viewOf } from './neighbours.ts'
-import { towardsPoint } from './routing.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
+import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
+import { overlayMilestones } from '../milestones.ts'
+import type { OverlayQuery } from '../peer.ts'
+import { isOverlayLineEnabled } from '../rules.ts'
+import { explainLateReply, mentionSelf } from '../words.ts'
+import { getCanNeighborIds, getCanNodeView, sendCanUpdate, setCanZones } from './neighbours.ts'
+import { chooseCanNextHop } from './routing.ts'
 import type { CanState } from './state.ts'
-import { AXES, anyHolds, halvesFor, holds, pointOf, type Zone, zoneText } from './zones.ts'
+import {
+  anyZoneContains,
+  CAN_AXES,
+  type CanZone,
+  formatCanZone,
+  getCanPoint,
+  splitZoneAroundPoint,
+  zoneContains,
+} from './zones.ts'
 
-export const canForwarder: Forwarder<CanState> = {
-  chooseNextHop: towardsPoint,
-  deliver: (n, query, ctx) => (query.errand.do === 'join' ? split(n, query, ctx) : serve(n, query, ctx)),
+export const canForwarder: QueryForwarder<CanState> = {
+  chooseNextHop: chooseCanNextHop,
+  deliver: (n, query, ctx) =>
+    query.errand.do === 'join' ? splitZone(n, query, ctx) : serveOverlayQuery(n, query, ctx),
 }
 
 /**
  * Handles a join that has reached its point by giving the new node half of the zone. A node with several zones gives
  * away the whole zone instead.
  */
-function split(n: CanState, { origin, request }: Query, ctx: PeerContext): void {
-  const point = pointOf(origin, n.rules)
-  const whole = n.zones.find((one) => holds(one, point)) as Zone
+function splitZone(n: CanState, { origin, request }: OverlayQuery, ctx: OverlayContext): void {
+  const point = getCanPoint(origin, n.rules)
+  const whole = n.zones.find((one) => zoneContains(one, point)) as CanZone
   const [zone, ...kept] =
-    n.zones.length === 1 ? halvesFor(whole, point) : [whole, ...n.zones.filter((one) => one !== whole)]
-  const around = n.neighbours.filter(({ id }) => id !== origin)
-  setZones(n, kept, [
-    ...around,
-    { id: origin, zones: [zone], version: 0, neighbours: around.map(({ id, zones }) => ({ id, zones })) },
+    n.zones.length === 1 ? splitZoneAroundPoint(whole, point) : [whole, ...n.zones.filter((one) => one !== whole)]
+  const otherNeighbors = n.neighbours.filter(({ id }) => id !== origin)
+  setCanZones(n, kept, [
+    ...otherNeighbors,
+    { id: origin, zones: [zone], version: 0, neighbours: otherNeighbors.map(({ id, zones }) => ({ id, zones })) },
   ])
-  ctx.send(origin, { kind: 'zone', zone, neighbours: [...around, { id: idOf(ctx), ...viewOf(n) }], request })
-  const deed = zone === whole ? 'gives up one of its zones' : 'splits its zone in half'
-  if (zone !== whole) ctx.explain?.({ line: 'split.halve', value: AXES[whole.code.length % n.rules.dimensions] })
+  ctx.send(origin, {
+    kind: 'zone',
+    zone,
+    neighbours: [...otherNeighbors, { id: ownDhtId(ctx), ...getCanNodeView(n) }],
+    request,
+  })
+  const actionText = zone === whole ? 'gives up one of its zones' : 'splits its zone in half'
+  if (zone !== whole) ctx.explain?.({ line: 'split.halve', value: CAN_AXES[whole.code.length % n.rules.dimensions] })
   ctx.announce?.({
     line: 'split.give',
     value: `${origin}`,
-    says: say`It ${changeSegment(deed)}`,
+    says: say`It ${changeSegment(actionText)}`,
     sends: say`gives ${zone === whole ? 'that zone' : 'one half'} to node ${nodeSegment(origin)}`,
-    milestone: zone === whole ? milestones.handOverZone(idOf(ctx)) : milestones.splitZone(idOf(ctx)),
+    milestone:
+      zone === whole ? overlayMilestones.handOverZone(ownDhtId(ctx)) : overlayMilestones.splitZone(ownDhtId(ctx)),
   })
-  if (runs(n.rules, 'split.update'))
-    sendUpdate(
+  if (isOverlayLineEnabled(n.rules, 'split.update'))
+    sendCanUpdate(
       n,
-      around.map(({ id }) => id),
+      otherNeighbors.map(({ id }) => id),
       'split.update',
       ctx,
     )
 }
 
-export function zoneGiven(
+export function handleCanZoneGrant(
   n: CanState,
-  { zone, neighbours, request }: Message<'zone'>,
-  from: Id,
-  ctx: PeerContext,
+  { zone, neighbours, request }: OverlayMessageOf<'zone'>,
+  from: DhtId,
+  ctx: OverlayContext,
 ): void {
-  endWait(n, request, ctx)
-  if (n.isMember) return tellLate(from, 'join.zone', ctx)
+  endDhtRequest(n, request, ctx)
+  if (n.isMember) return explainLateReply(from, 'join.zone', ctx)
   n.isMember = true
-  setZones(n, [zone], neighbours)
+  setCanZones(n, [zone], neighbours)
   ctx.announce?.({
     line: 'join.zone',
-    says: say`${me(ctx)} ${changeSegment('now owns the zone')} ${zoneText(zone)}`,
-    milestone: milestones.receiveZone(idOf(ctx)),
+    says: say`${mentionSelf(ctx)} ${changeSegment('now owns the zone')} ${formatCanZone(zone)}`,
+    milestone: overlayMilestones.receiveZone(ownDhtId(ctx)),
   })
-  if (runs(n.rules, 'join.announce')) sendUpdate(n, [...neighbourIds(n), from], 'join.announce', ctx)
+  if (isOverlayLineEnabled(n.rules, 'join.announce'))
+    sendCanUpdate(n, [...getCanNeighborIds(n), from], 'join.announce', ctx)
 }
 
 /**
  * Transfers the keys that lie outside the node's zones to their owners. If `into` is given, transfers only the keys in
  * those zones.
  */
-export function handOnKeys(n: CanState, ctx: PeerContext, into?: readonly Zone[]): void {
-  const isForeign = (one: Id) => {
-    const point = pointOf(one, n.rules)
-    return !anyHolds(n.zones, point) && (into === undefined || anyHolds(into, point))
+export function transferCanKeys(n: CanState, ctx: OverlayContext, into?: readonly CanZone[]): void {
+  const isForeign = (one: DhtId) => {
+    const point = getCanPoint(one, n.rules)
+    return !anyZoneContains(n.zones, point) && (into === undefined || anyZoneContains(into, point))
   }
-  moveKeys(canForwarder, n, isForeign, ctx)
+  transferKeysToOwners(canForwarder, n, isForeign, ctx)
 }

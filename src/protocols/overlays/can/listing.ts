@@ -1,33 +1,33 @@
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
-import { procedure } from '../../listing.ts'
-import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
+import { defineProcedure } from '../../listing.ts'
+import { QUERY_ANSWERED_PROCEDURE, QUERY_DELIVER_PROCEDURE, QUERY_FORWARD_LINES } from '../forwarding.ts'
 
 /** Based on Ratnasamy et al. 2001, sections 2.1 to 2.3, which describe the algorithm in prose only. */
 export const canListing: readonly ListingProcedure[] = [
-  procedure('route', 'n.route(key, msg)', {
+  defineProcedure('route', 'n.route(key, msg)', {
     if: 'if point(key) ∈ n.zone',
     deliver: '  return n.deliver(key, msg)',
     nearest: 'next = neighbor closest to key',
-    ...FORWARD_LINES,
+    ...QUERY_FORWARD_LINES,
   }),
-  DELIVER,
-  ANSWERED,
-  procedure('join', 'n.join(a)', {
+  QUERY_DELIVER_PROCEDURE,
+  QUERY_ANSWERED_PROCEDURE,
+  defineProcedure('join', 'n.join(a)', {
     ask: 'a.route(n, join)',
     zone: 'n.zone = the zone in the reply',
     announce: 'send update to all neighbors',
   }),
-  procedure('split', 'on join of new node j', {
+  defineProcedure('split', 'on join of new node j', {
     halve: 'split n.zone along the next axis',
     give: 'give j the half with point(j)',
     update: 'send update to all neighbors',
   }),
-  procedure('update', 'on update from node x', {
+  defineProcedure('update', 'on update from node x', {
     yield: 'give up zones that x also owns',
     neighbour: 'x is a neighbor if it borders n',
     keys: 'send x the keys in x’s zone',
   }),
-  procedure('repair', 'n.repair()', {
+  defineProcedure('repair', 'n.repair()', {
     probe: 'probe every neighbor',
     wait: 'let a lower-ID node repair first',
     ring: 'ask farther nodes who owns the zone',
@@ -35,7 +35,7 @@ export const canListing: readonly ListingProcedure[] = [
     takeover: '  its smallest neighbor takes over',
     forget: 'remove neighbors that timed out',
   }),
-  procedure('takeover', 'n.takeover(zone)', {
+  defineProcedure('takeover', 'n.takeover(zone)', {
     take: 'add zone; merge it if possible',
     update: 'send update to all neighbors',
   }),

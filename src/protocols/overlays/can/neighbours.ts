@@ -1,83 +1,86 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Id } from '../../dht/identifiers.ts'
-import { idOf } from '../../dht/requests.ts'
-import type { Message, OverlayMessage, PeerContext } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { NONE } from '../peer.ts'
-import { me, nodesInWords } from '../words.ts'
-import type { CanState, Holding, Neighbour, View } from './state.ts'
-import { anyOverlap, anyTouch, carved, halves, sameZones, type Zone } from './zones.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { ownDhtId } from '../../dht/requests.ts'
+import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
+import { overlayMilestones } from '../milestones.ts'
+import { EMPTY_LIST } from '../peer.ts'
+import { mentionOverlayNodes, mentionSelf } from '../words.ts'
+import type { CanNeighbor, CanNodeView, CanState, CanZoneOwner } from './state.ts'
+import { anyZonesOverlap, anyZonesTouch, areZonesEqual, type CanZone, splitZoneInHalf, subtractZone } from './zones.ts'
 
-export const neighbourIds = (n: CanState): Id[] => n.neighbours.map(({ id }) => id)
+export const getCanNeighborIds = (n: CanState): DhtId[] => n.neighbours.map(({ id }) => id)
 
-export const viewOf = ({ zones, version = 0, neighbours }: CanState): View => ({
+export const getCanNodeView = ({ zones, version = 0, neighbours }: CanState): CanNodeView => ({
   zones,
   version,
   neighbours: neighbours.map(({ id, zones }) => ({ id, zones })),
 })
 
 /** Sets the node's neighbors to the candidates whose zones touch its own. */
-export function setNeighbours(n: CanState, candidates: readonly Neighbour[]): void {
-  n.neighbours = Object.freeze(candidates.filter(({ zones }) => anyTouch(zones, n.zones)).sort((a, b) => a.id - b.id))
+export function setCanNeighbors(n: CanState, candidates: readonly CanNeighbor[]): void {
+  n.neighbours = Object.freeze(
+    candidates.filter(({ zones }) => anyZonesTouch(zones, n.zones)).sort((a, b) => a.id - b.id),
+  )
 }
 
-export function setZones(n: CanState, zones: readonly Zone[], candidates = n.neighbours): void {
+export function setCanZones(n: CanState, zones: readonly CanZone[], candidates = n.neighbours): void {
   n.zones = Object.freeze(zones)
   n.version = (n.version ?? 0) + 1
-  setNeighbours(n, candidates)
+  setCanNeighbors(n, candidates)
 }
 
-export function sendUpdate(
+export function sendCanUpdate(
   n: CanState,
-  to: readonly Id[],
+  to: readonly DhtId[],
   line: string,
-  ctx: PeerContext,
-  more?: Pick<Message<'update'>, 'dead' | 'corrects'>,
+  ctx: OverlayContext,
+  more?: Pick<OverlayMessageOf<'update'>, 'dead' | 'corrects'>,
 ): void {
   const others = [...new Set(to)].filter((id) => id !== ctx.self)
   if (others.length === 0) return
-  const message: OverlayMessage = { kind: 'update', view: viewOf(n), ...more }
+  const message: OverlayMessage = { kind: 'update', view: getCanNodeView(n), ...more }
   for (const id of others) ctx.send(id, message)
-  ctx.explain?.({ line, sends: say`sends an ${callSegment('update')} to ${nodesInWords(others)}` })
+  ctx.explain?.({ line, sends: say`sends an ${callSegment('update')} to ${mentionOverlayNodes(others)}` })
 }
 
 /** Removes the dead neighbors whose zones overlap `zones`, which now have a live owner. */
-export function forgetReplaced(n: CanState, dead: readonly Id[], zones: readonly Zone[]): void {
+export function removeReplacedNeighbors(n: CanState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
   if (dead.length > 0)
-    setNeighbours(
+    setCanNeighbors(
       n,
-      n.neighbours.filter((one) => !(dead.includes(one.id) && anyOverlap(one.zones, zones))),
+      n.neighbours.filter((one) => !(dead.includes(one.id) && anyZonesOverlap(one.zones, zones))),
     )
 }
 
 /** Records another node's zones and resolves any overlap with this node's zones. Returns whether anything changed. */
-export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boolean {
+export function mergeNeighborView(n: CanState, from: DhtId, view: CanNodeView, ctx: OverlayContext): boolean {
   const known = n.neighbours.find(({ id }) => id === from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
-  setNeighbours(n, [...n.neighbours.filter((one) => one !== known), latest])
-  const kept = zonesKept({ id: idOf(ctx), zones: n.zones }, latest)
-  if (!sameZones(kept, n.zones)) {
-    const told = neighbourIds(n)
-    setZones(n, kept)
+  setCanNeighbors(n, [...n.neighbours.filter((one) => one !== known), latest])
+  const kept = resolveZoneConflict({ id: ownDhtId(ctx), zones: n.zones }, latest)
+  if (!areZonesEqual(kept, n.zones)) {
+    const previousNeighbors = getCanNeighborIds(n)
+    setCanZones(n, kept)
     ctx.announce?.({
-      says: say`${me(ctx)} ${changeSegment('gives up')} the area that node ${nodeSegment(from)} also owns`,
-      milestone: milestones.yieldZone(idOf(ctx), from),
+      says: say`${mentionSelf(ctx)} ${changeSegment('gives up')} the area that node ${nodeSegment(from)} also owns`,
+      milestone: overlayMilestones.yieldZone(ownDhtId(ctx), from),
     })
-    sendUpdate(n, told, 'update.yield', ctx)
+    sendCanUpdate(n, previousNeighbors, 'update.yield', ctx)
     return true
   }
   const abuts = n.neighbours.includes(latest)
-  const isNews = known === undefined ? abuts : !sameZones(known.zones, latest.zones)
-  const news = known === undefined ? 'gets a new neighbor,' : abuts ? 'records the new zones of' : 'no longer borders'
+  const hasChanged = known === undefined ? abuts : !areZonesEqual(known.zones, latest.zones)
+  const changeText =
+    known === undefined ? 'gets a new neighbor,' : abuts ? 'records the new zones of' : 'no longer borders'
   ctx.explain?.({
     line: 'update.neighbour',
     value: `${from}`,
     outcome: abuts,
-    says: isNews
-      ? say`${me(ctx)} ${changeSegment(news)} node ${nodeSegment(from)}`
-      : say`${me(ctx)} checks the zones of node ${nodeSegment(from)}: no change`,
+    says: hasChanged
+      ? say`${mentionSelf(ctx)} ${changeSegment(changeText)} node ${nodeSegment(from)}`
+      : say`${mentionSelf(ctx)} checks the zones of node ${nodeSegment(from)}: no change`,
   })
-  return isNews
+  return hasChanged
 }
 
 /**
@@ -85,14 +88,15 @@ export function hear(n: CanState, from: Id, view: View, ctx: PeerContext): boole
  * smaller zone stays intact. If the zones are equal, a node that has other zones gives up this zone; if neither has
  * others, they split it. So no node is left without a zone.
  */
-function zonesKept(own: Holding, other: Holding): readonly Zone[] {
+function resolveZoneConflict(own: CanZoneOwner, other: CanZoneOwner): readonly CanZone[] {
   return other.zones.reduce(
     (zones, theirs) =>
       zones.flatMap((zone) => {
-        if (zone.code !== theirs.code) return zone.code.length < theirs.code.length ? carved(zone, theirs) : [zone]
-        const isTheirOnly = other.zones.length === 1
-        if (zones.length > 1) return isTheirOnly || own.id > other.id ? [] : [zone]
-        return isTheirOnly || own.id > other.id ? [halves(zone)[own.id < other.id ? 0 : 1]] : [zone]
+        if (zone.code !== theirs.code)
+          return zone.code.length < theirs.code.length ? subtractZone(zone, theirs) : [zone]
+        const otherHasOneZone = other.zones.length === 1
+        if (zones.length > 1) return otherHasOneZone || own.id > other.id ? [] : [zone]
+        return otherHasOneZone || own.id > other.id ? [splitZoneInHalf(zone)[own.id < other.id ? 0 : 1]] : [zone]
       }),
     own.zones,
   )
@@ -102,24 +106,27 @@ function zonesKept(own: Holding, other: Holding): readonly Zone[] {
  * Handles an update from another node. If both nodes changed their zones concurrently, they correct each other's
  * information.
  */
-export function updated(
+export function handleCanUpdate(
   n: CanState,
-  { view, dead = NONE, corrects }: Message<'update'>,
-  from: Id,
-  ctx: PeerContext,
+  { view, dead = EMPTY_LIST, corrects }: OverlayMessageOf<'update'>,
+  from: DhtId,
+  ctx: OverlayContext,
 ): void {
   const { version } = n
-  forgetReplaced(n, dead, view.zones)
-  hear(n, from, view, ctx)
+  removeReplacedNeighbors(n, dead, view.zones)
+  mergeNeighborView(n, from, view, ctx)
   const believed = view.neighbours.find(({ id }) => id === ctx.self)
-  const isMistaken = believed === undefined ? anyTouch(view.zones, n.zones) : !sameZones(believed.zones, n.zones)
-  if (isMistaken && n.version === version) sendUpdate(n, [from], 'update.neighbour', ctx, { corrects: true })
+  const isMistaken =
+    believed === undefined ? anyZonesTouch(view.zones, n.zones) : !areZonesEqual(believed.zones, n.zones)
+  if (isMistaken && n.version === version) sendCanUpdate(n, [from], 'update.neighbour', ctx, { corrects: true })
   if (corrects === undefined) return
-  const known = neighbourIds(n)
-  const strangers = view.neighbours.filter(({ id, zones }) => !known.includes(id) && anyTouch(zones, n.zones))
-  sendUpdate(
+  const known = getCanNeighborIds(n)
+  const unknownNeighbors = view.neighbours.filter(
+    ({ id, zones }) => !known.includes(id) && anyZonesTouch(zones, n.zones),
+  )
+  sendCanUpdate(
     n,
-    strangers.map(({ id }) => id),
+    unknownNeighbors.map(({ id }) => id),
     'update.neighbour',
     ctx,
   )

@@ -1,38 +1,38 @@
-import { ascending, type Id } from '../../dht/identifiers.ts'
-import type { Holding } from './state.ts'
-import { halves, holds, type Point, touches, type Zone, zoneOf } from './zones.ts'
+import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
+import type { CanZoneOwner } from './state.ts'
+import { type CanPoint, type CanZone, splitZoneInHalf, zoneContains, zoneFromCode, zonesTouch } from './zones.ts'
 
 /**
  * A binary tree of zone splits. It finds the zone at a point, or the zones next to a zone, without scanning all nodes.
  */
-export class ZoneTree {
-  readonly zone: Zone
+export class CanZoneTree {
+  readonly zone: CanZone
   /** The nodes that own exactly this zone. */
-  readonly holders: Id[] = []
-  #halves: readonly ZoneTree[] = []
+  readonly holders: DhtId[] = []
+  #halves: readonly CanZoneTree[] = []
 
-  private constructor(zone: Zone) {
+  private constructor(zone: CanZone) {
     this.zone = zone
   }
 
-  static of(holdings: Iterable<Holding>, dimensions: number): ZoneTree {
-    const root = new ZoneTree(zoneOf('', dimensions))
+  static of(holdings: Iterable<CanZoneOwner>, dimensions: number): CanZoneTree {
+    const root = new CanZoneTree(zoneFromCode('', dimensions))
     for (const { id, zones } of holdings) for (const zone of zones) root.getOrCreateSubtree(zone).holders.push(id)
     return root
   }
 
   /** Returns the subtree for a zone, creating it if necessary. */
-  getOrCreateSubtree(zone: Zone): ZoneTree {
+  getOrCreateSubtree(zone: CanZone): CanZoneTree {
     const half = zone.code[this.zone.code.length]
     if (half === undefined) return this
-    if (this.#halves.length === 0) this.#halves = halves(this.zone).map((one) => new ZoneTree(one))
-    return (this.#halves[Number(half)] as ZoneTree).getOrCreateSubtree(zone)
+    if (this.#halves.length === 0) this.#halves = splitZoneInHalf(this.zone).map((one) => new CanZoneTree(one))
+    return (this.#halves[Number(half)] as CanZoneTree).getOrCreateSubtree(zone)
   }
 
   /** Returns the smallest owned zone that contains the point. */
-  findOwnedZone(point: Point): ZoneTree | undefined {
+  findOwnedZone(point: CanPoint): CanZoneTree | undefined {
     return (
-      this.#halves.find(({ zone }) => holds(zone, point))?.findOwnedZone(point) ??
+      this.#halves.find(({ zone }) => zoneContains(zone, point))?.findOwnedZone(point) ??
       (this.holders.length > 0 ? this : undefined)
     )
   }
@@ -41,25 +41,25 @@ export class ZoneTree {
    * Returns the subtrees that touch or overlap the given zones. Includes owned zones and vacant zones, whose `holders`
    * list is empty.
    */
-  findAdjacent(zones: readonly Zone[], isWithinHeld = false, found: ZoneTree[] = []): ZoneTree[] {
-    if (!zones.some((zone) => touches(this.zone, zone))) return found
-    const isHeld = this.holders.length > 0
-    if (isHeld || (this.#halves.length === 0 && !isWithinHeld)) found.push(this)
-    for (const half of this.#halves) half.findAdjacent(zones, isWithinHeld || isHeld, found)
+  findAdjacent(zones: readonly CanZone[], isInsideOwned = false, found: CanZoneTree[] = []): CanZoneTree[] {
+    if (!zones.some((zone) => zonesTouch(this.zone, zone))) return found
+    const isOwned = this.holders.length > 0
+    if (isOwned || (this.#halves.length === 0 && !isInsideOwned)) found.push(this)
+    for (const half of this.#halves) half.findAdjacent(zones, isInsideOwned || isOwned, found)
     return found
   }
 
   /** Returns the nodes whose zones touch the given node's zones, sorted by ID. */
-  findNeighbors({ id, zones }: Holding): Id[] {
-    return ascending(new Set(this.findAdjacent(zones).flatMap(({ holders }) => holders))).filter(
+  findNeighbors({ id, zones }: CanZoneOwner): DhtId[] {
+    return sortIdsAscending(new Set(this.findAdjacent(zones).flatMap(({ holders }) => holders))).filter(
       (other) => other !== id,
     )
   }
 
   /** Returns the vacant zones next to the given zones, then the vacant zones next to those, and so on. */
-  findVacantArea(zones: readonly Zone[]): Zone[] {
-    const hole = new Set<Zone>()
-    const spread = (from: readonly Zone[]) => {
+  findVacantArea(zones: readonly CanZone[]): CanZone[] {
+    const hole = new Set<CanZone>()
+    const spread = (from: readonly CanZone[]) => {
       for (const { zone, holders } of this.findAdjacent(from)) if (holders.length === 0) hole.add(zone)
     }
     spread(zones)

@@ -1,65 +1,65 @@
-import type { Id } from '../../dht/identifiers.ts'
-import type { Hop } from '../../dht/walk.ts'
-import { type Errand, NONE, type Peer } from '../peer.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import type { DhtNextHop } from '../../dht/walk.ts'
+import { EMPTY_LIST, type OverlayPeer, type OverlayTask } from '../peer.ts'
 import type { IdRange } from '../ranges.ts'
-import { type Rules, runs } from '../rules.ts'
+import { isOverlayLineEnabled, type OverlaySettings } from '../rules.ts'
 
-export interface KademliaState extends Peer {
+export interface KademliaState extends OverlayPeer {
   /**
    * Bucket i holds the contacts at an XOR distance from 2^i up to, but excluding, 2^(i+1), least recently seen first.
    * It holds at most k contacts, unless it is in the nearest subtree (see `nearestSubtreeHeight`).
    */
-  buckets: readonly (readonly Id[])[]
+  buckets: readonly (readonly DhtId[])[]
   /** The replacement cache: for each bucket, the most recent contact that did not fit. */
-  spares: Readonly<Record<number, Id>>
-  underWay?: readonly Search[]
+  spares: Readonly<Record<number, DhtId>>
+  underWay?: readonly KademliaLookup[]
   /** The remaining lookups of a join or a repair. */
-  upkeep?: readonly Chore[]
+  upkeep?: readonly KademliaMaintenanceTask[]
 }
 
 /** A lookup that a node runs to maintain the overlay. */
-export type Chore =
+export type KademliaMaintenanceTask =
   | { readonly do: 'findSelf' }
   | { readonly do: 'refresh'; readonly range: IdRange }
-  | { readonly do: 'republish'; readonly key: Id }
+  | { readonly do: 'republish'; readonly key: DhtId }
 
 /** The state of an iterative lookup, kept by the node that started it. */
-export interface Search {
+export interface KademliaLookup {
   readonly number: number
-  readonly errand: Errand
-  readonly chore?: Chore
+  readonly errand: OverlayTask
+  readonly chore?: KademliaMaintenanceTask
   /** All nodes discovered so far, closest to the key first. */
-  readonly candidates: readonly Candidate[]
+  readonly candidates: readonly KademliaCandidate[]
   /** The nodes that have stored the value. Set once the closest nodes are found and the value has been sent to them. */
-  readonly stored?: readonly Id[]
+  readonly stored?: readonly DhtId[]
 }
 
-export interface Candidate {
-  readonly id: Id
+export interface KademliaCandidate {
+  readonly id: DhtId
   /**
    * The node that first reported this candidate. For a candidate from the searching node's own buckets, that node
    * itself.
    */
-  readonly via: Id
+  readonly via: DhtId
   readonly status: 'heard' | 'asked' | 'answered' | 'silent'
 }
 
-export const xor = (a: Id, b: Id): number => (a ^ b) >>> 0
+export const xorDistance = (a: DhtId, b: DhtId): number => (a ^ b) >>> 0
 
 /** Returns the index of the highest bit in which two IDs differ. */
-export const bucketOf = (self: Id, other: Id): number => 31 - Math.clz32(self ^ other)
+export const getBucketIndex = (self: DhtId, other: DhtId): number => 31 - Math.clz32(self ^ other)
 
 /** Returns the range of IDs that a node's bucket i covers. */
-export function bucketRange(self: Id, i: number): IdRange {
+export function getBucketRange(self: DhtId, i: number): IdRange {
   const size = 2 ** i
-  return { low: xor(self - (self % size), size), size }
+  return { low: xorDistance(self - (self % size), size), size }
 }
 
 /**
  * The nearest subtree of a node is the smallest subtree around it that has at least k nodes, including the node itself. It
  * consists of the buckets below the returned height. `sizeOf(i)` counts the nodes of bucket i.
  */
-export function nearestSubtreeHeight({ k, bits }: Rules, sizeOf: (i: number) => number): number {
+export function nearestSubtreeHeight({ k, bits }: OverlaySettings, sizeOf: (i: number) => number): number {
   let height = 0
   for (let nodes = 1; nodes < k && height < bits; height++) nodes += sizeOf(height)
   return height
@@ -70,45 +70,51 @@ export function nearestSubtreeHeight({ k, bits }: Rules, sizeOf: (i: number) => 
  * buckets there; here they grow beyond k, which keeps the same contacts. Returns how many buckets may grow.
  */
 export function relaxedBucketCount({ buckets, rules }: KademliaState): number {
-  return nearestSubtreeHeight(rules, (i) => (buckets[i] as readonly Id[]).length)
+  return nearestSubtreeHeight(rules, (i) => (buckets[i] as readonly DhtId[]).length)
 }
 
-export const nearestOf = (ids: readonly Id[], key: Id, count: number): Id[] =>
-  ids.toSorted((a, b) => xor(a, key) - xor(b, key)).slice(0, count)
+export const closestByXor = (ids: readonly DhtId[], key: DhtId, count: number): DhtId[] =>
+  ids.toSorted((a, b) => xorDistance(a, key) - xorDistance(b, key)).slice(0, count)
 
 /** Returns the k contacts closest to a key, closest first. */
-export function nearestKnown({ buckets, rules }: KademliaState, self: Id, key: Id, except: readonly Id[] = NONE): Id[] {
-  const found: Id[] = []
+export function findClosestContacts(
+  { buckets, rules }: KademliaState,
+  self: DhtId,
+  key: DhtId,
+  except: readonly DhtId[] = EMPTY_LIST,
+): DhtId[] {
+  const found: DhtId[] = []
   const take = (i: number, differs: number) => {
     if (found.length >= rules.k || (((self ^ key) >>> i) & 1) !== differs) return
-    for (const id of buckets[i] ?? NONE) if (!except.includes(id)) found.push(id)
+    for (const id of buckets[i] ?? EMPTY_LIST) if (!except.includes(id)) found.push(id)
   }
   // If the key differs from the node's ID in bit i, bucket i is closer to the key than the node is. Among those
   // buckets, a higher index is closer.
   for (let i = rules.bits - 1; i >= 0; i--) take(i, 1)
   for (let i = 0; i < rules.bits; i++) take(i, 0)
-  return nearestOf(found, key, rules.k)
+  return closestByXor(found, key, rules.k)
 }
 
 /**
  * Returns the next hop of a simplified lookup that queries one node at a time and follows the closest contact in each
  * reply.
  */
-export function kademliaHop(n: KademliaState, self: Id, key: Id, dead: readonly Id[]): Hop {
-  const [next = self] = nearestKnown(n, self, key, dead)
-  return xor(next, key) < xor(self, key) ? { next, owner: false } : { next: self, owner: true }
+export function getKademliaNextHop(n: KademliaState, self: DhtId, key: DhtId, dead: readonly DhtId[]): DhtNextHop {
+  const [next = self] = findClosestContacts(n, self, key, dead)
+  return xorDistance(next, key) < xorDistance(self, key) ? { next, owner: false } : { next: self, owner: true }
 }
 
-const mayGrow = (n: KademliaState, i: number): boolean => i < relaxedBucketCount(n) && runs(n.rules, 'seen.relax')
+const mayGrow = (n: KademliaState, i: number): boolean =>
+  i < relaxedBucketCount(n) && isOverlayLineEnabled(n.rules, 'seen.relax')
 
 /**
  * Updates the buckets when a message arrives from `other`. Old contacts stay as long as they respond, so a new contact
  * for a full bucket goes into the replacement cache (Maymounkov and Mazières 2002, sections 2.2 and 4.1). Returns
  * whether the contact was added to the bucket.
  */
-export function seen(n: KademliaState, self: Id, other: Id): boolean {
-  const i = bucketOf(self, other)
-  const bucket = n.buckets[i] as readonly Id[]
+export function recordKademliaContact(n: KademliaState, self: DhtId, other: DhtId): boolean {
+  const i = getBucketIndex(self, other)
+  const bucket = n.buckets[i] as readonly DhtId[]
   const isKnown = bucket.includes(other)
   if (!isKnown && bucket.length >= n.rules.k && !mayGrow(n, i)) {
     n.spares = Object.freeze({ ...n.spares, [i]: other })
@@ -124,7 +130,7 @@ export function seen(n: KademliaState, self: Id, other: Id): boolean {
 function trimBuckets(n: KademliaState): void {
   const { k } = n.rules
   const relaxed = relaxedBucketCount(n)
-  const isOverfull = (bucket: readonly Id[], i: number) => i >= relaxed && bucket.length > k
+  const isOverfull = (bucket: readonly DhtId[], i: number) => i >= relaxed && bucket.length > k
   if (n.buckets.some(isOverfull))
     n.buckets = Object.freeze(n.buckets.map((bucket, i) => (isOverfull(bucket, i) ? bucket.slice(0, k) : bucket)))
 }
@@ -132,15 +138,15 @@ function trimBuckets(n: KademliaState): void {
 /**
  * Removes an unresponsive contact and replaces it with the bucket's entry in the replacement cache, if there is one.
  */
-export function evict(n: KademliaState, self: Id, silent: Id): void {
-  const i = bucketOf(self, silent)
+export function evictKademliaContact(n: KademliaState, self: DhtId, deadContact: DhtId): void {
+  const i = getBucketIndex(self, deadContact)
   const { [i]: spare, ...others } = n.spares
   n.buckets = Object.freeze(
     n.buckets.with(
       i,
-      (n.buckets[i] as readonly Id[]).filter((id) => id !== silent),
+      (n.buckets[i] as readonly DhtId[]).filter((id) => id !== deadContact),
     ),
   )
   n.spares = Object.freeze(others)
-  if (spare !== undefined) seen(n, self, spare)
+  if (spare !== undefined) recordKademliaContact(n, self, spare)
 }

@@ -1,32 +1,62 @@
 import { callSegment, changeSegment, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Id } from '../../dht/identifiers.ts'
-import { endWait, idOf } from '../../dht/requests.ts'
-import type { Message, OverlayMessage, PeerContext } from '../messages.ts'
-import { type Item, NONE, store, storedKeys, type Waiting } from '../peer.ts'
-import { runs } from '../rules.ts'
-import { keysInWords, me, nodesInShort, nodesInWords, silence } from '../words.ts'
-import { bucketOf, evict, type KademliaState, nearestKnown, nearestOf, type Search, seen } from './buckets.ts'
-import { findAnswered, findTimedOut, isUpkeep, searchOf, storeEnded } from './search.ts'
-import { afterSearch, doChores, ping } from './upkeep.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
+import {
+  EMPTY_LIST,
+  getPeerKeys,
+  type OverlayStoredValue,
+  type PendingOverlayRequest,
+  storeOverlayKey,
+} from '../peer.ts'
+import { isOverlayLineEnabled } from '../rules.ts'
+import { describeNoReply, formatShortNodeList, mentionOverlayKeys, mentionOverlayNodes, mentionSelf } from '../words.ts'
+import {
+  closestByXor,
+  evictKademliaContact,
+  findClosestContacts,
+  getBucketIndex,
+  type KademliaLookup,
+  type KademliaState,
+  recordKademliaContact,
+} from './buckets.ts'
+import {
+  findKademliaLookup,
+  handleKademliaFindReply,
+  handleKademliaFindTimeout,
+  handleKademliaStoreResult,
+  isMaintenanceLookup,
+} from './search.ts'
+import { afterKademliaLookup, pingKademliaContacts, runKademliaMaintenance } from './upkeep.ts'
 
 /** Handles a message. Every message also records its sender in a k-bucket. */
-export function kademliaReceives(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerContext): void {
+export function handleKademliaMessage(
+  n: KademliaState,
+  message: OverlayMessage,
+  from: DhtId,
+  ctx: OverlayContext,
+): void {
   const { keys, spares, buckets } = n
   n.isMember = true
-  const isNew = seen(n, idOf(ctx), from)
+  const isNew = recordKademliaContact(n, ownDhtId(ctx), from)
   if (isNew) {
     if (ctx.explain !== undefined) explainNewContact(n, from, buckets, ctx)
     shareKeys(n, from, ctx)
   } else if (n.spares !== spares) ctx.explain?.({ line: 'seen.spare', value: `${from}` })
-  const isWatched = handle(n, message, from, ctx)
-  if (!isWatched && !isNew && n.keys === keys) ctx.announce?.({ routine: true })
+  const isNoteworthy = handle(n, message, from, ctx)
+  if (!isNoteworthy && !isNew && n.keys === keys) ctx.announce?.({ routine: true })
 }
 
-function explainNewContact(n: KademliaState, contact: Id, before: KademliaState['buckets'], ctx: PeerContext): void {
-  const i = bucketOf(idOf(ctx), contact)
+function explainNewContact(
+  n: KademliaState,
+  contact: DhtId,
+  before: KademliaState['buckets'],
+  ctx: OverlayContext,
+): void {
+  const i = getBucketIndex(ownDhtId(ctx), contact)
   const bucket = `bucket ${i}`
-  const takes = say`${me(ctx)} ${changeSegment('adds')} node ${nodeSegment(contact)} to ${bucket}`
-  const exceedsK = (n.buckets[i] as readonly Id[]).length > n.rules.k
+  const takes = say`${mentionSelf(ctx)} ${changeSegment('adds')} node ${nodeSegment(contact)} to ${bucket}`
+  const exceedsK = (n.buckets[i] as readonly DhtId[]).length > n.rules.k
   ctx.explain?.({
     line: 'seen.append',
     value: bucket,
@@ -34,23 +64,23 @@ function explainNewContact(n: KademliaState, contact: Id, before: KademliaState[
   })
   if (exceedsK) ctx.explain?.({ line: 'seen.relax', value: bucket })
   const dropped = before.flatMap((ids, j) => ids.filter((id) => !n.buckets[j]?.includes(id)))
-  if (dropped.length > 0) ctx.explain?.({ line: 'seen.trim', value: `drops ${nodesInShort(dropped)}` })
+  if (dropped.length > 0) ctx.explain?.({ line: 'seen.trim', value: `drops ${formatShortNodeList(dropped)}` })
 }
 
 /** Returns whether playback should stop at this step even if no state changed. */
-function handle(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerContext): boolean {
+function handle(n: KademliaState, message: OverlayMessage, from: DhtId, ctx: OverlayContext): boolean {
   switch (message.kind) {
     case 'find_node':
     case 'find_value':
-      find(n, message, from, ctx)
+      handleFind(n, message, from, ctx)
       return !message.isUpkeep
     case 'store': {
-      const isNews = store(n, message.key, message.item)
+      const isStored = storeOverlayKey(n, message.key, message.item)
       if (message.request !== undefined) ctx.send(from, { kind: 'stored', request: message.request })
       ctx.explain?.({
         line: 'put.store',
         value: message.item.value,
-        says: say`${me(ctx)} ${isNews ? changeSegment('stores') : 'already has'} a replica of ${keySegment(message.key)}`,
+        says: say`${mentionSelf(ctx)} ${isStored ? changeSegment('stores') : 'already has'} a replica of ${keySegment(message.key)}`,
       })
       return false
     }
@@ -58,31 +88,31 @@ function handle(n: KademliaState, message: OverlayMessage, from: Id, ctx: PeerCo
       ctx.send(from, { kind: 'pong', request: message.request })
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${me(ctx)} receives ${callSegment('PING')}`,
+        says: say`${mentionSelf(ctx)} receives ${callSegment('PING')}`,
         sends: say`sends ${callSegment('PONG')} to node ${nodeSegment(from)} to show that it is alive`,
       })
       return false
     case 'pong':
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${me(ctx)} receives ${callSegment('PONG')}, so node ${nodeSegment(from)} is alive`,
+        says: say`${mentionSelf(ctx)} receives ${callSegment('PONG')}, so node ${nodeSegment(from)} is alive`,
       })
-      if (endWait(n, message.request, ctx) !== undefined) doChores(n, ctx)
+      if (endDhtRequest(n, message.request, ctx) !== undefined) runKademliaMaintenance(n, ctx)
       return false
     case 'nodes':
     case 'value':
     case 'stored':
-      return answered(n, message, from, ctx)
+      return handleLookupReply(n, message, from, ctx)
     default:
       return false
   }
 }
 
-function find(
+function handleFind(
   n: KademliaState,
-  { kind, key: target, request }: Message<'find_node' | 'find_value'>,
-  from: Id,
-  ctx: PeerContext,
+  { kind, key: target, request }: OverlayMessageOf<'find_node' | 'find_value'>,
+  from: DhtId,
+  ctx: OverlayContext,
 ): void {
   const value = kind === 'find_value' ? n.keys[target]?.value : undefined
   if (value !== undefined) {
@@ -90,35 +120,35 @@ function find(
     return ctx.explain?.({
       line: 'find.value',
       value,
-      says: say`${me(ctx)} has a replica of ${keySegment(target)}`,
+      says: say`${mentionSelf(ctx)} has a replica of ${keySegment(target)}`,
       sends: say`returns the value to node ${nodeSegment(from)}`,
     })
   }
-  const nodes = nearestKnown(n, idOf(ctx), target, [from])
+  const nodes = findClosestContacts(n, ownDhtId(ctx), target, [from])
   ctx.send(from, { kind: 'nodes', nodes, request })
   ctx.explain?.({
     line: 'find.nodes',
-    value: nodesInShort(nodes),
-    says: say`${me(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : nodesInWords(nodes)}`,
+    value: formatShortNodeList(nodes),
+    says: say`${mentionSelf(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : mentionOverlayNodes(nodes)}`,
   })
 }
 
-function answered(
+function handleLookupReply(
   n: KademliaState,
-  message: Message<'nodes' | 'value' | 'stored'>,
-  from: Id,
-  ctx: PeerContext,
+  message: OverlayMessageOf<'nodes' | 'value' | 'stored'>,
+  from: DhtId,
+  ctx: OverlayContext,
 ): boolean {
-  const waiting = endWait(n, message.request, ctx)
-  const search = awaiting(n, waiting)
-  if (search === undefined) {
-    const why =
+  const waiting = endDhtRequest(n, message.request, ctx)
+  const lookup = findActiveLookup(n, waiting)
+  if (lookup === undefined) {
+    const reason =
       waiting?.for === 'find' && waiting.read !== undefined
         ? `it has already read the value ${waiting.read}`
         : 'the reply is no longer needed'
     ctx.explain?.({
       line: 'lookup.return',
-      says: say`${me(ctx)} ignores the reply from node ${nodeSegment(from)}, because ${why}`,
+      says: say`${mentionSelf(ctx)} ignores the reply from node ${nodeSegment(from)}, because ${reason}`,
     })
     return false
   }
@@ -126,64 +156,73 @@ function answered(
   if (message.kind === 'stored')
     ctx.explain?.({
       line: 'put.store',
-      says: say`${me(ctx)} learns that node ${nodeSegment(from)} has stored ${keySegment(search.errand.key)}`,
+      says: say`${mentionSelf(ctx)} learns that node ${nodeSegment(from)} has stored ${keySegment(lookup.errand.key)}`,
     })
-  afterSearch(
+  afterKademliaLookup(
     n,
-    message.kind === 'stored' ? storeEnded(n, search, [from], ctx) : findAnswered(n, search, message, from, ctx),
+    message.kind === 'stored'
+      ? handleKademliaStoreResult(n, lookup, [from], ctx)
+      : handleKademliaFindReply(n, lookup, message, from, ctx),
     ctx,
   )
-  return !isUpkeep(search) || n.upkeep !== upkeep
+  return !isMaintenanceLookup(lookup) || n.upkeep !== upkeep
 }
 
 /** Returns the lookup that a request belongs to, or undefined if the lookup no longer needs the reply. */
-function awaiting(n: KademliaState, waiting: Waiting | undefined): Search | undefined {
+function findActiveLookup(n: KademliaState, waiting: PendingOverlayRequest | undefined): KademliaLookup | undefined {
   if (waiting?.for !== 'find' && waiting?.for !== 'store') return undefined
-  const search = searchOf(n, waiting.search)
-  return waiting.for === 'find' && search?.stored !== undefined ? undefined : search
+  const lookup = findKademliaLookup(n, waiting.search)
+  return waiting.for === 'find' && lookup?.stored !== undefined ? undefined : lookup
 }
 
 /**
  * Sends a new contact each key for which it is among the k closest nodes. Only the closest of the other nodes sends the
  * key (section 2.5).
  */
-function shareKeys(n: KademliaState, newcomer: Id, ctx: PeerContext): void {
-  const self = idOf(ctx)
-  const shared = storedKeys(n).filter((one) => {
-    const nearest = nearestOf([self, ...nearestKnown(n, self, one)], one, n.rules.k)
+function shareKeys(n: KademliaState, newcomer: DhtId, ctx: OverlayContext): void {
+  const self = ownDhtId(ctx)
+  const shared = getPeerKeys(n).filter((one) => {
+    const nearest = closestByXor([self, ...findClosestContacts(n, self, one)], one, n.rules.k)
     return nearest.includes(newcomer) && nearest.find((id) => id !== newcomer) === self
   })
-  for (const one of shared) ctx.send(newcomer, { kind: 'store', key: one, item: n.keys[one] as Item })
+  for (const one of shared) ctx.send(newcomer, { kind: 'store', key: one, item: n.keys[one] as OverlayStoredValue })
   if (shared.length > 0)
     ctx.explain?.({
       line: 'seen.keys',
-      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${keysInWords(shared)} to node ${nodeSegment(newcomer)}`,
+      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${mentionOverlayKeys(shared)} to node ${nodeSegment(newcomer)}`,
     })
 }
 
-export function kademliaTimedOut(n: KademliaState, waiting: Waiting, ctx: PeerContext): void {
+export function handleKademliaTimeout(n: KademliaState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
   const { to } = waiting
-  const i = bucketOf(idOf(ctx), to)
+  const i = getBucketIndex(ownDhtId(ctx), to)
   const spare = n.spares[i]
   // A lookup timeout evicts a contact only if there is a replacement, because this node itself may be the one that is
   // disconnected (section 4.1).
-  const givesUp = spare !== undefined || waiting.for === 'probe' || !n.isMember
-  const evicts = givesUp && n.buckets[i]?.includes(to) === true && runs(n.rules, 'repair.forget')
-  if (evicts) evict(n, idOf(ctx), to)
-  const deed =
+  const isConsideredDead = spare !== undefined || waiting.for === 'probe' || !n.isMember
+  const evicts =
+    isConsideredDead && n.buckets[i]?.includes(to) === true && isOverlayLineEnabled(n.rules, 'repair.forget')
+  if (evicts) evictKademliaContact(n, ownDhtId(ctx), to)
+  const actionText =
     spare === undefined
       ? say`${changeSegment(`removes that node from bucket ${i}`)}`
       : say`${changeSegment('replaces that node')} with node ${nodeSegment(spare)}`
   ctx.explain?.({
     line: waiting.for === 'probe' ? 'repair.forget' : 'lookup.silent',
     value: `${to}`,
-    says: evicts ? say`${silence(to, ctx)} and ${deed}` : silence(to, ctx),
+    says: evicts ? say`${describeNoReply(to, ctx)} and ${actionText}` : describeNoReply(to, ctx),
   })
   if (waiting.for === 'probe') {
-    if (evicts && spare !== undefined) ping(n, [spare], ctx)
-    return doChores(n, ctx)
+    if (evicts && spare !== undefined) pingKademliaContacts(n, [spare], ctx)
+    return runKademliaMaintenance(n, ctx)
   }
-  const search = awaiting(n, waiting)
-  if (search !== undefined)
-    afterSearch(n, waiting.for === 'find' ? findTimedOut(n, search, to, ctx) : storeEnded(n, search, NONE, ctx), ctx)
+  const lookup = findActiveLookup(n, waiting)
+  if (lookup !== undefined)
+    afterKademliaLookup(
+      n,
+      waiting.for === 'find'
+        ? handleKademliaFindTimeout(n, lookup, to, ctx)
+        : handleKademliaStoreResult(n, lookup, EMPTY_LIST, ctx),
+      ctx,
+    )
 }

@@ -7,84 +7,104 @@ import {
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
-import { type Answer, NO_ANSWER } from '../../dht/answers.ts'
-import type { Id } from '../../dht/identifiers.ts'
-import { idOf } from '../../dht/requests.ts'
-import { answerMilestone } from '../answerMilestone.ts'
-import { errandLabel, type Message, type PeerContext } from '../messages.ts'
-import { type Errand, expect, type Item, NONE, release, store } from '../peer.ts'
-import { me, nodesInShort, nodesInWords } from '../words.ts'
-import { type Candidate, type Chore, type KademliaState, nearestKnown, nearestOf, type Search, xor } from './buckets.ts'
+import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/answers.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { ownDhtId } from '../../dht/requests.ts'
+import { getOverlayAnswerMilestone } from '../answerMilestone.ts'
+import { formatOverlayTask, type OverlayContext, type OverlayMessageOf } from '../messages.ts'
+import {
+  awaitOverlayReply,
+  EMPTY_LIST,
+  type OverlayStoredValue,
+  type OverlayTask,
+  releaseOverlayKey,
+  storeOverlayKey,
+} from '../peer.ts'
+import { formatShortNodeList, mentionOverlayNodes, mentionSelf } from '../words.ts'
+import {
+  closestByXor,
+  findClosestContacts,
+  type KademliaCandidate,
+  type KademliaLookup,
+  type KademliaMaintenanceTask,
+  type KademliaState,
+  xorDistance,
+} from './buckets.ts'
 
 /** Returns the k closest candidates of a lookup that have not timed out. */
-export const bestOf = ({ candidates }: Search, k: number): Candidate[] =>
+export const getClosestCandidates = ({ candidates }: KademliaLookup, k: number): KademliaCandidate[] =>
   candidates.filter(({ status }) => status !== 'silent').slice(0, k)
 
 /** Whether a lookup is background maintenance, which the user does not need to watch. */
-export const isUpkeep = ({ errand }: Search): boolean => errand.do === 'refresh' || errand.do === 'republish'
+export const isMaintenanceLookup = ({ errand }: KademliaLookup): boolean =>
+  errand.do === 'refresh' || errand.do === 'republish'
 
-export const searchOf = (n: KademliaState, number: number): Search | undefined =>
+export const findKademliaLookup = (n: KademliaState, number: number): KademliaLookup | undefined =>
   n.underWay?.find((one) => one.number === number)
 
-const idsOf = (candidates: readonly Candidate[]): Id[] => candidates.map(({ id }) => id)
+const idsOf = (candidates: readonly KademliaCandidate[]): DhtId[] => candidates.map(({ id }) => id)
 
 /**
  * Starts `n.lookup(key)`. This function and the other lookup steps return the lookup if it has finished, and otherwise
  * undefined.
  */
-export function beginSearch(
+export function startKademliaLookup(
   n: KademliaState,
-  errand: Errand,
-  chore: Chore | undefined,
-  ctx: PeerContext,
-): Search | undefined {
-  const self = idOf(ctx)
+  task: OverlayTask,
+  chore: KademliaMaintenanceTask | undefined,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const self = ownDhtId(ctx)
   // A node that looks for contacts is not a candidate itself. A node that looks for a key may be among the closest
   // nodes.
-  const seeksOthers = errand.do === 'join' || errand.do === 'refresh'
-  const candidates: Candidate[] = seeksOthers ? [] : [{ id: self, via: self, status: 'answered' }]
+  const seeksOthers = task.do === 'join' || task.do === 'refresh'
+  const candidates: KademliaCandidate[] = seeksOthers ? [] : [{ id: self, via: self, status: 'answered' }]
   // A lookup is identified by the number of its first request.
-  const search = heardOf(
-    { number: (n.requests ?? 0) + 1, errand, chore, candidates },
-    nearestKnown(n, self, errand.key),
+  const lookup = addCandidates(
+    { number: (n.requests ?? 0) + 1, errand: task, chore, candidates },
+    findClosestContacts(n, self, task.key),
     self,
   )
-  const own = errand.do === 'get' ? n.keys[errand.key] : undefined
-  if (own !== undefined) return end(n, search, self, own.value, ctx)
-  ctx.explain?.({ line: 'lookup.best', value: nodesInShort(idsOf(bestOf(search, n.rules.k))) })
-  return advance(n, search, ctx)
+  const own = task.do === 'get' ? n.keys[task.key] : undefined
+  if (own !== undefined) return finishLookup(n, lookup, self, own.value, ctx)
+  ctx.explain?.({ line: 'lookup.best', value: formatShortNodeList(idsOf(getClosestCandidates(lookup, n.rules.k))) })
+  return advance(n, lookup, ctx)
 }
 
-function heardOf(search: Search, ids: readonly Id[], via: Id): Search {
-  const { candidates, errand } = search
+function addCandidates(lookup: KademliaLookup, ids: readonly DhtId[], via: DhtId): KademliaLookup {
+  const { candidates, errand } = lookup
   const fresh = ids
     .filter((id) => !candidates.some((one) => one.id === id))
-    .map((id): Candidate => ({ id, via, status: 'heard' }))
-  if (fresh.length === 0) return search
+    .map((id): KademliaCandidate => ({ id, via, status: 'heard' }))
+  if (fresh.length === 0) return lookup
   return {
-    ...search,
-    candidates: [...candidates, ...fresh].sort((a, b) => xor(a.id, errand.key) - xor(b.id, errand.key)),
+    ...lookup,
+    candidates: [...candidates, ...fresh].sort((a, b) => xorDistance(a.id, errand.key) - xorDistance(b.id, errand.key)),
   }
 }
 
-function marked(search: Search, ids: readonly Id[], status: Candidate['status']): Search {
+function withCandidateStatus(
+  lookup: KademliaLookup,
+  ids: readonly DhtId[],
+  status: KademliaCandidate['status'],
+): KademliaLookup {
   return {
-    ...search,
-    candidates: search.candidates.map((one) => (ids.includes(one.id) ? { ...one, status } : one)),
+    ...lookup,
+    candidates: lookup.candidates.map((one) => (ids.includes(one.id) ? { ...one, status } : one)),
   }
 }
 
-function keep(n: KademliaState, number: number, ...search: Search[]): undefined {
-  n.underWay = Object.freeze([...(n.underWay ?? NONE).filter((one) => one.number !== number), ...search])
+function replaceLookup(n: KademliaState, number: number, ...lookup: KademliaLookup[]): undefined {
+  n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((one) => one.number !== number), ...lookup])
 }
 
-function advance(n: KademliaState, search: Search, ctx: PeerContext): Search | undefined {
-  const { errand, number, candidates } = search
-  const best = bestOf(search, n.rules.k)
+function advance(n: KademliaState, lookup: KademliaLookup, ctx: OverlayContext): KademliaLookup | undefined {
+  const { errand, number, candidates } = lookup
+  const best = getClosestCandidates(lookup, n.rules.k)
   if (best.every(({ status }) => status === 'answered')) {
     return errand.item === undefined
-      ? end(n, search, best[0]?.id, null, ctx)
-      : storeAt(n, search, idsOf(best), errand.item, ctx)
+      ? finishLookup(n, lookup, best[0]?.id, null, ctx)
+      : storeAt(n, lookup, idsOf(best), errand.item, ctx)
   }
   const free = n.rules.alpha - candidates.filter(({ status }) => status === 'asked').length
   const next = idsOf(best.filter(({ status }) => status === 'heard').slice(0, free))
@@ -93,130 +113,157 @@ function advance(n: KademliaState, search: Search, ctx: PeerContext): Search | u
     ctx.send(id, {
       kind,
       key: errand.key,
-      isUpkeep: isUpkeep(search),
-      request: expect(n, id, { for: 'find', search: number }, ctx),
+      isUpkeep: isMaintenanceLookup(lookup),
+      request: awaitOverlayReply(n, id, { for: 'find', search: number }, ctx),
     })
   if (next.length === 0) ctx.explain?.({ line: 'lookup.while', value: 'waiting' })
   else
     ctx.explain?.({
       line: 'lookup.ask',
-      value: nodesInShort(next),
-      sends: say`sends ${callSegment(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${nodesInWords(next)}`,
+      value: formatShortNodeList(next),
+      sends: say`sends ${callSegment(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${mentionOverlayNodes(next)}`,
     })
-  return keep(n, number, marked(search, next, 'asked'))
+  return replaceLookup(n, number, withCandidateStatus(lookup, next, 'asked'))
 }
 
-export function findAnswered(
+export function handleKademliaFindReply(
   n: KademliaState,
-  search: Search,
-  message: Message<'nodes' | 'value'>,
-  from: Id,
-  ctx: PeerContext,
-): Search | undefined {
+  lookup: KademliaLookup,
+  message: OverlayMessageOf<'nodes' | 'value'>,
+  from: DhtId,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
   if (message.kind === 'value') {
     const read = message.value
     n.waiting = Object.freeze(
-      n.waiting?.map((one) => (one.for === 'find' && one.search === search.number ? { ...one, read } : one)),
+      n.waiting?.map((one) => (one.for === 'find' && one.search === lookup.number ? { ...one, read } : one)),
     )
-    return end(n, search, from, read, ctx)
+    return finishLookup(n, lookup, from, read, ctx)
   }
-  const merged = heardOf(marked(search, [from], 'answered'), message.nodes, from)
+  const merged = addCandidates(withCandidateStatus(lookup, [from], 'answered'), message.nodes, from)
   if (ctx.explain !== undefined) {
-    const best = bestOf(merged, n.rules.k)
+    const best = getClosestCandidates(merged, n.rules.k)
     const nearer = idsOf(best.filter(({ via }) => via === from))
     ctx.explain({
       line: 'lookup.merge',
-      value: nodesInShort(idsOf(best)),
+      value: formatShortNodeList(idsOf(best)),
       says:
         nearer.length === 0
-          ? say`${me(ctx)} finds no closer nodes in the reply from node ${nodeSegment(from)}`
-          : say`${me(ctx)} learns about ${nodesInWords(nearer)} from node ${nodeSegment(from)}`,
+          ? say`${mentionSelf(ctx)} finds no closer nodes in the reply from node ${nodeSegment(from)}`
+          : say`${mentionSelf(ctx)} learns about ${mentionOverlayNodes(nearer)} from node ${nodeSegment(from)}`,
     })
   }
   return advance(n, merged, ctx)
 }
 
 /** Marks a candidate as unresponsive. Contacts that were not among the k closest can take its place. */
-export function findTimedOut(n: KademliaState, search: Search, silent: Id, ctx: PeerContext): Search | undefined {
-  const without = marked(search, [silent], 'silent')
-  return advance(n, heardOf(without, nearestKnown(n, idOf(ctx), search.errand.key, silentIn(without)), idOf(ctx)), ctx)
+export function handleKademliaFindTimeout(
+  n: KademliaState,
+  lookup: KademliaLookup,
+  unresponsiveId: DhtId,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const without = withCandidateStatus(lookup, [unresponsiveId], 'silent')
+  return advance(
+    n,
+    addCandidates(
+      without,
+      findClosestContacts(n, ownDhtId(ctx), lookup.errand.key, getUnresponsiveIds(without)),
+      ownDhtId(ctx),
+    ),
+    ctx,
+  )
 }
 
-const silentIn = ({ candidates }: Search): Id[] => idsOf(candidates.filter(({ status }) => status === 'silent'))
+const getUnresponsiveIds = ({ candidates }: KademliaLookup): DhtId[] =>
+  idsOf(candidates.filter(({ status }) => status === 'silent'))
 
 function storeAt(
   n: KademliaState,
-  search: Search,
-  nearest: readonly Id[],
-  item: Item,
-  ctx: PeerContext,
-): Search | undefined {
-  const { errand, number } = search
+  lookup: KademliaLookup,
+  nearest: readonly DhtId[],
+  item: OverlayStoredValue,
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const { errand, number } = lookup
   const others = nearest.filter((id) => id !== ctx.self)
-  const keepsOne = others.length < nearest.length
-  if ((keepsOne || errand.key in n.keys) && store(n, errand.key, item))
-    ctx.explain?.({ says: say`${me(ctx)} ${changeSegment('stores')} a replica of ${keySegment(errand.key)}` })
+  const isReplicaHolder = others.length < nearest.length
+  if ((isReplicaHolder || errand.key in n.keys) && storeOverlayKey(n, errand.key, item))
+    ctx.explain?.({ says: say`${mentionSelf(ctx)} ${changeSegment('stores')} a replica of ${keySegment(errand.key)}` })
   for (const id of others)
     ctx.send(id, {
       kind: 'store',
       key: errand.key,
       item,
-      request: expect(n, id, { for: 'store', search: number }, ctx),
+      request: awaitOverlayReply(n, id, { for: 'store', search: number }, ctx),
     })
   if (others.length > 0)
     ctx.explain?.({
       line: 'put.send',
-      value: nodesInShort(nearest),
-      sends: say`sends ${callSegment(`STORE(${errand.key})`)} to ${nodesInWords(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
+      value: formatShortNodeList(nearest),
+      sends: say`sends ${callSegment(`STORE(${errand.key})`)} to ${mentionOverlayNodes(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
     })
-  return storeEnded(n, search, keepsOne ? [idOf(ctx)] : NONE, ctx)
+  return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [ownDhtId(ctx)] : EMPTY_LIST, ctx)
 }
 
 /** Handles the end of a STORE request. `holders` are the nodes that confirmed it, and is empty after a timeout. */
-export function storeEnded(
+export function handleKademliaStoreResult(
   n: KademliaState,
-  search: Search,
-  holders: readonly Id[],
-  ctx: PeerContext,
-): Search | undefined {
-  const { errand, number } = search
-  const stored = [...(search.stored ?? NONE), ...holders]
+  lookup: KademliaLookup,
+  holders: readonly DhtId[],
+  ctx: OverlayContext,
+): KademliaLookup | undefined {
+  const { errand, number } = lookup
+  const stored = [...(lookup.stored ?? EMPTY_LIST), ...holders]
   if (n.waiting?.some((one) => one.for === 'store' && one.search === number))
-    return keep(n, number, { ...search, stored })
+    return replaceLookup(n, number, { ...lookup, stored })
   // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
-  const isSurplus = stored.length === n.rules.k && !stored.includes(idOf(ctx))
-  if (isSurplus && release(n, errand)) ctx.explain?.({ says: say`It ${changeSegment('deletes its own replica')}` })
-  return end(n, search, nearestOf(stored, errand.key, 1)[0], null, ctx)
+  const isSurplus = stored.length === n.rules.k && !stored.includes(ownDhtId(ctx))
+  if (isSurplus && releaseOverlayKey(n, errand))
+    ctx.explain?.({ says: say`It ${changeSegment('deletes its own replica')}` })
+  return finishLookup(n, lookup, closestByXor(stored, errand.key, 1)[0], null, ctx)
 }
 
-function end(n: KademliaState, search: Search, owner: Id | undefined, value: string | null, ctx: PeerContext): Search {
-  const { errand, number } = search
-  keep(n, number)
-  if (errand.operation === undefined) return search
-  const answer: Answer =
+function finishLookup(
+  n: KademliaState,
+  lookup: KademliaLookup,
+  owner: DhtId | undefined,
+  value: string | null,
+  ctx: OverlayContext,
+): KademliaLookup {
+  const { errand, number } = lookup
+  replaceLookup(n, number)
+  if (errand.operation === undefined) return lookup
+  const answer: DhtLookupResult =
     owner === undefined
-      ? NO_ANSWER
-      : { owner, value, path: referralsTo(owner, search, idOf(ctx)), timeouts: silentIn(search).length }
+      ? FAILED_DHT_LOOKUP
+      : {
+          owner,
+          value,
+          path: getReferralPath(owner, lookup, ownDhtId(ctx)),
+          timeouts: getUnresponsiveIds(lookup).length,
+        }
   ctx.reply(errand.operation, answer)
   ctx.announce?.({
     line: 'lookup.return',
     value: value ?? `${owner ?? 'nobody'}`,
-    says: outcome(errand, answer, ctx),
-    milestone: answerMilestone(errand, answer),
+    says: describeOutcome(errand, answer, ctx),
+    milestone: getOverlayAnswerMilestone(errand, answer),
   })
-  return search
+  return lookup
 }
 
-function outcome(errand: Errand, { owner, value }: Answer, ctx: PeerContext): Sentence {
-  if (owner === null) return say`${me(ctx)} reports that ${callSegment(errandLabel(errand))} ${errorSegment('failed')}`
+function describeOutcome(task: OverlayTask, { owner, value }: DhtLookupResult, ctx: OverlayContext): Sentence {
+  if (owner === null)
+    return say`${mentionSelf(ctx)} reports that ${callSegment(formatOverlayTask(task))} ${errorSegment('failed')}`
   if (value !== null)
-    return say`${me(ctx)} receives the value ${value} for ${keySegment(errand.key)} from node ${nodeSegment(owner)}`
-  return say`${errand.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeSegment(owner)} is closest to ${keySegment(errand.key)}`
+    return say`${mentionSelf(ctx)} receives the value ${value} for ${keySegment(task.key)} from node ${nodeSegment(owner)}`
+  return say`${task.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeSegment(owner)} is closest to ${keySegment(task.key)}`
 }
 
 /** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */
-function referralsTo(id: Id, search: Search, self: Id): Id[] {
+function getReferralPath(id: DhtId, lookup: KademliaLookup, self: DhtId): DhtId[] {
   if (id === self) return [self]
-  const { via } = search.candidates.find((one) => one.id === id) as Candidate
-  return [...referralsTo(via, search, self), id]
+  const { via } = lookup.candidates.find((one) => one.id === id) as KademliaCandidate
+  return [...getReferralPath(via, lookup, self), id]
 }

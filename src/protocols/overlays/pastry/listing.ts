@@ -1,30 +1,30 @@
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
-import { procedure } from '../../listing.ts'
-import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
-import { repairListing } from '../prefix/repair.ts'
+import { defineProcedure } from '../../listing.ts'
+import { QUERY_ANSWERED_PROCEDURE, QUERY_DELIVER_PROCEDURE, QUERY_FORWARD_LINES } from '../forwarding.ts'
+import { createPrefixRepairListing } from '../prefix/repair.ts'
 
 /** Based on Rowstron and Druschel 2001: routing follows table 1, and node arrival and departure follow section 2.4. */
 export const pastryListing: readonly ListingProcedure[] = [
-  procedure('route', 'n.route(key, msg)', {
+  defineProcedure('route', 'n.route(key, msg)', {
     inLeaves: 'if key in range of leaf set L',
     leaves: '  next = closest to key among L and n',
     shl: 'else l = shared prefix length',
     table: '  next = R[l][digit l of key]',
     rare: '  if nil: next = any closer node',
     deliver: 'if next = n: deliver(key, msg)',
-    ...FORWARD_LINES,
+    ...QUERY_FORWARD_LINES,
   }),
-  DELIVER,
-  ANSWERED,
-  procedure('join', 'n.join(a)', {
+  QUERY_DELIVER_PROCEDURE,
+  QUERY_ANSWERED_PROCEDURE,
+  defineProcedure('join', 'n.join(a)', {
     ask: 'a.route(n, join)',
     rows: 'R = rows from nodes on the path',
     leaves: 'L = leaf set of the last node',
     announce: 'announce n to all nodes in R and L',
   }),
-  procedure('arrived', 'n.arrived(x)', {
+  defineProcedure('arrived', 'n.arrived(x)', {
     learn: 'add x to L and R where it fits',
     keys: 'send x the keys closer to x',
   }),
-  ...repairListing('hand over keys to closer nodes'),
+  ...createPrefixRepairListing('hand over keys to closer nodes'),
 ]

@@ -1,39 +1,53 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { type Id, inOpen } from '../../dht/identifiers.ts'
-import { endWait, idOf } from '../../dht/requests.ts'
-import { type Forwarder, forward, moveKeys, serve } from '../forwarding.ts'
-import type { OverlayMessage, PeerContext } from '../messages.ts'
-import { type Errand, NONE } from '../peer.ts'
-import { inDigits, sharedDigits } from '../prefix/digits.ts'
-import { announceArrival, copyFrom, type Keeper, meet, probeAnswered, probed } from '../prefix/repair.ts'
-import { withEntry, withoutEntry } from '../prefix/table.ts'
-import { me, sought } from '../words.ts'
-import { leafRange, leavesAmong, type PastryHop, type PastryState, pastryContacts, pastryHop } from './routing.ts'
+import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
+import type { OverlayContext, OverlayMessage } from '../messages.ts'
+import { EMPTY_LIST, type OverlayTask } from '../peer.ts'
+import { formatIdDigits, sharedPrefixLength } from '../prefix/digits.ts'
+import {
+  addLiveContact,
+  announcePeerArrival,
+  copyTableEntries,
+  handlePrefixProbe,
+  handlePrefixProbeReply,
+  type RoutingTableMaintainer,
+} from '../prefix/repair.ts'
+import { withoutPrefixEntry, withPrefixEntry } from '../prefix/table.ts'
+import { mentionSelf, mentionTaskTarget } from '../words.ts'
+import {
+  getLeafSetRange,
+  getPastryContacts,
+  getPastryNextHop,
+  type PastryHop,
+  type PastryState,
+  selectLeafSet,
+} from './routing.ts'
 
-export const pastryForwarder: Forwarder<PastryState> = {
+export const pastryForwarder: QueryForwarder<PastryState> = {
   chooseNextHop(n, { errand, dead, path, origin }, ctx) {
-    const hop = pastryHop(n, idOf(ctx), errand.key, dead, path)
+    const hop = getPastryNextHop(n, ownDhtId(ctx), errand.key, dead, path)
     if (ctx.explain !== undefined) explainHop(n, errand, hop, ctx)
     if (errand.do === 'join' && !hop.owner) {
       // This node's rows are valid for the joining node up to the length of their shared prefix.
-      const rows = n.table.slice(0, sharedDigits(idOf(ctx), origin, n.rules) + 1)
+      const rows = n.table.slice(0, sharedPrefixLength(ownDhtId(ctx), origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
       ctx.explain?.({ sends: say`sends table rows to node ${nodeSegment(origin)}` })
     }
     return hop
   },
   deliver(n, query, ctx) {
-    if (query.errand.do !== 'join') return serve(n, query, ctx)
-    ctx.send(query.origin, { kind: 'welcome', nodes: pastryContacts(n), request: query.request })
+    if (query.errand.do !== 'join') return serveOverlayQuery(n, query, ctx)
+    ctx.send(query.origin, { kind: 'welcome', nodes: getPastryContacts(n), request: query.request })
     ctx.explain?.({ sends: say`sends its leaf set and routing table to node ${nodeSegment(query.origin)}` })
   },
 }
 
-function explainHop(n: PastryState, errand: Errand, { next, owner, by }: PastryHop, ctx: PeerContext): void {
-  const range = leafRange(n)
-  const l = sharedDigits(errand.key, idOf(ctx), n.rules)
-  const prefix = inDigits(errand.key, n.rules).slice(0, l + 1)
-  const target = sought(errand)
+function explainHop(n: PastryState, errand: OverlayTask, { next, owner, by }: PastryHop, ctx: OverlayContext): void {
+  const range = getLeafSetRange(n)
+  const l = sharedPrefixLength(errand.key, ownDhtId(ctx), n.rules)
+  const prefix = formatIdDigits(errand.key, n.rules).slice(0, l + 1)
+  const target = mentionTaskTarget(errand)
   ctx.explain?.({
     line: 'route.inLeaves',
     value: range === undefined ? 'all nodes in L' : `${errand.key} ∈ [${range.join(', ')}]`,
@@ -44,56 +58,62 @@ function explainHop(n: PastryState, errand: Errand, { next, owner, by }: PastryH
   if (owner)
     return ctx.explain?.({
       line: 'route.deliver',
-      says: say`${me(ctx)} knows no node that is numerically closer to ${target}`,
+      says: say`${mentionSelf(ctx)} knows no node that is numerically closer to ${target}`,
     })
   const says = {
-    leaves: say`${me(ctx)} finds ${target} in the range of its leaf set, where node ${nodeSegment(next)} is closest`,
-    table: say`${me(ctx)} picks node ${nodeSegment(next)} from routing table row ${l} to match the prefix “${prefix}” of ${target}`,
-    rare: say`${me(ctx)} has no usable entry for prefix “${prefix}”, but node ${nodeSegment(next)} is closer to ${target}`,
+    leaves: say`${mentionSelf(ctx)} finds ${target} in the range of its leaf set, where node ${nodeSegment(next)} is closest`,
+    table: say`${mentionSelf(ctx)} picks node ${nodeSegment(next)} from routing table row ${l} to match the prefix “${prefix}” of ${target}`,
+    rare: say`${mentionSelf(ctx)} has no usable entry for prefix “${prefix}”, but node ${nodeSegment(next)} is closer to ${target}`,
   }[by]
   ctx.explain?.({ says })
 }
 
-function isNewLeaf(n: PastryState, self: Id, other: Id): boolean {
-  const range = leafRange(n)
-  return other !== self && (range === undefined || inOpen(other, ...range)) && !n.leaves.includes(other)
+function isNewLeaf(n: PastryState, self: DhtId, other: DhtId): boolean {
+  const range = getLeafSetRange(n)
+  return other !== self && (range === undefined || inOpenInterval(other, ...range)) && !n.leaves.includes(other)
 }
 
-export const pastryKeeper: Keeper<PastryState> = {
-  contacts: pastryContacts,
-  canAdd: (n, self, other) => isNewLeaf(n, self, other) || withEntry(n.table, self, other, 1, n.rules) !== n.table,
+export const pastryTableMaintainer: RoutingTableMaintainer<PastryState> = {
+  contacts: getPastryContacts,
+  canAdd: (n, self, other) =>
+    isNewLeaf(n, self, other) || withPrefixEntry(n.table, self, other, 1, n.rules) !== n.table,
   add(n, self, other) {
     const { table, leaves } = n
-    if (isNewLeaf(n, self, other)) n.leaves = leavesAmong(self, [...leaves, other], n.rules)
-    n.table = withEntry(table, self, other, 1, n.rules)
+    if (isNewLeaf(n, self, other)) n.leaves = selectLeafSet(self, [...leaves, other], n.rules)
+    n.table = withPrefixEntry(table, self, other, 1, n.rules)
     return n.table !== table || n.leaves !== leaves
   },
   remove(n, other) {
     n.leaves = Object.freeze(n.leaves.filter((id) => id !== other))
-    n.table = withoutEntry(n.table, other)
+    n.table = withoutPrefixEntry(n.table, other)
   },
   repairKeys(n, ctx) {
-    moveKeys(pastryForwarder, n, (one) => !pastryHop(n, idOf(ctx), one, NONE, NONE).owner, ctx)
+    transferKeysToOwners(
+      pastryForwarder,
+      n,
+      (one) => !getPastryNextHop(n, ownDhtId(ctx), one, EMPTY_LIST, EMPTY_LIST).owner,
+      ctx,
+    )
   },
 }
 
-export function pastryReceives(n: PastryState, message: OverlayMessage, from: Id, ctx: PeerContext): void {
+export function handlePastryMessage(n: PastryState, message: OverlayMessage, from: DhtId, ctx: OverlayContext): void {
   switch (message.kind) {
     case 'state':
-      return copyFrom(pastryKeeper, n, from, message.nodes, 'join.rows', ctx)
+      return copyTableEntries(pastryTableMaintainer, n, from, message.nodes, 'join.rows', ctx)
     case 'welcome':
-      endWait(n, message.request, ctx)
-      copyFrom(pastryKeeper, n, from, message.nodes, 'join.leaves', ctx)
-      return announceArrival(pastryKeeper, n, ctx)
+      endDhtRequest(n, message.request, ctx)
+      copyTableEntries(pastryTableMaintainer, n, from, message.nodes, 'join.leaves', ctx)
+      return announcePeerArrival(pastryTableMaintainer, n, ctx)
     case 'arrived':
-      if (meet(pastryKeeper, n, from, 'arrived.learn', ctx)) pastryKeeper.repairKeys(n, ctx)
+      if (addLiveContact(pastryTableMaintainer, n, from, 'arrived.learn', ctx)) pastryTableMaintainer.repairKeys(n, ctx)
       else ctx.announce?.({ routine: true })
       return
     case 'probe':
-      return probed(pastryKeeper, n, message, from, ctx)
+      return handlePrefixProbe(pastryTableMaintainer, n, message, from, ctx)
     case 'alive':
-      return probeAnswered(pastryKeeper, n, message, from, ctx)
+      return handlePrefixProbeReply(pastryTableMaintainer, n, message, from, ctx)
     default:
-      return forward(pastryForwarder, n, message, from, ctx)
+      return handleQueryMessage(pastryForwarder, n, message, from, ctx)
   }
 }

@@ -1,67 +1,74 @@
-import { ascending, type Id, ownerIndex } from '../../dht/identifiers.ts'
-import { askToJoin, queryTimedOut, setOut } from '../forwarding.ts'
-import type { Overlay } from '../overlay.ts'
-import { NONE, newPeer } from '../peer.ts'
-import { beginProbing, probeTimedOut } from '../prefix/repair.ts'
-import { computedTable } from '../prefix/table.ts'
-import type { Rules } from '../rules.ts'
+import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../../dht/identifiers.ts'
+import { handleQueryTimeout, sendOverlayJoinQuery, startOverlayQuery } from '../forwarding.ts'
+import type { OverlayAlgorithm } from '../overlay.ts'
+import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
+import { handlePrefixProbeTimeout, startPrefixRepair } from '../prefix/repair.ts'
+import { computePrefixTable } from '../prefix/table.ts'
+import type { OverlaySettings } from '../rules.ts'
 import { pastryListing } from './listing.ts'
-import { pastryForwarder, pastryKeeper, pastryReceives } from './node.ts'
-import { closestTo, leavesAmong, type PastryState, pastryContacts, pastryHop } from './routing.ts'
+import { handlePastryMessage, pastryForwarder, pastryTableMaintainer } from './node.ts'
+import {
+  findNumericallyClosest,
+  getPastryContacts,
+  getPastryNextHop,
+  type PastryState,
+  selectLeafSet,
+} from './routing.ts'
 
 /** Pastry (Rowstron and Druschel 2001): a key belongs to the numerically closest node. */
-export const pastry: Overlay<PastryState> = {
+export const pastryOverlay: OverlayAlgorithm<PastryState> = {
   title: 'Pastry',
   listing: pastryListing,
   properties: ['LeafSetsRight'],
-  router: { nextHop: pastryHop, waits: true, remembersDead: true },
+  router: { nextHop: getPastryNextHop, waits: true, remembersDead: true },
   readsAnyReplica: false,
   parameters: ({ digitBits, leaves }) => ({ digitBits: `b = ${digitBits}`, leaves: `leaf set of ${leaves}` }),
-  initialState: (rules) => ({ ...newPeer(rules), table: NONE, leaves: NONE }),
+  initialState: (rules) => ({ ...createOverlayPeer(rules), table: EMPTY_LIST, leaves: EMPTY_LIST }),
   *computeStates(ids, rules, random) {
-    const sorted = ascending(ids)
+    const sorted = sortIdsAscending(ids)
     for (const id of ids) {
       yield [
         id,
         {
-          ...newPeer(rules),
+          ...createOverlayPeer(rules),
           isMember: true,
-          table: computedTable(id, sorted, 1, rules, random),
-          leaves: rightLeaves(id, sorted, rules),
+          table: computePrefixTable(id, sorted, 1, rules, random),
+          leaves: computeLeafSet(id, sorted, rules),
         },
       ]
     }
   },
-  startTask: (n, errand, ctx) => setOut(pastryForwarder, n, errand, ctx),
-  join: askToJoin,
-  repair: (n, besides, ctx) => beginProbing(pastryKeeper, n, besides, ctx),
-  receive: pastryReceives,
+  startTask: (n, task, ctx) => startOverlayQuery(pastryForwarder, n, task, ctx),
+  join: sendOverlayJoinQuery,
+  repair: (n, extraContacts, ctx) => startPrefixRepair(pastryTableMaintainer, n, extraContacts, ctx),
+  receive: handlePastryMessage,
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'probe') probeTimedOut(pastryKeeper, n, waiting.to, ctx)
-    else queryTimedOut(pastryForwarder, n, waiting, ctx)
+    if (waiting.for === 'probe') handlePrefixProbeTimeout(pastryTableMaintainer, n, waiting.to, ctx)
+    else handleQueryTimeout(pastryForwarder, n, waiting, ctx)
   },
-  contacts: pastryContacts,
+  contacts: getPastryContacts,
   tables: ({ leaves, table }) => ({ leaves, table }),
   groundTruth(members, rules) {
-    const sorted = ascending(members.keys())
+    const sorted = sortIdsAscending(members.keys())
     return {
-      ownerOf: (key) => (sorted.length === 0 ? undefined : closestTo(key, around(key, sorted, 1), rules.bits)),
-      violationsAt: (n, self) => [n.leaves.join() !== rightLeaves(self, sorted, rules).join() && 'LeafSetsRight'],
+      ownerOf: (key) =>
+        sorted.length === 0 ? undefined : findNumericallyClosest(key, getNodesAround(key, sorted, 1), rules.bits),
+      violationsAt: (n, self) => [n.leaves.join() !== computeLeafSet(self, sorted, rules).join() && 'LeafSetsRight'],
     }
   },
 }
 
 /** Returns the first node at or after `id`, and `reach` nodes on each side of that node. */
-function around(id: Id, sorted: readonly Id[], reach: number): readonly Id[] {
+function getNodesAround(id: DhtId, sorted: readonly DhtId[], reach: number): readonly DhtId[] {
   if (sorted.length <= 2 * reach) return sorted
-  const first = ownerIndex(id, sorted) - reach
-  return Array.from({ length: 2 * reach + 1 }, (_, i) => sorted.at((first + i) % sorted.length) as Id)
+  const first = findKeyOwnerIndex(id, sorted) - reach
+  return Array.from({ length: 2 * reach + 1 }, (_, i) => sorted.at((first + i) % sorted.length) as DhtId)
 }
 
-function rightLeaves(self: Id, sorted: readonly Id[], rules: Rules): readonly Id[] {
-  return leavesAmong(
+function computeLeafSet(self: DhtId, sorted: readonly DhtId[], rules: OverlaySettings): readonly DhtId[] {
+  return selectLeafSet(
     self,
-    around(self, sorted, rules.leaves / 2).filter((id) => id !== self),
+    getNodesAround(self, sorted, rules.leaves / 2).filter((id) => id !== self),
     rules,
   )
 }

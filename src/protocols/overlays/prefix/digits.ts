@@ -1,26 +1,26 @@
-import type { Id } from '../../dht/identifiers.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
 import type { IdRange } from '../ranges.ts'
-import type { Rules } from '../rules.ts'
+import type { OverlaySettings } from '../rules.ts'
 
 /** Defines how an ID is split into digits of base 2^b. */
-export type Digits = Pick<Rules, 'bits' | 'digitBits'>
+export type IdDigitFormat = Pick<OverlaySettings, 'bits' | 'digitBits'>
 
-export const baseOf = ({ digitBits }: Digits): number => 1 << digitBits
-export const digitCount = ({ bits, digitBits }: Digits): number => bits / digitBits
+export const getDigitBase = ({ digitBits }: IdDigitFormat): number => 1 << digitBits
+export const getIdDigitCount = ({ bits, digitBits }: IdDigitFormat): number => bits / digitBits
 
 /** Returns one digit of an ID. Index 0 is the leftmost digit. */
-export const digitAt = (id: Id, place: number, digits: Digits): number =>
-  (id >>> (digits.bits - (place + 1) * digits.digitBits)) & (baseOf(digits) - 1)
+export const getIdDigit = (id: DhtId, index: number, digits: IdDigitFormat): number =>
+  (id >>> (digits.bits - (index + 1) * digits.digitBits)) & (getDigitBase(digits) - 1)
 
 /** Returns the number of leading digits that two IDs share. The Pastry paper calls this shl. */
-export const sharedDigits = (a: Id, b: Id, { bits, digitBits }: Digits): number =>
+export const sharedPrefixLength = (a: DhtId, b: DhtId, { bits, digitBits }: IdDigitFormat): number =>
   Math.floor((Math.clz32(a ^ b) - 32 + bits) / digitBits)
 
-export const inDigits = (id: Id, digits: Digits): string =>
-  id.toString(baseOf(digits)).toUpperCase().padStart(digitCount(digits), '0')
+export const formatIdDigits = (id: DhtId, digits: IdDigitFormat): string =>
+  id.toString(getDigitBase(digits)).toUpperCase().padStart(getIdDigitCount(digits), '0')
 
 /** Returns the range of IDs that start with the first `row` digits of `id`, followed by `digit`. */
-export function prefixRange(id: Id, row: number, digit: number, digits: Digits): IdRange {
+export function getPrefixRange(id: DhtId, row: number, digit: number, digits: IdDigitFormat): IdRange {
   const size = 2 ** (digits.bits - (row + 1) * digits.digitBits)
-  return { low: id - (id % (size * baseOf(digits))) + digit * size, size }
+  return { low: id - (id % (size * getDigitBase(digits))) + digit * size, size }
 }

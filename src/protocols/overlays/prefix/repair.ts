@@ -1,25 +1,25 @@
 import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
-import type { Id } from '../../dht/identifiers.ts'
-import { endWait, idOf } from '../../dht/requests.ts'
-import { procedure } from '../../listing.ts'
-import type { Message, PeerContext } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { expect, NONE, type Peer, waitsFor } from '../peer.ts'
-import { runs } from '../rules.ts'
-import { me, nodesInShort, nodesInWords, silence, tellLate } from '../words.ts'
-import { sharedDigits } from './digits.ts'
-import type { PrefixTable } from './table.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { defineProcedure } from '../../listing.ts'
+import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
+import { overlayMilestones } from '../milestones.ts'
+import { awaitOverlayReply, EMPTY_LIST, hasPendingRequestFor, type OverlayPeer } from '../peer.ts'
+import { isOverlayLineEnabled } from '../rules.ts'
+import { describeNoReply, explainLateReply, formatShortNodeList, mentionOverlayNodes, mentionSelf } from '../words.ts'
+import { sharedPrefixLength } from './digits.ts'
+import type { PrefixRoutingTable } from './table.ts'
 
 /** A node of Pastry or Tapestry. */
-export interface PrefixPeer extends Peer {
-  table: PrefixTable
-  upkeep?: Probing
+export interface PrefixRoutingPeer extends OverlayPeer {
+  table: PrefixRoutingTable
+  upkeep?: RepairState
 }
 
-interface Probing {
-  readonly asked: readonly Id[]
-  readonly dead: readonly Id[]
+interface RepairState {
+  readonly asked: readonly DhtId[]
+  readonly dead: readonly DhtId[]
   /**
    * Whether an entry was removed during this round of probes. Earlier replies may have offered a replacement that did
    * not fit then, so another round is needed.
@@ -28,26 +28,26 @@ interface Probing {
 }
 
 /** The protocol-specific operations on the routing tables of a Pastry or Tapestry node. */
-export interface Keeper<S> {
-  contacts(n: S): readonly Id[]
-  canAdd(n: S, self: Id, other: Id): boolean
+export interface RoutingTableMaintainer<S> {
+  contacts(n: S): readonly DhtId[]
+  canAdd(n: S, self: DhtId, other: DhtId): boolean
   /** Adds a node to the tables where it fits. Returns whether it was added. */
-  add(n: S, self: Id, other: Id): boolean
-  remove(n: S, other: Id): void
+  add(n: S, self: DhtId, other: DhtId): boolean
+  remove(n: S, other: DhtId): void
   /** The last step of a repair: hands over or republishes the stored keys. */
-  repairKeys(n: S, ctx: PeerContext): void
+  repairKeys(n: S, ctx: OverlayContext): void
 }
 
 /** @param keys The pseudocode of the last line of `repair`, which handles the stored keys. */
-export const repairListing = (keys: string): ListingProcedure[] => [
-  procedure('repair', 'n.repair()', {
+export const createPrefixRepairListing = (keys: string): ListingProcedure[] => [
+  defineProcedure('repair', 'n.repair()', {
     probe: 'probe every known node',
     forget: 'remove nodes that time out',
     more: 'probe new candidates in the replies',
     learn: 'add the nodes that reply',
     keys,
   }),
-  procedure('probe', 'on probe from node x', {
+  defineProcedure('probe', 'on probe from node x', {
     learn: 'add x to the tables if it fits',
     reply: 'return all known nodes',
   }),
@@ -57,141 +57,161 @@ export const repairListing = (keys: string): ListingProcedure[] => [
  * Starts a repair as both papers describe it. A node replaces unresponsive entries with nodes that its other contacts
  * know, and adds a node only after that node has replied.
  */
-export function beginProbing<S extends PrefixPeer>(
-  by: Keeper<S>,
+export function startPrefixRepair<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
   n: S,
-  besides: readonly Id[],
-  ctx: PeerContext,
+  extraContacts: readonly DhtId[],
+  ctx: OverlayContext,
 ): void {
-  n.upkeep = Object.freeze({ asked: NONE, dead: NONE, hasGaps: false })
+  n.upkeep = Object.freeze({ asked: EMPTY_LIST, dead: EMPTY_LIST, hasGaps: false })
   ctx.explain?.({
     line: 'repair.probe',
-    says: say`${me(ctx)} runs repair() to check that the nodes in its tables are alive`,
+    says: say`${mentionSelf(ctx)} runs repair() to check that the nodes in its tables are alive`,
   })
-  probe(n, [...by.contacts(n), ...besides], 'repair.probe', ctx)
-  goOn(by, n, ctx)
+  probe(n, [...maintainer.contacts(n), ...extraContacts], 'repair.probe', ctx)
+  continueRepair(maintainer, n, ctx)
 }
 
-function probe(n: PrefixPeer, ids: readonly Id[], line: string, ctx: PeerContext): void {
-  const upkeep = n.upkeep as Probing
+function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], line: string, ctx: OverlayContext): void {
+  const upkeep = n.upkeep as RepairState
   const fresh = [...new Set(ids)].filter((id) => !upkeep.asked.includes(id))
   if (fresh.length === 0) return
   n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
-  for (const id of fresh) ctx.send(id, { kind: 'probe', request: expect(n, id, { for: 'probe' }, ctx) })
+  for (const id of fresh) ctx.send(id, { kind: 'probe', request: awaitOverlayReply(n, id, { for: 'probe' }, ctx) })
   ctx.explain?.({
     line,
-    value: nodesInShort(fresh),
-    sends: say`sends a ${callSegment('probe')} to ${nodesInWords(fresh)}`,
+    value: formatShortNodeList(fresh),
+    sends: say`sends a ${callSegment('probe')} to ${mentionOverlayNodes(fresh)}`,
   })
 }
 
-export function probed<S extends PrefixPeer>(
-  by: Keeper<S>,
+export function handlePrefixProbe<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
   n: S,
-  { request }: Message<'probe'>,
-  from: Id,
-  ctx: PeerContext,
+  { request }: OverlayMessageOf<'probe'>,
+  from: DhtId,
+  ctx: OverlayContext,
 ): void {
   // Reply before adding the sender: the sender may displace a table entry, and that entry is a node that the sender
   // needs.
-  ctx.send(from, { kind: 'alive', nodes: by.contacts(n), request })
-  if (!meet(by, n, from, 'probe.learn', ctx)) ctx.announce?.({ routine: true })
+  ctx.send(from, { kind: 'alive', nodes: maintainer.contacts(n), request })
+  if (!addLiveContact(maintainer, n, from, 'probe.learn', ctx)) ctx.announce?.({ routine: true })
   ctx.explain?.({ line: 'probe.reply', sends: say`replies with the nodes that it knows` })
 }
 
-export function probeAnswered<S extends PrefixPeer>(
-  by: Keeper<S>,
+export function handlePrefixProbeReply<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
   n: S,
-  { nodes, request }: Message<'alive'>,
-  from: Id,
-  ctx: PeerContext,
+  { nodes, request }: OverlayMessageOf<'alive'>,
+  from: DhtId,
+  ctx: OverlayContext,
 ): void {
-  if (endWait(n, request, ctx) === undefined) return tellLate(from, 'repair.learn', ctx)
+  if (endDhtRequest(n, request, ctx) === undefined) return explainLateReply(from, 'repair.learn', ctx)
   const { requests } = n
-  const isNews = meet(by, n, from, 'repair.learn', ctx)
+  const isAdded = addLiveContact(maintainer, n, from, 'repair.learn', ctx)
   probe(
     n,
-    nodes.filter((id) => by.canAdd(n, idOf(ctx), id)),
+    nodes.filter((id) => maintainer.canAdd(n, ownDhtId(ctx), id)),
     'repair.more',
     ctx,
   )
-  goOn(by, n, ctx)
-  if (!isNews && n.requests === requests) ctx.announce?.({ routine: true })
+  continueRepair(maintainer, n, ctx)
+  if (!isAdded && n.requests === requests) ctx.announce?.({ routine: true })
 }
 
-export function probeTimedOut<S extends PrefixPeer>(by: Keeper<S>, n: S, silent: Id, ctx: PeerContext): void {
-  const { asked, dead, hasGaps } = n.upkeep as Probing
-  const forgets = by.contacts(n).includes(silent) && runs(n.rules, 'repair.forget')
-  if (forgets) by.remove(n, silent)
-  n.upkeep = Object.freeze({ asked, dead: [...dead, silent], hasGaps: hasGaps || forgets })
+export function handlePrefixProbeTimeout<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
+  n: S,
+  deadNode: DhtId,
+  ctx: OverlayContext,
+): void {
+  const { asked, dead, hasGaps } = n.upkeep as RepairState
+  const forgets = maintainer.contacts(n).includes(deadNode) && isOverlayLineEnabled(n.rules, 'repair.forget')
+  if (forgets) maintainer.remove(n, deadNode)
+  n.upkeep = Object.freeze({ asked, dead: [...dead, deadNode], hasGaps: hasGaps || forgets })
   ctx.explain?.({
     line: 'repair.forget',
-    value: `${silent}`,
+    value: `${deadNode}`,
     says: forgets
-      ? say`${silence(silent, ctx)} and ${changeSegment('removes it')} from its tables`
-      : silence(silent, ctx),
+      ? say`${describeNoReply(deadNode, ctx)} and ${changeSegment('removes it')} from its tables`
+      : describeNoReply(deadNode, ctx),
   })
-  goOn(by, n, ctx)
+  continueRepair(maintainer, n, ctx)
 }
 
-function goOn<S extends PrefixPeer>(by: Keeper<S>, n: S, ctx: PeerContext): void {
-  if (waitsFor(n, 'probe')) return
-  const { dead, hasGaps } = n.upkeep as Probing
+function continueRepair<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
+  n: S,
+  ctx: OverlayContext,
+): void {
+  if (hasPendingRequestFor(n, 'probe')) return
+  const { dead, hasGaps } = n.upkeep as RepairState
   if (hasGaps) {
     n.upkeep = Object.freeze({ asked: dead, dead, hasGaps: false })
-    probe(n, by.contacts(n), 'repair.probe', ctx)
-    return goOn(by, n, ctx)
+    probe(n, maintainer.contacts(n), 'repair.probe', ctx)
+    return continueRepair(maintainer, n, ctx)
   }
   delete n.upkeep
   ctx.explain?.({ line: 'repair.keys' })
-  by.repairKeys(n, ctx)
+  maintainer.repairKeys(n, ctx)
 }
 
 /** Adds a node that is known to be alive and narrates the result. Returns whether a table changed. */
-export function meet<S extends PrefixPeer>(by: Keeper<S>, n: S, other: Id, line: string, ctx: PeerContext): boolean {
+export function addLiveContact<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
+  n: S,
+  other: DhtId,
+  line: string,
+  ctx: OverlayContext,
+): boolean {
   const { table } = n
-  const isNews = by.add(n, idOf(ctx), other)
-  const place = n.table === table ? 'its leaf set' : `table row ${sharedDigits(idOf(ctx), other, n.rules)}`
+  const isAdded = maintainer.add(n, ownDhtId(ctx), other)
+  const tableName =
+    n.table === table ? 'its leaf set' : `table row ${sharedPrefixLength(ownDhtId(ctx), other, n.rules)}`
   ctx.explain?.({
     line,
     value: `${other}`,
-    says: isNews
-      ? say`${me(ctx)} ${changeSegment('adds')} node ${nodeSegment(other)} to ${place}`
-      : say`${me(ctx)} learns that node ${nodeSegment(other)} is alive; its tables do not change`,
+    says: isAdded
+      ? say`${mentionSelf(ctx)} ${changeSegment('adds')} node ${nodeSegment(other)} to ${tableName}`
+      : say`${mentionSelf(ctx)} learns that node ${nodeSegment(other)} is alive; its tables do not change`,
   })
-  return isNews
+  return isAdded
 }
 
 /** Fills a joining node's tables with a member and the nodes that this member sent. */
-export function copyFrom<S extends PrefixPeer>(
-  by: Keeper<S>,
+export function copyTableEntries<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
   n: S,
-  from: Id,
-  nodes: readonly Id[],
+  from: DhtId,
+  nodes: readonly DhtId[],
   line: string,
-  ctx: PeerContext,
+  ctx: OverlayContext,
 ): void {
-  const taken = [from, ...nodes].filter((id) => by.add(n, idOf(ctx), id))
+  const added = [from, ...nodes].filter((id) => maintainer.add(n, ownDhtId(ctx), id))
   ctx.explain?.({
     line,
-    value: nodesInShort(taken),
+    value: formatShortNodeList(added),
     says:
-      taken.length === 0
-        ? say`${me(ctx)} finds no new entries in the list from node ${nodeSegment(from)}`
-        : say`${me(ctx)} receives a list from node ${nodeSegment(from)} and ${changeSegment('adds')} ${nodesInWords(taken)} to its tables`,
+      added.length === 0
+        ? say`${mentionSelf(ctx)} finds no new entries in the list from node ${nodeSegment(from)}`
+        : say`${mentionSelf(ctx)} receives a list from node ${nodeSegment(from)} and ${changeSegment('adds')} ${mentionOverlayNodes(added)} to its tables`,
   })
 }
 
 /** Makes a joining node a member and announces its arrival to all its contacts. */
-export function announceArrival<S extends PrefixPeer>(by: Keeper<S>, n: S, ctx: PeerContext): void {
+export function announcePeerArrival<S extends PrefixRoutingPeer>(
+  maintainer: RoutingTableMaintainer<S>,
+  n: S,
+  ctx: OverlayContext,
+): void {
   n.isMember = true
-  ctx.announce?.({ milestone: milestones.buildTable(idOf(ctx)) })
-  if (!runs(n.rules, 'join.announce')) return
-  const known = by.contacts(n)
+  ctx.announce?.({ milestone: overlayMilestones.buildTable(ownDhtId(ctx)) })
+  if (!isOverlayLineEnabled(n.rules, 'join.announce')) return
+  const known = maintainer.contacts(n)
   for (const id of known) ctx.send(id, { kind: 'arrived' })
   ctx.explain?.({
     line: 'join.announce',
-    value: nodesInShort(known),
-    sends: say`announces its arrival to ${nodesInWords(known)}`,
+    value: formatShortNodeList(known),
+    sends: say`announces its arrival to ${mentionOverlayNodes(known)}`,
   })
 }

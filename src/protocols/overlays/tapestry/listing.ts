@@ -1,39 +1,39 @@
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
-import { procedure } from '../../listing.ts'
-import { ANSWERED, DELIVER, FORWARD_LINES } from '../forwarding.ts'
-import { repairListing } from '../prefix/repair.ts'
+import { defineProcedure } from '../../listing.ts'
+import { QUERY_ANSWERED_PROCEDURE, QUERY_DELIVER_PROCEDURE, QUERY_FORWARD_LINES } from '../forwarding.ts'
+import { createPrefixRepairListing } from '../prefix/repair.ts'
 
 /** Based on Zhao et al. 2004, section III: NextHop, object publication and location, and node insertion. */
 export const tapestryListing: readonly ListingProcedure[] = [
-  procedure('route', 'n.route(key, msg)', {
+  defineProcedure('route', 'n.route(key, msg)', {
     level: 'for each remaining row l',
     digit: '  d = digit l of key',
     surrogate: '  while R[l][d] = nil: d = d + 1',
     table: '  next = R[l][d]; stop if next ≠ n',
     deliver: 'if next = n: n is the root',
-    ...FORWARD_LINES,
+    ...QUERY_FORWARD_LINES,
   }),
-  procedure('publish', 'n.publish(key, server)', {
+  defineProcedure('publish', 'n.publish(key, server)', {
     keep: 'the server stores the object',
     pointer: 'each hop stores a pointer to it',
   }),
-  procedure('locate', 'n.routeToObject(key)', {
+  defineProcedure('locate', 'n.routeToObject(key)', {
     here: 'if n stores key: deliver(key, get)',
     pointer: 'if n has a pointer: next = server',
   }),
-  DELIVER,
-  ANSWERED,
-  procedure('join', 'n.join(a)', {
+  QUERY_DELIVER_PROCEDURE,
+  QUERY_ANSWERED_PROCEDURE,
+  defineProcedure('join', 'n.join(a)', {
     ask: 'surrogate = a.route(n, join)',
     copy: 'R = the surrogate’s routing table',
     announce: 'announce n to all nodes in R',
     reached: 'add the multicast’s receivers to R',
   }),
-  procedure('insert', 'n.insert(x, prefix)', {
+  defineProcedure('insert', 'n.insert(x, prefix)', {
     learn: 'add x to R if it fits',
     pointers: 'give x the pointers now routed via x',
     multicast: 'multicast to each longer prefix',
     ack: 'when all have replied: acknowledge',
   }),
-  ...repairListing('republish the stored objects'),
+  ...createPrefixRepairListing('republish the stored objects'),
 ]

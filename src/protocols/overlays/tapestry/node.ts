@@ -1,36 +1,43 @@
 import { changeSegment, keySegment, say } from '../../../engine/kernel/role.ts'
-import type { Id } from '../../dht/identifiers.ts'
-import { endWait, idOf } from '../../dht/requests.ts'
-import { type Forwarder, forward, serve, setOut } from '../forwarding.ts'
-import type { OverlayMessage, PeerContext } from '../messages.ts'
-import { milestones } from '../milestones.ts'
-import { type Errand, store, storedKeys } from '../peer.ts'
-import { sharedDigits } from '../prefix/digits.ts'
-import { announceArrival, copyFrom, type Keeper, meet, probeAnswered, probed } from '../prefix/repair.ts'
-import { type PrefixTable, withEntry, withoutEntry } from '../prefix/table.ts'
-import { inSilence, keysInWords, me } from '../words.ts'
-import { multicast, multicastAnswered } from './multicast.ts'
-import { passPointers, takePointers, towardsObject } from './objects.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { endDhtRequest, ownDhtId } from '../../dht/requests.ts'
+import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, startOverlayQuery } from '../forwarding.ts'
+import type { OverlayContext, OverlayMessage } from '../messages.ts'
+import { overlayMilestones } from '../milestones.ts'
+import { getPeerKeys, type OverlayTask, storeOverlayKey } from '../peer.ts'
+import { sharedPrefixLength } from '../prefix/digits.ts'
+import {
+  addLiveContact,
+  announcePeerArrival,
+  copyTableEntries,
+  handlePrefixProbe,
+  handlePrefixProbeReply,
+  type RoutingTableMaintainer,
+} from '../prefix/repair.ts'
+import { type PrefixRoutingTable, withoutPrefixEntry, withPrefixEntry } from '../prefix/table.ts'
+import { mentionOverlayKeys, mentionSelf, withoutNarration } from '../words.ts'
+import { handleTapestryMulticastAck, startTapestryMulticast } from './multicast.ts'
+import { chooseTapestryNextHop, sendTapestryPointers, storeTapestryPointers } from './objects.ts'
 import type { TapestryState } from './routing.ts'
 
-export const tapestryForwarder: Forwarder<TapestryState> = {
-  chooseNextHop: towardsObject,
+export const tapestryForwarder: QueryForwarder<TapestryState> = {
+  chooseNextHop: chooseTapestryNextHop,
   deliver(n, query, ctx) {
-    if (query.errand.do !== 'join') return serve(n, query, ctx)
+    if (query.errand.do !== 'join') return serveOverlayQuery(n, query, ctx)
     const { origin, request } = query
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
-    ctx.announce?.({ milestone: milestones.reachSurrogate(idOf(ctx)) })
+    ctx.announce?.({ milestone: overlayMilestones.reachSurrogate(ownDhtId(ctx)) })
     insert(n, origin, ctx)
     // The nodes that share as many digits with the joining node as its surrogate does have an empty table entry that
     // the joining node fills.
-    multicast(n, origin, sharedDigits(idOf(ctx), origin, n.rules), null, ctx)
+    startTapestryMulticast(n, origin, sharedPrefixLength(ownDhtId(ctx), origin, n.rules), null, ctx)
   },
 }
 
-const tableWith = (n: TapestryState, self: Id, other: Id): PrefixTable =>
-  withEntry(n.table, self, other, 1 + n.rules.backups, n.rules)
+const tableWith = (n: TapestryState, self: DhtId, other: DhtId): PrefixRoutingTable =>
+  withPrefixEntry(n.table, self, other, 1 + n.rules.backups, n.rules)
 
-export const tapestryKeeper: Keeper<TapestryState> = {
+export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryState> = {
   contacts: (n) => n.table.flat(2),
   canAdd: (n, self, other) => tableWith(n, self, other) !== n.table,
   add(n, self, other) {
@@ -39,57 +46,63 @@ export const tapestryKeeper: Keeper<TapestryState> = {
     return n.table !== table
   },
   remove(n, other) {
-    n.table = withoutEntry(n.table, other)
+    n.table = withoutPrefixEntry(n.table, other)
   },
   repairKeys(n, ctx) {
-    const objects = storedKeys(n)
-    for (const object of objects) setOut(tapestryForwarder, n, { do: 'republish', key: object }, inSilence(ctx))
-    if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${keysInWords(objects)}` })
+    const objects = getPeerKeys(n)
+    for (const object of objects)
+      startOverlayQuery(tapestryForwarder, n, { do: 'republish', key: object }, withoutNarration(ctx))
+    if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${mentionOverlayKeys(objects)}` })
   },
 }
 
 /** Starts a lookup, get or put. An object stays on the node that puts it, and only its location is published. */
-export function tapestryIsAsked(n: TapestryState, { item, ...errand }: Errand, ctx: PeerContext): void {
+export function startTapestryTask(n: TapestryState, { item, ...errand }: OverlayTask, ctx: OverlayContext): void {
   if (item !== undefined) {
-    store(n, errand.key, item)
+    storeOverlayKey(n, errand.key, item)
     ctx.explain?.({
       line: 'publish.keep',
       value: item.value,
-      says: say`${me(ctx)} ${changeSegment('stores')} ${keySegment(errand.key)} and publishes it`,
+      says: say`${mentionSelf(ctx)} ${changeSegment('stores')} ${keySegment(errand.key)} and publishes it`,
     })
   }
-  setOut(tapestryForwarder, n, errand, ctx)
+  startOverlayQuery(tapestryForwarder, n, errand, ctx)
 }
 
-function insert(n: TapestryState, newcomer: Id, ctx: PeerContext): boolean {
-  const isNews = meet(tapestryKeeper, n, newcomer, 'insert.learn', ctx)
-  if (isNews) passPointers(n, newcomer, ctx)
-  return isNews
+function insert(n: TapestryState, newcomer: DhtId, ctx: OverlayContext): boolean {
+  const isAdded = addLiveContact(tapestryTableMaintainer, n, newcomer, 'insert.learn', ctx)
+  if (isAdded) sendTapestryPointers(n, newcomer, ctx)
+  return isAdded
 }
 
-export function tapestryReceives(n: TapestryState, message: OverlayMessage, from: Id, ctx: PeerContext): void {
+export function handleTapestryMessage(
+  n: TapestryState,
+  message: OverlayMessage,
+  from: DhtId,
+  ctx: OverlayContext,
+): void {
   switch (message.kind) {
     case 'welcome':
-      endWait(n, message.request, ctx)
-      copyFrom(tapestryKeeper, n, from, message.nodes, 'join.copy', ctx)
-      return announceArrival(tapestryKeeper, n, ctx)
+      endDhtRequest(n, message.request, ctx)
+      copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'join.copy', ctx)
+      return announcePeerArrival(tapestryTableMaintainer, n, ctx)
     case 'state':
-      return copyFrom(tapestryKeeper, n, from, message.nodes, 'join.reached', ctx)
+      return copyTableEntries(tapestryTableMaintainer, n, from, message.nodes, 'join.reached', ctx)
     case 'arrived':
       if (!insert(n, from, ctx)) ctx.announce?.({ routine: true })
       return
     case 'multicast':
       insert(n, message.newcomer, ctx)
-      return multicast(n, message.newcomer, message.level, { id: from, request: message.request }, ctx)
+      return startTapestryMulticast(n, message.newcomer, message.level, { id: from, request: message.request }, ctx)
     case 'reached':
-      return multicastAnswered(n, message, from, ctx)
+      return handleTapestryMulticastAck(n, message, from, ctx)
     case 'pointers':
-      return takePointers(n, message, from, ctx)
+      return storeTapestryPointers(n, message, from, ctx)
     case 'probe':
-      return probed(tapestryKeeper, n, message, from, ctx)
+      return handlePrefixProbe(tapestryTableMaintainer, n, message, from, ctx)
     case 'alive':
-      return probeAnswered(tapestryKeeper, n, message, from, ctx)
+      return handlePrefixProbeReply(tapestryTableMaintainer, n, message, from, ctx)
     default:
-      return forward(tapestryForwarder, n, message, from, ctx)
+      return handleQueryMessage(tapestryForwarder, n, message, from, ctx)
   }
 }

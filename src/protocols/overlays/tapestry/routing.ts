@@ -1,47 +1,47 @@
-import { type Id, ownerOf } from '../../dht/identifiers.ts'
-import type { Hop } from '../../dht/walk.ts'
-import { baseOf, type Digits, digitAt, prefixRange, sharedDigits } from '../prefix/digits.ts'
-import type { PrefixPeer } from '../prefix/repair.ts'
-import { entryAt } from '../prefix/table.ts'
-import { countIn } from '../ranges.ts'
+import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
+import type { DhtNextHop } from '../../dht/walk.ts'
+import { getDigitBase, getIdDigit, getPrefixRange, type IdDigitFormat, sharedPrefixLength } from '../prefix/digits.ts'
+import type { PrefixRoutingPeer } from '../prefix/repair.ts'
+import { getPrefixEntry } from '../prefix/table.ts'
+import { countIdsInRange } from '../ranges.ts'
 
-export interface TapestryState extends PrefixPeer {
+export interface TapestryState extends PrefixRoutingPeer {
   /**
    * For each object, the servers that have published it through this node, most recent first. The node's own objects
    * are in `keys`.
    */
-  pointers: Readonly<Record<Id, readonly Id[]>>
-  underWay?: readonly Multicast[]
+  pointers: Readonly<Record<DhtId, readonly DhtId[]>>
+  underWay?: readonly TapestryMulticast[]
 }
 
 /** A node's state in the multicast that announces a joining node. */
-export interface Multicast {
-  readonly newcomer: Id
+export interface TapestryMulticast {
+  readonly newcomer: DhtId
   /** The node that waits for this node's acknowledgment. Null at the surrogate, which started the multicast. */
-  readonly parent: { readonly id: Id; readonly request: number } | null
-  readonly reached: readonly Id[]
+  readonly parent: { readonly id: DhtId; readonly request: number } | null
+  readonly reached: readonly DhtId[]
 }
 
 /**
  * NextHop of Zhao et al. 2004: matches the key one digit at a time. If no node has the key's digit, it uses the next
  * higher digit that some node has (surrogate routing). The entry that was used is `getPrefixSlot(self, next)`.
  */
-export function tapestryHop(
+export function getTapestryNextHop(
   { table, rules }: TapestryState,
-  self: Id,
-  key: Id,
-  dead: readonly Id[],
-  before: readonly Id[],
-): Hop {
-  const previous = before.at(-1)
+  self: DhtId,
+  key: DhtId,
+  dead: readonly DhtId[],
+  visited: readonly DhtId[],
+): DhtNextHop {
+  const previous = visited.at(-1)
   for (
-    let level = previous === undefined ? 0 : sharedDigits(previous, self, rules) + 1;
+    let level = previous === undefined ? 0 : sharedPrefixLength(previous, self, rules) + 1;
     level < table.length;
     level++
   ) {
-    const own = digitAt(self, level, rules)
-    for (let d = digitAt(key, level, rules); d !== own; d = (d + 1) % baseOf(rules)) {
-      const next = entryAt(table, level, d).find((id) => !dead.includes(id))
+    const own = getIdDigit(self, level, rules)
+    for (let d = getIdDigit(key, level, rules); d !== own; d = (d + 1) % getDigitBase(rules)) {
+      const next = getPrefixEntry(table, level, d).find((id) => !dead.includes(id))
       if (next !== undefined) return { next, owner: false }
     }
   }
@@ -49,15 +49,15 @@ export function tapestryHop(
 }
 
 /** Computes a key's root by applying surrogate routing to the list of all nodes instead of to routing tables. */
-export function rootOf(key: Id, sorted: readonly Id[], digits: Digits): Id | undefined {
+export function findTapestryRoot(key: DhtId, sorted: readonly DhtId[], digits: IdDigitFormat): DhtId | undefined {
   let prefix = 0
-  for (let level = 0, alike = sorted.length; alike > 1; level++) {
-    alike = 0
-    for (let d = digitAt(key, level, digits); alike === 0; d = (d + 1) % baseOf(digits)) {
-      const range = prefixRange(prefix, level, d, digits)
-      alike = countIn(sorted, range)
+  for (let level = 0, nodesWithPrefix = sorted.length; nodesWithPrefix > 1; level++) {
+    nodesWithPrefix = 0
+    for (let d = getIdDigit(key, level, digits); nodesWithPrefix === 0; d = (d + 1) % getDigitBase(digits)) {
+      const range = getPrefixRange(prefix, level, d, digits)
+      nodesWithPrefix = countIdsInRange(sorted, range)
       prefix = range.low
     }
   }
-  return ownerOf(prefix, sorted)
+  return findKeyOwner(prefix, sorted)
 }

@@ -1,31 +1,31 @@
 import { changeSegment, type HandlerContext, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { ListingProcedure } from '../../../engine/run/protocol.ts'
-import { type QuorumMessage, type QuorumTimer, type ReplicaState, valueText } from '../messages.ts'
-import { type Copy, duplicate, isSameCopy } from '../versions.ts'
+import { formatReplicaValue, type QuorumMessage, type QuorumReplicaState, type QuorumTimer } from '../messages.ts'
+import { cloneReplicaValue, haveSameVersions, type ReplicaValue } from '../versions.ts'
 
 /**
  * Applies an update in the scheme `everyone`, which does not order writes. Clients send updates to all replicas, and
  * each replica keeps the update that arrives last (CS162, lecture on key-value stores: "are all replicas applying
  * updates in the same order?").
  */
-export function applyUpdate(
-  n: ReplicaState,
+export function applyUnorderedUpdate(
+  n: QuorumReplicaState,
   k: string,
-  copy: Copy,
+  copy: ReplicaValue,
   ctx: HandlerContext<QuorumMessage, QuorumTimer>,
 ): void {
   const old = n.copies[k]
-  n.copies[k] = duplicate(copy)
+  n.copies[k] = cloneReplicaValue(copy)
   ctx.explain?.({
     line: 'apply.store',
-    says: isSameCopy(old, copy)
-      ? say`Replica ${nodeSegment(ctx.self)} applies the same update to ${keySegment(k)} again, so the value stays ${valueText(copy)}`
-      : say`Replica ${nodeSegment(ctx.self)} applies updates in arrival order, so it changes ${keySegment(k)} ${changeSegment(`from ${valueText(old)} to ${valueText(copy)}`)}`,
+    says: haveSameVersions(old, copy)
+      ? say`Replica ${nodeSegment(ctx.self)} applies the same update to ${keySegment(k)} again, so the value stays ${formatReplicaValue(copy)}`
+      : say`Replica ${nodeSegment(ctx.self)} applies updates in arrival order, so it changes ${keySegment(k)} ${changeSegment(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`,
   })
 }
 
 /** The pseudocode of the scheme `everyone`. */
-export const EVERYONE_LISTING: readonly ListingProcedure[] = [
+export const UNORDERED_SCHEME_LISTING: readonly ListingProcedure[] = [
   {
     name: 'put',
     signature: 'client.put(k, v)',

@@ -6,7 +6,7 @@ const line = (id: string, text: string, indent = 1): ListingLine => ({ id, inden
  * Returns the pseudocode of the leader scheme, in which `ackAfter` followers store a put before the leader acknowledges
  * it.
  */
-export function leaderListing(ackAfter: number): readonly ListingProcedure[] {
+export function createLeaderSchemeListing(ackAfter: number): readonly ListingProcedure[] {
   const followers = `${ackAfter} ${ackAfter === 1 ? 'follower' : 'followers'}`
   return [
     {

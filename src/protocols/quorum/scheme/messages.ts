@@ -1,12 +1,12 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { Copy, Version } from '../versions.ts'
+import type { ReplicaValue, WriteVersion } from '../versions.ts'
 
 /** A put that the leader has ordered but that not all followers have stored yet. */
-export interface Entry {
+export interface LeaderSchemeEntry {
   /** The put's operation. Null for a value that a new leader found during the failover and replicates again. */
   readonly operation: OperationId | null
   readonly client: string
-  readonly copy: Copy
+  readonly copy: ReplicaValue
   /** The replicas that have stored the entry, including the leader. */
   acks: string[]
   /** Whether the entry has been sent to the followers. */
@@ -16,18 +16,18 @@ export interface Entry {
 }
 
 /** A client's request to the leader. It is a get if `put` is absent. */
-export interface Request {
+export interface LeaderSchemeRequest {
   readonly operation: OperationId
   readonly key: string
   readonly term: number
-  readonly put?: { readonly value: string; readonly version: Version }
+  readonly put?: { readonly value: string; readonly version: WriteVersion }
 }
 
 /**
  * A replica's leader-based replication state for one key. The leader of term t is the key's replica number t, wrapping
  * around.
  */
-export interface KeyOrder {
+export interface KeyLeaderState {
   term: number
   /** Whether this replica is the leader of the term and is ready to serve requests. */
   leads: boolean
@@ -35,21 +35,21 @@ export interface KeyOrder {
   index: number
   /** The puts that this replica has ordered, as "writer seq", so that it never orders a put twice. */
   seen: string[]
-  entries: Entry[]
+  entries: LeaderSchemeEntry[]
   /** The requests that are queued until the failover is complete. */
-  waiting: { readonly from: string; readonly request: Request }[]
+  waiting: { readonly from: string; readonly request: LeaderSchemeRequest }[]
   /** The replicas that have sent their values during the failover. Null outside a failover. */
   heard: string[] | null
 }
 
-export type LeaderMessage =
-  | ({ readonly kind: 'request' } & Request)
+export type LeaderSchemeMessage =
+  | ({ readonly kind: 'request' } & LeaderSchemeRequest)
   | {
       readonly kind: 'reply'
       readonly operation: OperationId
       readonly key: string
       readonly term: number
-      readonly copy: Copy | null
+      readonly copy: ReplicaValue | null
       /** The replicas that have stored the put. Empty for a get. */
       readonly acks: readonly string[]
     }
@@ -65,7 +65,7 @@ export type LeaderMessage =
       readonly operation?: OperationId
       readonly key: string
       readonly term: number
-      readonly copy: Copy
+      readonly copy: ReplicaValue
     }
   | {
       readonly kind: 'stored'
@@ -83,5 +83,5 @@ export type LeaderMessage =
       readonly operation?: undefined
       readonly key: string
       readonly term: number
-      readonly copy: Copy | null
+      readonly copy: ReplicaValue | null
     }

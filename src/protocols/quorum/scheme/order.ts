@@ -1,18 +1,29 @@
 import { callSegment, type HandlerContext, say } from '../../../engine/kernel/role.ts'
-import { type Name, type QuorumMessage, type QuorumTimer, type ReplicaState, valueText } from '../messages.ts'
-import type { Quorum } from '../quorum.ts'
-import { duplicate } from '../versions.ts'
-import { replicaNames } from '../words.ts'
-import type { Entry, KeyOrder } from './messages.ts'
-import { leaderOf } from './terms.ts'
+import {
+  formatReplicaValue,
+  type QuorumMessage,
+  type QuorumNodeName,
+  type QuorumReplicaState,
+  type QuorumTimer,
+} from '../messages.ts'
+import type { QuorumSettings } from '../quorum.ts'
+import { cloneReplicaValue } from '../versions.ts'
+import { mentionReplicas } from '../words.ts'
+import type { KeyLeaderState, LeaderSchemeEntry } from './messages.ts'
+import { getTermLeader } from './terms.ts'
 
-export type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
+export type LeaderReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /** Returns a replica's leader state for a key, creating it on first use. The key's first replica leads term 1. */
-export function orderOf(n: ReplicaState, k: string, self: Name, quorum: Quorum): KeyOrder {
+export function getKeyLeaderState(
+  n: QuorumReplicaState,
+  k: string,
+  self: QuorumNodeName,
+  quorum: QuorumSettings,
+): KeyLeaderState {
   n.orders[k] ??= {
     term: 1,
-    leads: leaderOf(k, 1, quorum) === self,
+    leads: getTermLeader(k, 1, quorum) === self,
     index: 0,
     seen: [],
     entries: [],
@@ -26,36 +37,42 @@ export function orderOf(n: ReplicaState, k: string, self: Name, quorum: Quorum):
  * Moves a replica to a later term. The replica stops leading. Even if the new term is its own, it must first complete a
  * failover.
  */
-export function adoptTerm(order: KeyOrder, k: string, term: number, self: Name, quorum: Quorum): void {
+export function adoptLeaderTerm(
+  order: KeyLeaderState,
+  k: string,
+  term: number,
+  self: QuorumNodeName,
+  quorum: QuorumSettings,
+): void {
   if (term <= order.term) return
   order.term = term
   order.leads = false
   order.heard = null
   order.entries = []
-  if (leaderOf(k, term, quorum) !== self) order.waiting = []
+  if (getTermLeader(k, term, quorum) !== self) order.waiting = []
 }
 
 /** Returns the other replicas of a key. */
-export function followersOf(k: string, self: Name, { replicasOf }: Quorum): Name[] {
+export function getKeyFollowers(k: string, self: QuorumNodeName, { replicasOf }: QuorumSettings): QuorumNodeName[] {
   return replicasOf(k).filter((name) => name !== self)
 }
 
-export function forward(
-  order: KeyOrder,
-  entry: Entry,
+export function forwardToFollowers(
+  order: KeyLeaderState,
+  entry: LeaderSchemeEntry,
   k: string,
-  followers: readonly Name[],
-  ctx: ReplicaContext,
+  followers: readonly QuorumNodeName[],
+  ctx: LeaderReplicaContext,
 ): void {
   entry.forwarded = true
   for (const name of followers) {
-    const copy = duplicate(entry.copy)
+    const copy = cloneReplicaValue(entry.copy)
     const operation = entry.operation ?? undefined
     ctx.send(name, { kind: 'forward', operation, key: k, term: order.term, copy })
   }
   ctx.explain?.({
     line: 'lead.forward',
-    value: valueText(entry.copy),
-    sends: say`forwards the value ${callSegment(valueText(entry.copy))} to ${replicaNames(followers)}`,
+    value: formatReplicaValue(entry.copy),
+    sends: say`forwards the value ${callSegment(formatReplicaValue(entry.copy))} to ${mentionReplicas(followers)}`,
   })
 }

@@ -1,8 +1,8 @@
-import type { Name } from '../messages.ts'
-import type { Quorum } from '../quorum.ts'
+import type { QuorumNodeName } from '../messages.ts'
+import type { QuorumSettings } from '../quorum.ts'
 
 /** Returns the leader of a term. Leadership rotates through the key's replicas. */
-export function leaderOf(key: string, term: number, { replicasOf }: Quorum): Name {
+export function getTermLeader(key: string, term: number, { replicasOf }: QuorumSettings): QuorumNodeName {
   const replicas = replicasOf(key)
-  return replicas[(term - 1) % replicas.length] as Name
+  return replicas[(term - 1) % replicas.length] as QuorumNodeName
 }

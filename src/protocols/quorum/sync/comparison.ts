@@ -1,36 +1,36 @@
 import { type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { Name, QuorumMessage, QuorumTimer, ReplicaState } from '../messages.ts'
-import type { Quorum } from '../quorum.ts'
-import type { Copy } from '../versions.ts'
-import { levelOf, merkleTree } from './merkle.ts'
-import type { Comparison, Spent, SyncMessage } from './messages.ts'
+import type { QuorumMessage, QuorumNodeName, QuorumReplicaState, QuorumTimer } from '../messages.ts'
+import type { QuorumSettings } from '../quorum.ts'
+import type { ReplicaValue } from '../versions.ts'
+import { buildMerkleTree, getMerkleLevel } from './merkle.ts'
+import type { AntiEntropyMessage, AntiEntropyTraffic, MerkleComparison } from './messages.ts'
 
-export type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
+export type AntiEntropyContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /** The initial number of rounds without a reply after which a comparison is restarted. */
-const PATIENCE = 4
+const INITIAL_TIMEOUT_ROUNDS = 4
 
 /** Identifies the comparison that a message belongs to. */
-export type Session = Pick<Comparison, 'by' | 'round'> & { readonly periodic: boolean }
+export type AntiEntropySession = Pick<MerkleComparison, 'by' | 'round'> & { readonly periodic: boolean }
 
 /** Creates a replica's side of a comparison, with a Merkle tree of its current data. */
-export function begin(
-  n: ReplicaState,
-  other: Name,
-  { by, round }: Session,
-  spent: Spent,
-  quorum: Quorum,
-  ctx: ReplicaContext,
-): Comparison {
-  const shared = sharedCopies(n, ctx.self as Name, other, quorum)
-  const replaced = openWith(n, other, by)
+export function beginMerkleComparison(
+  n: QuorumReplicaState,
+  other: QuorumNodeName,
+  { by, round }: AntiEntropySession,
+  spent: AntiEntropyTraffic,
+  quorum: QuorumSettings,
+  ctx: AntiEntropyContext,
+): MerkleComparison {
+  const shared = getSharedKeyValues(n, ctx.self as QuorumNodeName, other, quorum)
+  const replaced = findOpenComparison(n, other, by)
   const open = n.comparisons.filter((one) => !one.done && one !== replaced)
-  const comparison: Comparison = {
+  const comparison: MerkleComparison = {
     with: other,
     by,
     round,
     depth: quorum.merkleDepth,
-    tree: merkleTree(shared, quorum.merkleDepth),
+    tree: buildMerkleTree(shared, quorum.merkleDepth),
     compared: {},
     asked: [],
     repaired: [],
@@ -38,24 +38,33 @@ export function begin(
     keys: shared.length,
     waited: 0,
     // A restarted comparison gets twice the timeout, so that a comparison eventually finishes on any slow network.
-    patience: replaced === undefined ? PATIENCE : 2 * replaced.patience,
+    patience: replaced === undefined ? INITIAL_TIMEOUT_ROUNDS : 2 * replaced.patience,
     done: false,
   }
   n.comparisons = [...open, comparison]
   // Return the object from the state (the draft), so that changes to it update the state.
-  return n.comparisons.at(-1) as Comparison
+  return n.comparisons.at(-1) as MerkleComparison
 }
 
 /**
  * Returns the unfinished comparison with `other` that was started by `by`. Two replicas have at most one open
  * comparison per initiator.
  */
-export function openWith(n: ReplicaState, other: Name, by: Name): Comparison | undefined {
+export function findOpenComparison(
+  n: QuorumReplicaState,
+  other: QuorumNodeName,
+  by: QuorumNodeName,
+): MerkleComparison | undefined {
   return n.comparisons.find((one) => !one.done && one.by === by && one.with === other)
 }
 
 /** Returns a replica's values for the keys that both replicas are responsible for. */
-export function sharedCopies(n: ReplicaState, self: Name, other: Name, { replicasOf }: Quorum): [string, Copy][] {
+export function getSharedKeyValues(
+  n: QuorumReplicaState,
+  self: QuorumNodeName,
+  other: QuorumNodeName,
+  { replicasOf }: QuorumSettings,
+): [string, ReplicaValue][] {
   return Object.entries(n.copies).filter(([key]) => {
     const replicas = replicasOf(key)
     return replicas.includes(self) && replicas.includes(other)
@@ -65,7 +74,7 @@ export function sharedCopies(n: ReplicaState, self: Name, other: Name, { replica
 /**
  * Records the result for the hashes that this replica sent: the tree nodes in `different` differ, and the rest match.
  */
-export function answerOf(comparison: Comparison, different: readonly string[]): void {
+export function recordHashResults(comparison: MerkleComparison, different: readonly string[]): void {
   for (const path of comparison.asked) {
     comparison.compared[path] = different.includes(path) ? 'different' : 'same'
   }
@@ -73,7 +82,11 @@ export function answerOf(comparison: Comparison, different: readonly string[]): 
 }
 
 /** Adds a message to the comparison's traffic counts, and returns a copy of the counts to send with the message. */
-export function spend(comparison: Comparison, hashes: number, copies: number): Spent {
+export function countAntiEntropyMessage(
+  comparison: MerkleComparison,
+  hashes: number,
+  copies: number,
+): AntiEntropyTraffic {
   comparison.spent = {
     messages: comparison.spent.messages + 1,
     hashes: comparison.spent.hashes + hashes,
@@ -86,14 +99,14 @@ export function spend(comparison: Comparison, hashes: number, copies: number): S
  * Returns the comparison that a message belongs to and updates its counters. Returns undefined if the comparison has
  * finished or the message is a duplicate.
  */
-export function comparisonOf(
-  n: ReplicaState,
-  message: SyncMessage,
-  from: Name,
-  ctx: ReplicaContext,
-): Comparison | undefined {
-  const found = n.comparisons.find((one) => isOf(one, message, from))
-  if (found === undefined || found.done || !isNext(found, message)) {
+export function acceptComparisonMessage(
+  n: QuorumReplicaState,
+  message: AntiEntropyMessage,
+  from: QuorumNodeName,
+  ctx: AntiEntropyContext,
+): MerkleComparison | undefined {
+  const found = n.comparisons.find((one) => belongsToComparison(one, message, from))
+  if (found === undefined || found.done || !isExpectedLevel(found, message)) {
     ctx.explain?.({
       says: say`Replica ${nodeSegment(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${nodeSegment(from)}`,
     })
@@ -104,18 +117,26 @@ export function comparisonOf(
   return found
 }
 
-export function isOf(found: Comparison, { by, round }: SyncMessage, from: Name): boolean {
+export function belongsToComparison(
+  found: MerkleComparison,
+  { by, round }: AntiEntropyMessage,
+  from: QuorumNodeName,
+): boolean {
   return found.by === by && found.round === round && found.with === from
 }
 
 /** Whether `found` is a later round of the comparison that the message belongs to. */
-export function isAfter(found: Comparison, { by, round }: SyncMessage, from: Name): boolean {
+export function isLaterComparison(
+  found: MerkleComparison,
+  { by, round }: AntiEntropyMessage,
+  from: QuorumNodeName,
+): boolean {
   return found.by === by && found.with === from && found.round > round
 }
 
 /** Whether the received hashes are one level below the hashes that this replica sent last. */
-function isNext({ asked }: Comparison, message: SyncMessage): boolean {
+function isExpectedLevel({ asked }: MerkleComparison, message: AntiEntropyMessage): boolean {
   const [last] = asked
   if (message.kind !== 'tree') return true
-  return message.level === (last === undefined ? 0 : levelOf(last) + 1)
+  return message.level === (last === undefined ? 0 : getMerkleLevel(last) + 1)
 }

@@ -1,20 +1,20 @@
-import type { Copy } from '../versions.ts'
+import type { ReplicaValue } from '../versions.ts'
 
 /** The amount of data that both replicas have sent in a comparison so far. */
-export interface Spent {
+export interface AntiEntropyTraffic {
   messages: number
   hashes: number
   copies: number
 }
 
 /** Whether the two replicas' hashes of a tree node match. A tree node whose parent matched is never compared. */
-export type Compared = 'same' | 'different'
+export type MerkleNodeResult = 'same' | 'different'
 
 /**
  * One replica's side of an anti-entropy comparison with Merkle trees (Dynamo 2007, section 4.7). The root's path is
  * `r`, its children are `r0` and `r1`, and so on. A path with `depth` digits is a leaf.
  */
-export interface Comparison {
+export interface MerkleComparison {
   /** The other replica. */
   readonly with: string
   /** The replica that started the comparison. `round` is the number of that replica's anti-entropy round. */
@@ -24,12 +24,12 @@ export interface Comparison {
   /** This replica's hashes by path, computed when it entered the comparison. */
   readonly tree: Record<string, string>
   /** The result for each tree node that has been compared so far. */
-  compared: Record<string, Compared>
+  compared: Record<string, MerkleNodeResult>
   /** The tree nodes whose hashes this replica has sent and for which it awaits a reply. */
   asked: string[]
   /** The keys whose values this replica has updated. */
   repaired: string[]
-  spent: Spent
+  spent: AntiEntropyTraffic
   /**
    * The number of shared keys known to exist on at least one of the two replicas. A full transfer would send this many
    * values.
@@ -45,16 +45,16 @@ export interface Comparison {
 }
 
 /** The fields that every message of a comparison carries. */
-interface Part {
+interface MessageHeader {
   readonly operation?: undefined
   readonly by: string
   readonly round: number
   /** Whether the comparison is a periodic background round rather than a user action. */
   readonly periodic: boolean
-  readonly spent: Spent
+  readonly spent: AntiEntropyTraffic
 }
 
-export type SyncMessage = Part &
+export type AntiEntropyMessage = MessageHeader &
   (
     | {
         readonly kind: 'tree'
@@ -66,14 +66,14 @@ export type SyncMessage = Part &
         readonly kind: 'copies'
         /** The leaves that differ. */
         readonly leaves: readonly string[]
-        readonly copies: readonly { readonly key: string; readonly copy: Copy }[]
+        readonly copies: readonly { readonly key: string; readonly copy: ReplicaValue }[]
         /** Whether this message replies to the other replica's values, which ends the comparison. */
         readonly reply: boolean
       }
     | { readonly kind: 'inSync' }
   )
 
-export type SyncCommand =
+export type AntiEntropyCommand =
   | { readonly do: 'antiEntropy'; readonly with: string }
   /** Starts periodic anti-entropy. */
   | { readonly do: 'schedule' }

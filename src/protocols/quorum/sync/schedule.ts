@@ -1,13 +1,17 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import { QUORUM_LIMITS } from '../config.ts'
-import type { Name, ReplicaState } from '../messages.ts'
-import type { Quorum } from '../quorum.ts'
-import { compare } from './antiEntropy.ts'
-import { openWith, type ReplicaContext } from './comparison.ts'
-import type { Comparison } from './messages.ts'
+import type { QuorumNodeName, QuorumReplicaState } from '../messages.ts'
+import type { QuorumSettings } from '../quorum.ts'
+import { startAntiEntropy } from './antiEntropy.ts'
+import { type AntiEntropyContext, findOpenComparison } from './comparison.ts'
+import type { MerkleComparison } from './messages.ts'
 
 /** Sets the timer for a replica's next periodic round. The total number of rounds over all replicas is limited. */
-export function schedule(n: ReplicaState, { antiEntropy_us, nodes }: Quorum, ctx: ReplicaContext): void {
+export function scheduleAntiEntropy(
+  n: QuorumReplicaState,
+  { antiEntropy_us, nodes }: QuorumSettings,
+  ctx: AntiEntropyContext,
+): void {
   if (antiEntropy_us === undefined || n.rounds * nodes.length >= QUORUM_LIMITS.rounds) return
   ctx.setTimer({ do: 'antiEntropy' }, antiEntropy_us, 'background')
 }
@@ -16,19 +20,19 @@ export function schedule(n: ReplicaState, { antiEntropy_us, nodes }: Quorum, ctx
  * Starts a comparison with the next replica in round-robin order. Skips the round if a comparison with that replica is
  * still running.
  */
-export function scheduled(n: ReplicaState, quorum: Quorum, ctx: ReplicaContext): void {
+export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSettings, ctx: AntiEntropyContext): void {
   const others = quorum.nodes.filter((name) => name !== ctx.self)
   const other = others[n.rounds % Math.max(others.length, 1)]
   if (other === undefined) return
-  const open = openWith(n, other, ctx.self as Name)
-  if (open === undefined || open.waited >= open.patience) compare(n, other, true, quorum, ctx)
-  else waitOn(n, open, ctx)
+  const open = findOpenComparison(n, other, ctx.self as QuorumNodeName)
+  if (open === undefined || open.waited >= open.patience) startAntiEntropy(n, other, true, quorum, ctx)
+  else skipRound(n, open, ctx)
   ctx.announce?.({ routine: true })
-  schedule(n, quorum, ctx)
+  scheduleAntiEntropy(n, quorum, ctx)
 }
 
 /** A skipped round still counts toward the limit, so that the rounds also end on a slow network. */
-function waitOn(n: ReplicaState, open: Comparison, ctx: ReplicaContext): void {
+function skipRound(n: QuorumReplicaState, open: MerkleComparison, ctx: AntiEntropyContext): void {
   n.rounds++
   open.waited++
   ctx.explain?.({

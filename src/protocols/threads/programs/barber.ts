@@ -1,6 +1,6 @@
 import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { adding, calling, numbered, type Program, reading } from '../program.ts'
-import { haircutsCode, OUTCOME_CODES } from '../releasedCodes.ts'
+import { addAccess, numberedNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import { haircutsOutcomeCode, THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const CHAIRS = 2
 
@@ -8,7 +8,7 @@ const CHAIRS = 2
  * Dijkstra's sleeping barber. The barber misses a notification that is sent just before he sleeps, whereas a semaphore
  * stores the signal.
  */
-export const barber: Program = {
+export const barberProgram: ThreadProgram = {
   title: 'Sleeping barber',
   variants: { bell: 'Bell (notify)', semaphores: 'Semaphores' },
   threads: { noun: 'customers', singular: 'customer', min: 1, defaultCount: 3, max: 4 },
@@ -35,19 +35,19 @@ export const barber: Program = {
         lines: {
           look: hasBell && {
             text: 'while seated = 0',
-            access: reading('seated'),
+            access: readAccess('seated'),
             test: { holds: (_, { value }) => value === 0, otherwise: 'fetch' },
           },
           sleep: hasBell
             ? { text: '  wait(bell)', access: () => ({ op: 'wait', on: 'bell' }), goto: 'look', isIdle: true }
             : { text: 'down(guests)', access: () => ({ op: 'down', on: 'guests' }), isIdle: true },
-          lock: !hasBell && calling('lock', 'm'),
-          fetch: { text: 'seated = seated − 1', access: adding('seated', -1) },
-          unlock: !hasBell && calling('unlock', 'm'),
-          call: calling('up', 'turn'),
+          lock: !hasBell && syncCallLine('lock', 'm'),
+          fetch: { text: 'seated = seated − 1', access: addAccess('seated', -1) },
+          unlock: !hasBell && syncCallLine('unlock', 'm'),
+          call: syncCallLine('up', 'turn'),
           cut: {
             text: 'cut hair',
-            access: adding('cuts', 1),
+            access: addAccess('cuts', 1),
             says: (_, { value }) => say`cuts a customer’s hair and completes ${changeSegment(`haircut ${value}`)}`,
           },
         },
@@ -55,13 +55,13 @@ export const barber: Program = {
       {
         name: 'customer',
         signature: 'customer()',
-        threads: numbered('C', threads),
+        threads: numberedNames('C', threads),
         rounds,
         lines: {
-          lock: !hasBell && calling('lock', 'm'),
+          lock: !hasBell && syncCallLine('lock', 'm'),
           look: {
             text: `if seated ≥ ${CHAIRS}`,
-            access: reading('seated'),
+            access: readAccess('seated'),
             test: { holds: (_, { value }) => value >= CHAIRS, otherwise: 'sit' },
           },
           leave: hasBell
@@ -69,16 +69,16 @@ export const barber: Program = {
             : { text: '  unlock(m); leave', access: () => ({ op: 'unlock', on: 'm' }), goto: 'end' },
           sit: {
             text: 'seated = seated + 1',
-            access: adding('seated', 1),
+            access: addAccess('seated', 1),
             violation: (_, { value }) => value > CHAIRS && 'sharedChair',
           },
-          ring: hasBell ? calling('notify', 'bell') : calling('up', 'guests'),
-          unlock: !hasBell && calling('unlock', 'm'),
-          wait: calling('down', 'turn'),
+          ring: hasBell ? syncCallLine('notify', 'bell') : syncCallLine('up', 'guests'),
+          unlock: !hasBell && syncCallLine('unlock', 'm'),
+          wait: syncCallLine('down', 'turn'),
         },
       },
     ]
   },
-  leftoverWork: ({ seated }) => seated?.value !== 0 && OUTCOME_CODES.unservedCustomer,
-  outcome: ({ cuts }, wrong) => wrong ?? haircutsCode(cuts?.value ?? 0),
+  leftoverWork: ({ seated }) => seated?.value !== 0 && THREADS_OUTCOME_CODES.unservedCustomer,
+  outcome: ({ cuts }, wrong) => wrong ?? haircutsOutcomeCode(cuts?.value ?? 0),
 }

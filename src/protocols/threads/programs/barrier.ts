@@ -1,8 +1,8 @@
-import { calling, numbered, type Program } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import { numberedNames, syncCallLine, type ThreadProgram } from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /** A computation in phases: each thread needs the value that its neighbor wrote in the same round. */
-export const barrier: Program = {
+export const barrierProgram: ThreadProgram = {
   title: 'Barrier',
   variants: { none: 'No barrier', barrier: 'Barrier' },
   threads: { noun: 'threads', min: 2, defaultCount: 3, max: 4 },
@@ -12,16 +12,16 @@ export const barrier: Program = {
     meaning: 'Every thread reads the value that its neighbor wrote in the same round.',
   },
   shared: ({ variant, threads }) => ({
-    ...Object.fromEntries(numbered('part ', threads).map((name) => [name, { kind: 'variable' }])),
+    ...Object.fromEntries(numberedNames('part ', threads).map((name) => [name, { kind: 'variable' }])),
     ...(variant === 'barrier' && { all: { kind: 'barrier', value: threads, signaledBy: 'phase' } }),
   }),
   routines({ variant, threads, rounds }) {
-    const meet = variant === 'barrier' && { ...calling('arrive', 'all'), text: 'barrier(all)' }
+    const meet = variant === 'barrier' && { ...syncCallLine('arrive', 'all'), text: 'barrier(all)' }
     return [
       {
         name: 'phase',
         signature: 'compute(i)',
-        threads: numbered('T', threads),
+        threads: numberedNames('T', threads),
         rounds,
         lines: {
           write: {
@@ -40,5 +40,5 @@ export const barrier: Program = {
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? OUTCOME_CODES.allPartsRead,
+  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.allPartsRead,
 }

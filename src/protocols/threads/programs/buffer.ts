@@ -1,11 +1,11 @@
 import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { adding, calling, numbered, type Program } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import { addAccess, numberedNames, syncCallLine, type ThreadProgram } from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const SLOTS = 2
 
 /** Producers and consumers that share a bounded buffer. */
-export const buffer: Program = {
+export const boundedBufferProgram: ThreadProgram = {
   title: 'Producer-consumer',
   variants: { lockFirst: 'lock() before down()', downFirst: 'down() before lock()' },
   threads: { noun: 'pairs', singular: 'pair', min: 1, defaultCount: 1, max: 2 },
@@ -21,47 +21,47 @@ export const buffer: Program = {
     items: { kind: 'semaphore', signaledBy: 'produce' },
   }),
   routines({ variant, threads, rounds }) {
-    const lock = calling('lock', 'm')
+    const lock = syncCallLine('lock', 'm')
     const entry = (on: string) =>
-      variant === 'lockFirst' ? { lock, down: calling('down', on) } : { down: calling('down', on), lock }
+      variant === 'lockFirst' ? { lock, down: syncCallLine('down', on) } : { down: syncCallLine('down', on), lock }
     return [
       {
         name: 'produce',
         signature: 'producer()',
-        threads: numbered('P', threads),
+        threads: numberedNames('P', threads),
         rounds,
         lines: {
           ...entry('slots'),
           put: {
             text: 'add an item to buffer',
-            access: adding('buffer', 1),
+            access: addAccess('buffer', 1),
             says: (_, { value }) =>
               say`adds an item to the buffer, so ${changeSegment(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             violation: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
-          unlock: calling('unlock', 'm'),
-          up: calling('up', 'items'),
+          unlock: syncCallLine('unlock', 'm'),
+          up: syncCallLine('up', 'items'),
         },
       },
       {
         name: 'consume',
         signature: 'consumer()',
-        threads: numbered('C', threads),
+        threads: numberedNames('C', threads),
         rounds,
         lines: {
           ...entry('items'),
           take: {
             text: 'take an item from buffer',
-            access: adding('buffer', -1),
+            access: addAccess('buffer', -1),
             says: (_, { value }) =>
               say`takes an item from the buffer, so ${changeSegment(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             violation: (_, { value }) => value < 0 && 'bufferUnderflow',
           },
-          unlock: calling('unlock', 'm'),
-          up: calling('up', 'slots'),
+          unlock: syncCallLine('unlock', 'm'),
+          up: syncCallLine('up', 'slots'),
         },
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? OUTCOME_CODES.allItemsConsumed,
+  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.allItemsConsumed,
 }

@@ -1,11 +1,11 @@
-import { adding, calling, numbered, type Program, reading } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import { addAccess, numberedNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /**
  * As in pthreads, a notified thread must reacquire the lock. By then, another thread may have taken the item that it
  * was waiting for.
  */
-export const condition: Program = {
+export const conditionVariableProgram: ThreadProgram = {
   title: 'Condition variable',
   variants: { if: 'Check with if', while: 'Check with while' },
   threads: { noun: 'consumers', singular: 'consumer', min: 1, defaultCount: 2, max: 3 },
@@ -26,22 +26,22 @@ export const condition: Program = {
       threads: ['G'],
       rounds: threads * rounds,
       lines: {
-        lock: calling('lock', 'm'),
-        put: { text: 'items = items + 1', access: adding('items', 1) },
-        notify: calling('notify', 'filled'),
-        unlock: calling('unlock', 'm'),
+        lock: syncCallLine('lock', 'm'),
+        put: { text: 'items = items + 1', access: addAccess('items', 1) },
+        notify: syncCallLine('notify', 'filled'),
+        unlock: syncCallLine('unlock', 'm'),
       },
     },
     {
       name: 'take',
       signature: 'consumer()',
-      threads: numbered('T', threads),
+      threads: numberedNames('T', threads),
       rounds,
       lines: {
-        lock: calling('lock', 'm'),
+        lock: syncCallLine('lock', 'm'),
         look: {
           text: `${variant} items ≤ 0`,
-          access: reading('items'),
+          access: readAccess('items'),
           test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
         },
         wait: {
@@ -51,12 +51,12 @@ export const condition: Program = {
         },
         take: {
           text: 'items = items − 1',
-          access: adding('items', -1),
+          access: addAccess('items', -1),
           violation: (_, { value }) => value < 0 && 'missingItem',
         },
-        unlock: calling('unlock', 'm'),
+        unlock: syncCallLine('unlock', 'm'),
       },
     },
   ],
-  outcome: (_, wrong) => wrong ?? OUTCOME_CODES.allItemsTaken,
+  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.allItemsTaken,
 }

@@ -1,9 +1,9 @@
 import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { calling, lettered, type Program, reading } from '../program.ts'
-import { counterCode } from '../releasedCodes.ts'
+import { letteredNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import { counterOutcomeCode } from '../releasedCodes.ts'
 
 /** Threads increment a shared counter. Without a lock, an update can be lost. */
-export const counter: Program = {
+export const sharedCounterProgram: ThreadProgram = {
   title: 'Shared counter',
   variants: { plain: 'No lock', lock: 'With a lock' },
   threads: { noun: 'threads', min: 2, defaultCount: 2, max: 4 },
@@ -20,11 +20,11 @@ export const counter: Program = {
     {
       name: 'add',
       signature: 'add_one()',
-      threads: lettered(threads),
+      threads: letteredNames(threads),
       rounds,
       lines: {
-        lock: variant === 'lock' && calling('lock', 'm'),
-        read: { text: 'r = counter', access: reading('counter'), sets: (_, { value }) => ({ r: value }) },
+        lock: variant === 'lock' && syncCallLine('lock', 'm'),
+        read: { text: 'r = counter', access: readAccess('counter'), sets: (_, { value }) => ({ r: value }) },
         add: {
           text: 'r = r + 1',
           sets: ({ locals: { r = 0 } }) => ({ r: r + 1 }),
@@ -36,9 +36,9 @@ export const counter: Program = {
           access: ({ locals: { r = 0 } }) => ({ op: 'write', on: 'counter', value: r }),
           violation: (_, { before, value }) => value <= before && 'lostUpdate',
         },
-        unlock: variant === 'lock' && calling('unlock', 'm'),
+        unlock: variant === 'lock' && syncCallLine('unlock', 'm'),
       },
     },
   ],
-  outcome: (cells) => counterCode(cells.counter?.value ?? 0),
+  outcome: (cells) => counterOutcomeCode(cells.counter?.value ?? 0),
 }

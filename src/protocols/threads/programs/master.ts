@@ -1,11 +1,11 @@
 import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { type Got, type Line, numbered, type Program } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import { numberedNames, type ProgramLine, type ReceivedValue, type ThreadProgram } from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /**
  * Message passing: no memory is shared, but the order of messages still matters. Worker i computes the square of i + 1.
  */
-export const master: Program = {
+export const masterWorkerProgram: ThreadProgram = {
   title: 'Master-worker',
   variants: { arrival: 'Store in reply order', sender: 'Store by worker' },
   threads: { noun: 'workers', min: 2, defaultCount: 3, max: 4 },
@@ -16,20 +16,20 @@ export const master: Program = {
   },
   shared: () => ({}),
   routines({ variant, threads, rounds }) {
-    const slaves = numbered('S', threads)
-    const send = (to: string, i: number): Line => ({
+    const workers = numberedNames('S', threads)
+    const send = (to: string, i: number): ProgramLine => ({
       text: `send(${to}, work(${i + 1}))`,
       send: () => ({ to, name: 'work', value: i + 1 }),
     })
-    const receive = (i: number): Line => {
-      const place = ({ from }: Got) => (variant === 'arrival' ? i : slaves.indexOf(from as string) + 1)
+    const receive = (i: number): ProgramLine => {
+      const slotOf = ({ from }: ReceivedValue) => (variant === 'arrival' ? i : workers.indexOf(from as string) + 1)
       return {
         text: `r[${variant === 'arrival' ? i : 'sender'}] = receive()`,
         receives: true,
-        sets: (_, got) => ({ [`r${place(got)}`]: got.value }),
-        says: (_, got) =>
-          say`receives the result ${got.value} from ${nodeSegment(got.from as string)} and ${changeSegment(`stores it in r${place(got)}`)}`,
-        violation: (_, got) => got.value !== (place(got) + 1) ** 2 && 'misplacedResult',
+        sets: (_, received) => ({ [`r${slotOf(received)}`]: received.value }),
+        says: (_, received) =>
+          say`receives the result ${received.value} from ${nodeSegment(received.from as string)} and ${changeSegment(`stores it in r${slotOf(received)}`)}`,
+        violation: (_, received) => received.value !== (slotOf(received) + 1) ** 2 && 'misplacedResult',
       }
     }
     return [
@@ -39,14 +39,14 @@ export const master: Program = {
         threads: ['M'],
         rounds,
         lines: Object.fromEntries([
-          ...slaves.map((to, i) => [`send${i + 1}`, send(to, i + 1)]),
-          ...slaves.map((_, i) => [`receive${i + 1}`, receive(i + 1)]),
+          ...workers.map((to, i) => [`send${i + 1}`, send(to, i + 1)]),
+          ...workers.map((_, i) => [`receive${i + 1}`, receive(i + 1)]),
         ]),
       },
       {
         name: 'slave',
         signature: 'worker()',
-        threads: slaves,
+        threads: workers,
         rounds,
         lines: {
           receive: { text: 'x = receive()', receives: true, sets: (_, { value }) => ({ x: value }) },
@@ -59,5 +59,5 @@ export const master: Program = {
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? OUTCOME_CODES.resultsInPlace,
+  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.resultsInPlace,
 }

@@ -1,20 +1,20 @@
 import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { numbered, type Own, type Program, type Routine } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import { numberedNames, type ThreadLocalContext, type ThreadProgram, type ThreadRoutine } from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /** Dijkstra's dining philosophers. Fork i is to the left of philosopher i. */
-export const philosophers: Program = {
+export const philosophersProgram: ThreadProgram = {
   title: 'Dining philosophers',
   variants: { left: 'Left fork first', oneRight: 'Lock ordering', polite: 'Release and retry' },
   threads: { noun: 'philosophers', min: 2, defaultCount: 5, max: 7 },
   lockNoun: 'fork',
-  shared: ({ threads }) => Object.fromEntries(numbered('fork ', threads).map((name) => [name, { kind: 'lock' }])),
+  shared: ({ threads }) => Object.fromEntries(numberedNames('fork ', threads).map((name) => [name, { kind: 'lock' }])),
   routines({ variant, threads, rounds }) {
-    const left = { text: 'fork[i]', of: ({ i }: Own) => `fork ${i}` }
-    const right = { text: 'fork[i+1]', of: ({ i }: Own) => `fork ${(i % threads) + 1}` }
+    const left = { text: 'fork[i]', of: ({ i }: ThreadLocalContext) => `fork ${i}` }
+    const right = { text: 'fork[i+1]', of: ({ i }: ThreadLocalContext) => `fork ${(i % threads) + 1}` }
     type Fork = typeof left
-    const using = (op: 'lock' | 'try' | 'unlock', fork: Fork) => (own: Own) => ({ op, on: fork.of(own) })
-    const meal = (first: Fork, second: Fork): Routine['lines'] => ({
+    const using = (op: 'lock' | 'try' | 'unlock', fork: Fork) => (own: ThreadLocalContext) => ({ op, on: fork.of(own) })
+    const meal = (first: Fork, second: Fork): ThreadRoutine['lines'] => ({
       first: { text: `lock(${first.text})`, access: using('lock', first) },
       second:
         variant === 'polite'
@@ -33,18 +33,18 @@ export const philosophers: Program = {
       putSecond: { text: `unlock(${second.text})`, access: using('unlock', second), canDisable: true },
       putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canDisable: true },
     })
-    const names = numbered('P', threads)
-    const usual = {
+    const names = numberedNames('P', threads)
+    const leftFirst = {
       name: 'dine',
       signature: 'philosopher(i)',
       threads: names,
       rounds,
       lines: meal(left, right),
     }
-    if (variant !== 'oneRight') return [usual]
+    if (variant !== 'oneRight') return [leftFirst]
     const fork = (number: number): Fork => ({ text: `fork[${number}]`, of: () => `fork ${number}` })
     return [
-      { ...usual, threads: names.slice(0, -1) },
+      { ...leftFirst, threads: names.slice(0, -1) },
       {
         name: 'last',
         signature: `philosopher(${threads})`,
@@ -54,5 +54,5 @@ export const philosophers: Program = {
       },
     ]
   },
-  outcome: () => OUTCOME_CODES.allAte,
+  outcome: () => THREADS_OUTCOME_CODES.allAte,
 }

@@ -1,11 +1,11 @@
 import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { calling, numbered, type Program, reading } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import { numberedNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const JOBS = 3
 
 /** Workers take the next job from a shared queue until it is empty. */
-export const queue: Program = {
+export const workQueueProgram: ThreadProgram = {
   title: 'Work queue',
   variants: { plain: 'No lock', lock: 'With a lock' },
   threads: { noun: 'workers', min: 2, defaultCount: 2, max: 4 },
@@ -17,21 +17,21 @@ export const queue: Program = {
   shared: ({ variant }) => ({
     ...(variant === 'lock' && { m: { kind: 'lock' } }),
     next: { kind: 'variable', value: 1 },
-    ...Object.fromEntries(numbered('job ', JOBS).map((name) => [name, { kind: 'tally' }])),
+    ...Object.fromEntries(numberedNames('job ', JOBS).map((name) => [name, { kind: 'tally' }])),
   }),
   routines: ({ variant, threads }) => [
     {
       name: 'work',
       signature: 'worker()',
-      threads: numbered('W', threads),
+      threads: numberedNames('W', threads),
       lines: {
-        lock: variant === 'lock' && calling('lock', 'm'),
-        read: { text: 'j = next', access: reading('next'), sets: (_, { value }) => ({ j: value }) },
+        lock: variant === 'lock' && syncCallLine('lock', 'm'),
+        read: { text: 'j = next', access: readAccess('next'), sets: (_, { value }) => ({ j: value }) },
         write: {
           text: 'next = j + 1',
           access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }),
         },
-        unlock: variant === 'lock' && calling('unlock', 'm'),
+        unlock: variant === 'lock' && syncCallLine('unlock', 'm'),
         look: {
           text: `if j > ${JOBS}: stop`,
           test: { holds: ({ locals: { j = 0 } }) => j > JOBS, otherwise: 'job' },
@@ -48,5 +48,5 @@ export const queue: Program = {
       },
     },
   ],
-  outcome: (_, wrong) => wrong ?? OUTCOME_CODES.eachJobOnce,
+  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.eachJobOnce,
 }

@@ -1,11 +1,11 @@
 import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { adding, calling, lettered, type Program, reading } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import { addAccess, letteredNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
-const PLACES = 2
+const CAPACITY = 2
 
 /** A semaphore tests and decrements in one atomic step, whereas a plain variable needs two steps. */
-export const semaphore: Program = {
+export const semaphoreProgram: ThreadProgram = {
   title: 'Semaphore',
   variants: { variable: 'Plain variable', semaphore: 'Semaphore' },
   threads: { noun: 'threads', min: 3, defaultCount: 3, max: 5 },
@@ -15,7 +15,7 @@ export const semaphore: Program = {
     meaning: 'No more than two threads are in the critical section at the same time.',
   },
   shared: ({ variant }) => ({
-    free: { kind: variant === 'variable' ? 'variable' : 'semaphore', value: PLACES, signaledBy: 'visit' },
+    free: { kind: variant === 'variable' ? 'variable' : 'semaphore', value: CAPACITY, signaledBy: 'visit' },
     inside: { kind: 'tally' },
   }),
   routines({ variant, threads, rounds }) {
@@ -24,35 +24,35 @@ export const semaphore: Program = {
       {
         name: 'visit',
         signature: 'visit()',
-        threads: lettered(threads),
+        threads: letteredNames(threads),
         rounds,
         lines: {
           look: isPlain && {
             text: 'if free ≤ 0: return',
-            access: reading('free'),
+            access: readAccess('free'),
             test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
             goto: 'end',
           },
-          take: isPlain && { text: 'free = free − 1', access: adding('free', -1) },
-          down: !isPlain && calling('down', 'free'),
+          take: isPlain && { text: 'free = free − 1', access: addAccess('free', -1) },
+          down: !isPlain && syncCallLine('down', 'free'),
           enter: {
             text: 'enter critical section',
-            access: adding('inside', 1),
+            access: addAccess('inside', 1),
             says: (_, { value }) =>
               say`enters the critical section, which now contains ${changeSegment(value === 1 ? '1 thread' : `${value} threads`)}`,
-            violation: (_, { value }) => value > PLACES && 'tooManyInside',
+            violation: (_, { value }) => value > CAPACITY && 'tooManyInside',
           },
           leave: {
             text: 'leave critical section',
-            access: adding('inside', -1),
+            access: addAccess('inside', -1),
             says: (_, { value }) =>
               say`leaves the critical section, which now contains ${changeSegment(value === 1 ? '1 thread' : `${value} threads`)}`,
           },
-          give: isPlain && { text: 'free = free + 1', access: adding('free', 1) },
-          up: !isPlain && calling('up', 'free'),
+          give: isPlain && { text: 'free = free + 1', access: addAccess('free', 1) },
+          up: !isPlain && syncCallLine('up', 'free'),
         },
       },
     ]
   },
-  outcome: (_, wrong) => wrong ?? OUTCOME_CODES.withinCapacity,
+  outcome: (_, wrong) => wrong ?? THREADS_OUTCOME_CODES.withinCapacity,
 }

@@ -1,74 +1,82 @@
 import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { calling, type Line, numbered, type Program, type Routine, reading } from '../program.ts'
-import { OUTCOME_CODES } from '../releasedCodes.ts'
+import {
+  numberedNames,
+  type ProgramLine,
+  readAccess,
+  syncCallLine,
+  type ThreadProgram,
+  type ThreadRoutine,
+} from '../program.ts'
+import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
-const THINGS = ['tobacco', 'paper', 'matches'] as const
+const INGREDIENTS = ['tobacco', 'paper', 'matches'] as const
 
 /** Smoker i has the i-th ingredient and needs the two that follow it. */
-const lacked = (i: number, which: 0 | 1) => THINGS[(i + which) % 3] as string
+const missingIngredient = (i: number, which: 0 | 1) => INGREDIENTS[(i + which) % 3] as string
 /** The agent serves the smokers in round-robin order. */
-const served = (round: number) => (round % 3) + 1
+const smokerInRound = (round: number) => (round % 3) + 1
 
-const smoke: Line = { text: 'smoke', says: () => say`has all three ingredients and ${changeSegment('smokes')}` }
+const smoke: ProgramLine = { text: 'smoke', says: () => say`has all three ingredients and ${changeSegment('smokes')}` }
 
-const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', Routine['lines']>> = {
+const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> = {
   agent: {
     first: {
       text: 'up(first ingredient)',
-      access: ({ round }) => ({ op: 'up', on: lacked(served(round), 0) }),
+      access: ({ round }) => ({ op: 'up', on: missingIngredient(smokerInRound(round), 0) }),
     },
     second: {
       text: 'up(second ingredient)',
-      access: ({ round }) => ({ op: 'up', on: lacked(served(round), 1) }),
+      access: ({ round }) => ({ op: 'up', on: missingIngredient(smokerInRound(round), 1) }),
     },
-    wait: calling('down', 'smoked'),
+    wait: syncCallLine('down', 'smoked'),
   },
   smoker: {
-    first: { text: 'down(first missing ingredient)', access: ({ i }) => ({ op: 'down', on: lacked(i, 0) }) },
+    first: { text: 'down(first missing ingredient)', access: ({ i }) => ({ op: 'down', on: missingIngredient(i, 0) }) },
     second: {
       text: 'down(second missing ingredient)',
-      access: ({ i }) => ({ op: 'down', on: lacked(i, 1) }),
+      access: ({ i }) => ({ op: 'down', on: missingIngredient(i, 1) }),
     },
     smoke,
-    tell: calling('up', 'smoked'),
+    tell: syncCallLine('up', 'smoked'),
   },
 }
 
 /** `table` holds the number of the smoker whose two missing ingredients are on the table. */
 const BOTH: typeof ONE_BY_ONE = {
   agent: {
-    lock: calling('lock', 'm'),
+    lock: syncCallLine('lock', 'm'),
     lay: {
       text: 'table = next pair',
-      access: ({ round }) => ({ op: 'write', on: 'table', value: served(round) }),
+      access: ({ round }) => ({ op: 'write', on: 'table', value: smokerInRound(round) }),
       says: (_, { value }) =>
-        say`puts ${changeSegment(`${lacked(value, 0)} and ${lacked(value, 1)}`)} (pair ${value}) on the table`,
+        say`puts ${changeSegment(`${missingIngredient(value, 0)} and ${missingIngredient(value, 1)}`)} (pair ${value}) on the table`,
     },
-    call: calling('broadcast', 'laid'),
-    unlock: calling('unlock', 'm'),
-    wait: calling('down', 'smoked'),
+    call: syncCallLine('broadcast', 'laid'),
+    unlock: syncCallLine('unlock', 'm'),
+    wait: syncCallLine('down', 'smoked'),
   },
   smoker: {
-    lock: calling('lock', 'm'),
+    lock: syncCallLine('lock', 'm'),
     look: {
       text: 'while table ≠ pair i',
-      access: reading('table'),
+      access: readAccess('table'),
       test: { holds: ({ i }, { value }) => value !== i, otherwise: 'take' },
     },
     wait: { text: '  wait(laid, m)', access: () => ({ op: 'wait', on: 'laid' }), goto: 'look' },
     take: {
       text: 'table = 0',
       access: () => ({ op: 'write', on: 'table', value: 0 }),
-      says: ({ i }) => say`takes ${changeSegment(`${lacked(i, 0)} and ${lacked(i, 1)}`)} in one atomic step`,
+      says: ({ i }) =>
+        say`takes ${changeSegment(`${missingIngredient(i, 0)} and ${missingIngredient(i, 1)}`)} in one atomic step`,
     },
-    unlock: calling('unlock', 'm'),
+    unlock: syncCallLine('unlock', 'm'),
     smoke,
-    tell: calling('up', 'smoked'),
+    tell: syncCallLine('up', 'smoked'),
   },
 }
 
 /** Patil's cigarette smokers. */
-export const smokers: Program = {
+export const smokersProgram: ThreadProgram = {
   title: 'Cigarette smokers',
   variants: { oneByOne: 'Take one at a time', both: 'Take both at once' },
   threads: { noun: 'smokers', min: 3, defaultCount: 3, max: 3 },
@@ -79,15 +87,15 @@ export const smokers: Program = {
           table: { kind: 'variable' },
           laid: { kind: 'condition', lock: 'm', signaledBy: 'agent' },
         }
-      : Object.fromEntries(THINGS.map((thing) => [thing, { kind: 'semaphore', signaledBy: 'agent' }]))),
+      : Object.fromEntries(INGREDIENTS.map((thing) => [thing, { kind: 'semaphore', signaledBy: 'agent' }]))),
     smoked: { kind: 'semaphore', signaledBy: 'smoker' },
   }),
   routines({ variant, rounds }) {
     const { agent, smoker } = variant === 'both' ? BOTH : ONE_BY_ONE
     return [
       { name: 'agent', signature: 'agent()', threads: ['A'], rounds: 3 * rounds, lines: agent },
-      { name: 'smoker', signature: 'smoker(i)', threads: numbered('S', 3), rounds, lines: smoker },
+      { name: 'smoker', signature: 'smoker(i)', threads: numberedNames('S', 3), rounds, lines: smoker },
     ]
   },
-  outcome: () => OUTCOME_CODES.allSmoked,
+  outcome: () => THREADS_OUTCOME_CODES.allSmoked,
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { runModelCheck } from '../../../../src/engine/explore/check.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { publicScenario, shortNames } from '../../../support/scenarios.ts'
 
 const BOUNDS = { states: 30, losses: 1, duplicates: 1, crashes: 1, rounds: 1 }
@@ -29,7 +29,7 @@ const VIOLATIONS = {
 /** Checks the safety properties, then the first liveness property by single events and by whole operations. */
 function findViolations(name: string) {
   const scenario = publicScenario(name)
-  const protocol = protocolOf(scenario.lab)
+  const protocol = getLoadedProtocol(scenario.lab)
   const liveness = protocol.suite.properties.find(({ kind }) => kind === 'eventually')?.name
   return [{ settles: false }, { property: liveness, settles: false }, { property: liveness, settles: true }]
     .map((question) =>
@@ -42,7 +42,7 @@ test.each(Object.entries(VIOLATIONS))('the counterexamples of %s replay on the e
   const violations = findViolations(name)
   expect(violations.map(({ property }) => property)).toEqual(expected)
   for (const { property, counterexample } of violations) {
-    expect(simulate(protocolOf(counterexample.lab), counterexample).properties[property]).toBe('violated')
+    expect(simulate(getLoadedProtocol(counterexample.lab), counterexample).properties[property]).toBe('violated')
   }
 })
 

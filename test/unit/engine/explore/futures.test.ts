@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { DeliveryOrderSearch, MAX_REORDERED_MESSAGES } from '../../../../src/engine/explore/futures.ts'
-import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
+import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
@@ -13,7 +13,7 @@ function all(futures) {
 }
 
 test('four messages have 24 delivery orders, and in half of them no replica that answers the get has the put', () => {
-  const futures = new DeliveryOrderSearch(quorum, publicScenario('quorum-new-then-old'), 12)
+  const futures = new DeliveryOrderSearch(quorumProtocol, publicScenario('quorum-new-then-old'), 12)
   const found = all(futures)
   expect([futures.messages.length, futures.others, futures.total]).toEqual([4, 0, 24])
   const old = found.filter(({ milestones }) => milestones.some(({ id }) => id === 'getOk()'))
@@ -52,8 +52,8 @@ test('with too many messages, only the earliest are reordered, and the rest are 
 })
 
 test('heartbeats are not reordered if enough other messages are in flight', () => {
-  const futures = new DeliveryOrderSearch(mapreduce, publicScenario('mapreduce-hello-world'), 25)
+  const futures = new DeliveryOrderSearch(mapReduceProtocol, publicScenario('mapreduce-hello-world'), 25)
   expect(futures.messages.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
-  const busy = new DeliveryOrderSearch(mapreduce, publicScenario('mapreduce-text-file'), 147)
+  const busy = new DeliveryOrderSearch(mapReduceProtocol, publicScenario('mapreduce-text-file'), 147)
   expect(busy.messages.some(({ kind }) => kind === 'heartbeat' || kind === 'pong')).toBe(false)
 })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { exactWars } from '../../../../src/experiments/quorum/exact.ts'
 import { atLeast, roundTrip } from '../../../../src/experiments/quorum/exponential.ts'
-import { choose, missProbability } from '../../../../src/protocols/quorum/subsets.ts'
+import { binomialCoefficient, quorumMissProbability } from '../../../../src/protocols/quorum/subsets.ts'
 
 const rate = fc.double({ min: -3, max: 3, noNaN: true }).map((power) => 10 ** power)
 const rates = fc.record({ W: rate, A: rate, R: rate, S: rate })
@@ -14,7 +14,7 @@ test('a get is stale at most as often as the quorums fail to overlap, and less o
   fc.assert(
     fc.property(sizes, rates, (quorum, legs) => {
       const { fresh, read, write } = exactWars(quorum, legs)
-      const miss = missProbability(quorum.n, quorum.w, quorum.r)
+      const miss = quorumMissProbability(quorum.n, quorum.w, quorum.r)
       expect(1 - fresh(0)).toBeGreaterThanOrEqual(0)
       expect(1 - fresh(0)).toBeLessThanOrEqual(miss + 1e-9)
       expect(fresh(1 / legs.W)).toBeGreaterThanOrEqual(fresh(0))
@@ -30,7 +30,7 @@ test('a get is stale at most as often as the quorums fail to overlap, and less o
 test('with a very slow write leg, a get is stale whenever the quorums do not overlap', () => {
   const slow = { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }
   // Acknowledgments follow writes immediately, so a replica that has not acknowledged stays unwritten for a long time.
-  expect(1 - exactWars({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(missProbability(5, 2, 2), 4)
+  expect(1 - exactWars({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(quorumMissProbability(5, 2, 2), 4)
 })
 
 test('WARS with N = 2 and instant reads depends only on the write leg', () => {
@@ -52,7 +52,7 @@ test('the probability of at least k of n equals the binomial sum', () => {
   fc.assert(
     fc.property(sizes, fc.double({ min: 0, max: 1, noNaN: true }), ({ n, w: k }, p) => {
       let sum = 0
-      for (let i = k; i <= n; i++) sum += choose(n, i) * p ** i * (1 - p) ** (n - i)
+      for (let i = k; i <= n; i++) sum += binomialCoefficient(n, i) * p ** i * (1 - p) ** (n - i)
       expect(atLeast(k, n, p)).toBeCloseTo(sum, 9)
       expect(atLeast(0, n, p)).toBe(1)
     }),

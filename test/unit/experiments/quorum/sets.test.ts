@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
-import { choose, meanMissAfterLosses } from '../../../../src/protocols/quorum/subsets.ts'
+import { binomialCoefficient, meanMissProbability } from '../../../../src/protocols/quorum/subsets.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/rejections.ts'
 
@@ -36,8 +36,8 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
         for (let r = 1; r <= n; r += 2) {
           for (let lost = 0; lost <= w; lost += 2) {
             const { summary } = await subsets({ n, w, r, lost, trials: 1 })
-            expect(summary.stale).toBe(choose(n, w) * choose(n - w + lost, r))
-            expect(summary.pairs).toBe(choose(n, w) * choose(n, r))
+            expect(summary.stale).toBe(binomialCoefficient(n, w) * binomialCoefficient(n - w + lost, r))
+            expect(summary.pairs).toBe(binomialCoefficient(n, w) * binomialCoefficient(n, r))
           }
         }
       }
@@ -57,7 +57,7 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
   })
 
   test('the mean over all choices of one lost disk, N = 3, W = R = 2: 2/9', () => {
-    expect(meanMissAfterLosses(3, 2, 2, 1)).toBeCloseTo(2 / 9, 12)
+    expect(meanMissProbability(3, 2, 2, 1)).toBeCloseTo(2 / 9, 12)
   })
 
   test('N = 3, W = R = 1 is fresh within 2, 3, 5 and 10 versions with probability 0.5556, 0.7037, 0.8683 and 0.9827', async () => {
@@ -111,7 +111,7 @@ describe('quorum/availability: the probability that q of n replicas are up when 
   test('a tiny unavailability keeps its precision: 51 of 100, p = 0.001', async () => {
     const { summary } = await runExperiment('quorum/availability', { n: 100, q: 51, p: 0.001, trials: 1 })
     // The first term, for 50 of 100 replicas down, dominates the sum.
-    const first = choose(100, 50) * 0.001 ** 50 * 0.999 ** 50
+    const first = binomialCoefficient(100, 50) * 0.001 ** 50 * 0.999 ** 50
     expect((summary.unavailability as number) / first).toBeGreaterThan(1)
     expect((summary.unavailability as number) / first).toBeLessThan(1.002)
   })

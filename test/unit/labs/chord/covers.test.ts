@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
 import { hasTwoColumns, stageLayout, summaryWidth } from '../../../../src/labs/chord/drawing/stageLayout.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
-import { label, shortLabel } from '../../../../src/protocols/chord/messages.ts'
+import { chordMessageLabel, shortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
 import { CAPSULE } from '../../../../src/scene/capsules.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import { distance, pointAt } from '../../../../src/scene/geometry.ts'
@@ -101,8 +101,8 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
     const { messages } = ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
     expect(messages).toHaveLength(1)
     const { message } = recording.message(messages[0].id)
-    expect([label(message), shortLabel(message)]).toContain(messages[0].label)
-    expect(label(message).startsWith(shortLabel(message))).toBe(true)
+    expect([chordMessageLabel(message), shortChordMessageLabel(message)]).toContain(messages[0].label)
+    expect(chordMessageLabel(message).startsWith(shortChordMessageLabel(message))).toBe(true)
   }
 })
 

@@ -16,8 +16,8 @@ import {
   type Trouble,
 } from '../../../../src/labs/chord/directory/place.ts'
 import { queriesSentence, SCENES } from '../../../../src/labs/chord/directory/scenes.ts'
-import { moduloNode } from '../../../../src/protocols/chord/directory.ts'
-import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
+import { nodeByModuloHashing } from '../../../../src/protocols/chord/directory.ts'
+import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'
 
 describe('the keys that move (CS162 slides 8 to 10)', () => {
@@ -95,7 +95,7 @@ describe('the layout of the keys', () => {
           const { boxes, at, cell } = boxesIn(size, keys, nodes, [8, nodes])
           for (const key of keys) {
             const { x, y } = at.get(key) as { x: number; y: number }
-            const box = boxes[moduloNode(key, nodes) - 1]
+            const box = boxes[nodeByModuloHashing(key, nodes) - 1]
             if (box === undefined) throw new Error('There is no box')
             expect(x - cell.width / 2).toBeGreaterThanOrEqual(box.x)
             expect(x + cell.width / 2).toBeLessThanOrEqual(box.x + box.width)
@@ -122,7 +122,7 @@ describe('the layout of the keys', () => {
     for (const key of keys) {
       const angle = before.get(key) as number
       const own = key * (360 / 64)
-      const room = ((((ownerOf(key, LECTURE_NODES) as number) - key + 64) % 64) * 360) / 64
+      const room = ((((findKeyOwner(key, LECTURE_NODES) as number) - key + 64) % 64) * 360) / 64
       expect(angle).toBeGreaterThanOrEqual(own - 1e-9)
       expect(angle).toBeLessThanOrEqual(own + room + 1e-9)
     }

@@ -6,7 +6,7 @@ import { nodeAt, ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
 import { ringScene } from '../../../../src/labs/chord/drawing/ringScene.ts'
 import { groundOf, indexOf, isSameGround, keysOf, ownedFrom } from '../../../../src/labs/chord/picture/ground.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import { distance, type Point } from '../../../../src/scene/geometry.ts'
 import { pointOf } from '../../../../src/scene/ring.ts'
@@ -17,7 +17,7 @@ const stage = { width: 1000, height: 560 }
 
 function recordingOf(name: string) {
   const scenario = publicScenario(name)
-  const recorder = new Recorder(protocolOf('chord'), scenario)
+  const recorder = new Recorder(getLoadedProtocol('chord'), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const size = 2 ** (scenario.config as { bits: number }).bits
   const layout = { centre: { x: 600, y: 290 }, radius: 230, size, zoom: 1 }

@@ -12,7 +12,7 @@ test('a short label leaves out the arguments of a message', () => {
       { kind: 'notify', node: 16 },
       { kind: 'leaving', node: 16 },
       { kind: 'query', query },
-    ].map((message) => [chord.label(message), chord.shortLabel(message)]),
+    ].map((message) => [chord.chordMessageLabel(message), chord.shortChordMessageLabel(message)]),
     ...[
       { kind: 'route', query: { errand: { do: 'get', key: 16 } } },
       { kind: 'answer', answer: { owner: 16, value: null } },
@@ -21,7 +21,7 @@ test('a short label leaves out the arguments of a message', () => {
       { kind: 'find_node', key: 16 },
       { kind: 'nodes', nodes: [16] },
       { kind: 'value', value: '16' },
-    ].map((message) => [overlays.label(message), overlays.shortLabel(message)]),
+    ].map((message) => [overlays.formatOverlayMessage(message), overlays.formatShortOverlayMessage(message)]),
   ]
   for (const [full, short] of labels) {
     expect(full).toContain('16')

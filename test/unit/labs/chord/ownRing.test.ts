@@ -4,8 +4,8 @@ import { chordLessons } from '../../../../src/labs/chord/lessons.ts'
 import { minRingBits, parseNodeList, resizeRing, stableRing } from '../../../../src/labs/chord/ownRing.ts'
 import { defaultContact, joinedNodes } from '../../../../src/labs/chord/picture/contacts.ts'
 import { successorListRemedy } from '../../../../src/labs/chord/successorListRemedy.ts'
-import { notIdeal } from '../../../../src/protocols/chord/properties.ts'
-import { survey } from '../../../../src/protocols/chord/survey.ts'
+import { nodesWithWrongPointers } from '../../../../src/protocols/chord/properties.ts'
+import { surveyRing } from '../../../../src/protocols/chord/survey.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { usePlayer } from '../../../../src/store/player.ts'
 import { useSession } from '../../../../src/store/session.ts'
@@ -50,7 +50,11 @@ describe('the node list', () => {
   test.each(publicNames.filter((name) => /^chord-(?!challenge)/.test(name)))('gives a stable ring in %s', (name) => {
     const recording = recordedChord(read(toScenarioDocument(stableRing(publicScenario(name), [1, 8, 14, 42]))))
     const start = recording.frame(0)
-    expect([recording.length, start.addresses, notIdeal(survey(start))]).toEqual([0, [1, 8, 14, 42], []])
+    expect([recording.length, start.addresses, nodesWithWrongPointers(surveyRing(start))]).toEqual([
+      0,
+      [1, 8, 14, 42],
+      [],
+    ])
     expect(start.state(8).fingers.slice(0, 6)).toEqual([14, 14, 14, 42, 42, 42])
   })
 
@@ -78,7 +82,11 @@ describe('a crash at the end of the tour', () => {
       successorListRemedy(opened()).run()
       await recorded()
       const end = opened().recording.frame(opened().length)
-      expect([end.status(node), survey(end).live.length, notIdeal(survey(end))]).toEqual(['crashed', 8, []])
+      expect([end.status(node), surveyRing(end).live.length, nodesWithWrongPointers(surveyRing(end))]).toEqual([
+        'crashed',
+        8,
+        [],
+      ])
       expect(useNotices.getState().notices).toEqual([])
     },
   )

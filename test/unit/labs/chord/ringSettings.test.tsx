@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
 import { RingSettings } from '../../../../src/labs/chord/RingSettings.tsx'
-import { formats } from '../../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { useSession } from '../../../../src/store/session.ts'
 
 const nodes = () => useSession.getState().opened.scenario.config.nodes
@@ -16,7 +16,7 @@ async function typeNodes(text: string) {
 }
 
 beforeEach(async () => {
-  const { scenario } = parseScenario(readFileSync('public/scenarios/chord-join-50.json', 'utf8'), formats)
+  const { scenario } = parseScenario(readFileSync('public/scenarios/chord-join-50.json', 'utf8'), scenarioFormats)
   await useSession.getState().open(scenario, { builtIn: 'chord-join-50' })
   render(<RingSettings />)
 })

@@ -8,9 +8,9 @@ import { withLetters } from '../../../../src/labs/chord/drawing/stageLayout.ts'
 import { howWords, shareText } from '../../../../src/labs/chord/figure/Survivors.tsx'
 import { concatenationAt } from '../../../../src/labs/chord/picture/concatenation.ts'
 import { ownedWords } from '../../../../src/labs/chord/words.ts'
-import { machinesOf } from '../../../../src/protocols/chord/machines.ts'
+import { machinesOfVirtualNodes } from '../../../../src/protocols/chord/machines.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { drawnToFail } from '../../../../src/protocols/dht/liveNodes.ts'
+import { drawNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import { distance } from '../../../../src/scene/geometry.ts'
 import { labelPoint } from '../../../../src/scene/ringLabels.ts'
@@ -97,7 +97,7 @@ test('a replaced finger’s old line is still drawn during the step that replace
 describe('machines of a ring with virtual nodes', () => {
   const scenario = publicScenario('chord-virtual-nodes')
   const recording = recordedChord(scenario)
-  const of = machinesOf(scenario)
+  const of = machinesOfVirtualNodes(scenario)
 
   test('every key is counted once, for the machine of its owner', () => {
     const all = machines(recording.frame(0) as World<ChordState>, of)
@@ -140,16 +140,16 @@ describe('half of a ring fails', () => {
   const world = recordedChord(chordScenario([], { config: { bits: 10, nodes: { count: 64 } } })).frame(0)
 
   test('the seed determines which nodes fail, and the requested fraction fails', () => {
-    expect(drawnToFail(world, 50, 1)).toHaveLength(32)
-    expect(drawnToFail(world, 50, 1)).toEqual(drawnToFail(world, 50, 1))
-    expect(drawnToFail(world, 50, 1)).not.toEqual(drawnToFail(world, 50, 2))
-    expect(drawnToFail(world, 25, 1)).toHaveLength(16)
+    expect(drawNodesToCrash(world, 50, 1)).toHaveLength(32)
+    expect(drawNodesToCrash(world, 50, 1)).toEqual(drawNodesToCrash(world, 50, 1))
+    expect(drawNodesToCrash(world, 50, 1)).not.toEqual(drawNodesToCrash(world, 50, 2))
+    expect(drawNodesToCrash(world, 25, 1)).toHaveLength(16)
   })
 
   test('only live nodes are chosen to fail', () => {
     const failed = chordScenario([{ do: 'fail', node: 15 }])
     const recording = recordedChord(failed)
-    expect(drawnToFail(recording.frame(recording.length), 99, 1)).not.toContain(15)
+    expect(drawNodesToCrash(recording.frame(recording.length), 99, 1)).not.toContain(15)
   })
 
   test('only exact values are shown as 100 or 0 percent', () => {

@@ -16,7 +16,7 @@ import { seatingOf } from '../../../../src/labs/mapreduce/hdfs/picture/seating.t
 import { inRacks } from '../../../../src/labs/mapreduce/hdfs/racks.ts'
 import { datanodeWords } from '../../../../src/labs/mapreduce/hdfs/words.ts'
 import { thumbnail } from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
-import { workersOf } from '../../../../src/protocols/mapreduce/config.ts'
+import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { formatPlacementReason } from '../../../../src/protocols/mapreduce/hdfs/reasonTexts.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
 import { NAMENODE } from '../../../../src/protocols/mapreduce/state.ts'
@@ -193,7 +193,7 @@ describe('the layout of HDFS', () => {
   ] as const) {
     test(`with ${datanodes} datanodes in ${racks} racks, no cards overlap at any stage size`, () => {
       const spread = inRacks({ ...config, workers: datanodes }, racks)
-      expect(new Set(workersOf(spread).map(({ rack }) => rack)).size).toBe(racks)
+      expect(new Set(workerConfigsOf(spread).map(({ rack }) => rack)).size).toBe(racks)
       const recorded = run({ ...silent.scenario, config: spread, actions: [] })
       for (const size of [
         { width: 1008, height: 564 },

@@ -3,8 +3,8 @@ import { jobOf } from '../../../../src/labs/mapreduce/picture/picture.ts'
 import { shuffledBytes } from '../../../../src/labs/mapreduce/picture/shuffledBytes.ts'
 import { whereText } from '../../../../src/labs/mapreduce/picture/splits.ts'
 import { workerWords } from '../../../../src/labs/mapreduce/words.ts'
-import { lettersOf } from '../../../../src/protocols/mapreduce/partition.ts'
-import { MASTER } from '../../../../src/protocols/mapreduce/state.ts'
+import { formatReducerLetterRange } from '../../../../src/protocols/mapreduce/partition.ts'
+import { MAPREDUCE_MASTER } from '../../../../src/protocols/mapreduce/state.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, markOf, pictureAt, run, runOf } from './support.ts'
@@ -13,7 +13,7 @@ const wordCount = runOf('mapreduce-word-count')
 const failing = runOf('mapreduce-worker-fails')
 const slow = runOf('mapreduce-slow-worker')
 
-const LETTER_RANGES = [0, 1, 2].map((reducer) => lettersOf(reducer, 3))
+const LETTER_RANGES = [0, 1, 2].map((reducer) => formatReducerLetterRange(reducer, 3))
 
 describe('the view model of a job', () => {
   test('before the job starts, it shows the splits with their text, and the planned tasks', () => {
@@ -267,7 +267,7 @@ describe('the status of a worker', () => {
         "marked dead",
       ]
     `)
-    expect(failing.recording.frame(1).status(MASTER)).toBe('up')
+    expect(failing.recording.frame(1).status(MAPREDUCE_MASTER)).toBe('up')
   })
 
   test('distinguishes a backup task from the original attempt, and marks a slow worker', () => {

@@ -12,9 +12,9 @@ import {
   scaleFor,
   tally,
 } from '../../../../src/labs/mapreduce/result/tally.ts'
-import { countHere, countPieces } from '../../../../src/protocols/mapreduce/countPieces.ts'
-import { plainWords } from '../../../../src/protocols/mapreduce/plainWords.ts'
-import { splitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+import { countWordsInChunks, createInlineWordCounter } from '../../../../src/protocols/mapreduce/countPieces.ts'
+import { normalizeWords } from '../../../../src/protocols/mapreduce/plainWords.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 const sourceOf = (data: Uint8Array) => ({
@@ -51,17 +51,17 @@ describe('counting a text in pieces on several workers', () => {
           async (text, count, pieceBytes, splitBytes, pauses, countsAll) => {
             const data = new TextEncoder().encode(text)
             const forms = text.split(/\s+/).filter(Boolean)
-            const expected = mode === 'plain' ? forms.flatMap(plainWords) : forms
+            const expected = mode === 'plain' ? forms.flatMap(normalizeWords) : forms
             const how = { splitBytes: data.length + 1, splits: 1 }
-            const threads = Array.from({ length: count }, (_, i) => slowly(countHere(how), pauses, i))
-            const table = await countPieces(sourceOf(data), threads, undefined, pieceBytes)
+            const threads = Array.from({ length: count }, (_, i) => slowly(createInlineWordCounter(how), pauses, i))
+            const table = await countWordsInChunks(sourceOf(data), threads, undefined, pieceBytes)
             const standing = table?.top(Number.POSITIVE_INFINITY) ?? []
             const counted = mode === 'plain' ? tally(standing) : ranked(standing)
             expect(counted.flatMap(({ word, count }): string[] => Array(count).fill(word)).sort()).toEqual(
               expected.sort(),
             )
 
-            const ranges = splitRanges(data.length, splitBytes)
+            const ranges = inputSplitRanges(data.length, splitBytes)
             const borders = ranges.map(({ offset }, i) => (i === 0 ? 0 : offset + 1))
             const wanted = { word: counted[0]?.word ?? 'none', mode, borders, size: data.length, countsAll }
             const readers = Array.from({ length: count }, (_, i) => {
@@ -98,13 +98,13 @@ test('later pieces wait for a slow piece instead of filling the memory', async (
   const held = new Promise<void>((resolve) => {
     end = resolve
   })
-  const work = countHere({ splitBytes: data.length, splits: 1 })
+  const work = createInlineWordCounter({ splitBytes: data.length, splits: 1 })
   const thread = async (task: Parameters<typeof work>[0]) => {
     begun++
     if (task.index === 0) await held
     return work(task)
   }
-  const counting = countPieces(sourceOf(data), [thread, thread], undefined, 20)
+  const counting = countWordsInChunks(sourceOf(data), [thread, thread], undefined, 20)
   // Counting uses only microtasks, so it has gone as far as it can by the next macrotask.
   await new Promise((resolve) => setImmediate(resolve))
   expect(begun).toBeGreaterThan(1)
@@ -122,11 +122,11 @@ describe('words without case and punctuation', () => {
     const whole = [...new Intl.Segmenter('en', { granularity: 'word' }).segment(long)]
       .filter(({ isWordLike }) => isWordLike)
       .map(({ segment }) => segment.toLowerCase())
-    expect(plainWords(long)).toEqual(whole)
+    expect(normalizeWords(long)).toEqual(whole)
   })
 
   test('are found in 400,000 characters without a space', { timeout: 60_000 }, () => {
-    expect(plainWords('ab+c'.repeat(100_000))).toHaveLength(100_001)
+    expect(normalizeWords('ab+c'.repeat(100_000))).toHaveLength(100_001)
   })
 })
 

@@ -13,15 +13,15 @@ import {
   splitsOf,
   withWorkers,
 } from '../../../../src/labs/mapreduce/sizes.ts'
-import { type MapReduceConfig, workersOf } from '../../../../src/protocols/mapreduce/config.ts'
-import { inputFiles } from '../../../../src/protocols/mapreduce/input.ts'
-import { recordsIn } from '../../../../src/protocols/mapreduce/records.ts'
-import { splitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
-import { formats, protocolOf } from '../../../../src/protocols/registry.ts'
+import { type MapReduceConfig, workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
+import { jobInputFiles } from '../../../../src/protocols/mapreduce/input.ts'
+import { readSplitRecords } from '../../../../src/protocols/mapreduce/records.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run, runOf } from './support.ts'
 
-const filesOf = ({ config, files }: Scenario) => inputFiles(config as MapReduceConfig, files).map(({ data }) => data)
+const filesOf = ({ config, files }: Scenario) => jobInputFiles(config as MapReduceConfig, files).map(({ data }) => data)
 
 describe('the number of mappers', () => {
   const files = fc.array(
@@ -46,10 +46,12 @@ describe('the number of mappers', () => {
   test('increasing or decreasing it picks the nearest number that gives every map task a line', () => {
     const hasLines = (texts: readonly string[], size: number) =>
       texts.every((text) => {
-        const ranges = splitRanges(text.length, size)
+        const ranges = inputSplitRanges(text.length, size)
         return (
           ranges.length === 1 ||
-          ranges.every((range) => recordsIn({ ...range, fileBytes: text.length }, text.slice(range.offset)).length > 0)
+          ranges.every(
+            (range) => readSplitRecords({ ...range, fileBytes: text.length }, text.slice(range.offset)).length > 0,
+          )
         )
       })
     fc.assert(
@@ -84,7 +86,7 @@ describe('the number of mappers', () => {
 
   test('workers are added and removed at the end of the list, with unique names', () => {
     const { config } = runOf('mapreduce-text-file')
-    const names = (count: number) => workersOf(withWorkers(config, count)).map(({ name }) => name)
+    const names = (count: number) => workerConfigsOf(withWorkers(config, count)).map(({ name }) => name)
     expect(names(4)).toEqual(['w1', 'w2', 'w3', 'w4'])
     expect(names(8)).toEqual(['w1', 'w2', 'w3', 'w4', 'w5', 'w6', 'w7', 'w8'])
     expect(withWorkers({ ...config, workers: 6 }, 9).workers).toBe(9)
@@ -93,7 +95,7 @@ describe('the number of mappers', () => {
 
 describe('the user’s own text', () => {
   const accepted = (scenario: Scenario) => {
-    const checked = validateScenario(toScenarioDocument(scenario), formats)
+    const checked = validateScenario(toScenarioDocument(scenario), scenarioFormats)
     return checked.ok ? [] : checked.faults
   }
 
@@ -112,8 +114,8 @@ describe('the user’s own text', () => {
     const config = scenario.config as MapReduceConfig
     expect(splitsOf(filesOf(scenario), config.split_bytes as number)).toBe(4)
     expect(scenario.actions).toEqual(open.actions)
-    const before = simulate(protocolOf('mapreduce'), open).time_us
-    expect(simulate(protocolOf('mapreduce'), scenario).time_us).toBeLessThan(3 * before)
+    const before = simulate(getLoadedProtocol('mapreduce'), open).time_us
+    expect(simulate(getLoadedProtocol('mapreduce'), scenario).time_us).toBeLessThan(3 * before)
   })
 
   test.each([
@@ -125,7 +127,7 @@ describe('the user’s own text', () => {
   ])('is counted regardless of the open scenario: %s', (open) => {
     const scenario = scenarioOfDroppedText('own', 'a rose is a rose\nis a rose', publicScenario(open), true)
     expect(accepted(scenario)).toEqual([])
-    const { output } = simulate(protocolOf('mapreduce'), scenario) as unknown as {
+    const { output } = simulate(getLoadedProtocol('mapreduce'), scenario) as unknown as {
       output: { pairs: unknown[] }[]
     }
     expect(output.flatMap(({ pairs }) => pairs)).toEqual(

@@ -9,7 +9,7 @@ import { type JobPicture, pictureOf, shapeOf } from '../../../../src/labs/mapred
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
@@ -41,7 +41,7 @@ export function runOf(name: string): Recorded {
 }
 
 export function run(scenario: Scenario): Recorded {
-  const recorder = new Recorder(protocolOf(scenario.lab), scenario)
+  const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const recording = recorder.recording as Recording<MapReduceState>
   return { scenario, config: scenario.config as MapReduceConfig, recording }

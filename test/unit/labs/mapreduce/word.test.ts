@@ -9,14 +9,14 @@ import { journeyOf } from '../../../../src/labs/mapreduce/picture/journey.ts'
 import { sentenceOf } from '../../../../src/labs/mapreduce/picture/touchWords.ts'
 import { trailOf } from '../../../../src/labs/mapreduce/picture/trail.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
-import { settingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
+import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, pictureAt, type Recorded, run, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const shapeIn = ({ config }: Recorded) => settingsOf(config).shape
+const shapeIn = ({ config }: Recorded) => mapReduceSettingsOf(config).shape
 const trailIn = (recorded: Recorded, word: string) =>
   trailOf(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
 const journeyIn = (recorded: Recorded, word: string) => journeyOf(word, trailIn(recorded, word), shapeIn(recorded))

@@ -7,12 +7,12 @@ import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
 import { castOf } from '../../../../src/labs/mesos/picture/cast.ts'
 import { withRoles } from '../../../../src/labs/mesos/picture/ledgerRows.ts'
 import { decisionWords, reasonWords } from '../../../../src/labs/mesos/words.ts'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
-import { percent } from '../../../../src/protocols/mesos/resources.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { formatResourceShare } from '../../../../src/protocols/mesos/resources.ts'
 import {
+  FIRST_MESOS_MASTER,
   type FrameworkState,
-  MASTER,
-  type MasterState,
+  type MesosMasterState,
   type MesosState,
 } from '../../../../src/protocols/mesos/state.ts'
 import { pointAt } from '../../../../src/scene/geometry.ts'
@@ -40,7 +40,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
       },
     ])
     expect(marks.rows.map(({ identity, words, picked }) => [identity.name, words, picked])).toEqual([
-      ['Hadoop', percent(0), true],
+      ['Hadoop', formatResourceShare(0), true],
     ])
     expect(marks.agents.map(({ bars }) => bars.map(({ segments }) => segments.map(({ label }) => label)))).toEqual([
       [['8'], ['8']],
@@ -111,8 +111,8 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     )
     const { marks } = drawn(lecture, booked?.index ?? -1)
     expect(marks.rows.map(({ before, words }) => [before, words])).toEqual([
-      [percent(0), percent(0.2)],
-      [undefined, percent(0)],
+      [formatResourceShare(0), formatResourceShare(0.2)],
+      [undefined, formatResourceShare(0)],
     ])
     const fresh = marks.agents.flatMap(({ bars }) => bars[0]?.segments.filter(({ fresh }) => fresh) ?? [])
     expect(fresh.map(({ label, staging }) => [label, staging])).toEqual([
@@ -198,7 +198,7 @@ const sharesIn = (ledger) =>
 
 test('the ledger shows that a framework was skipped because it had suppressed offers', () => {
   const run = publicRun('mesos-blue-file')
-  const { ledger, allocator } = run.frame(run.length).state(MASTER) as MasterState
+  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER) as MesosMasterState
   expect(sharesIn(ledger)).toEqual([
     ['MPI', { MPI: 0 }],
     ['Hadoop', { Hadoop: 0, MPI: 67 }],
@@ -215,7 +215,7 @@ test('the ledger shows that a framework was skipped because it had suppressed of
 
 test('DRF (NSDI 2011, section 4.1): the ledger gives the shares that decided each offer', () => {
   const run = publicRun('mesos-drf')
-  const { ledger, allocator } = run.frame(run.length).state(MASTER) as MasterState
+  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER) as MesosMasterState
   expect(sharesIn(ledger)).toEqual([
     ['A', { A: 0 }],
     ['B', { A: 22, B: 0 }],
@@ -248,7 +248,7 @@ test('the ledger compares roles before their frameworks, and applies their weigh
   })
   const frameworks = [framework('A', 'lab', 1), framework('B', 'lab', 1), framework('C', 'shop', 3)]
   const run = recordedMesos(mesosScenario({ agents: [{ name: 'S1', cpus: 20, mem_gb: 20 }], frameworks }))
-  const { ledger, allocator } = run.frame(run.length).state(MASTER) as MasterState
+  const { ledger, allocator } = run.frame(run.length).state(FIRST_MESOS_MASTER) as MesosMasterState
   const decision = ledger.find(({ reason }) => reason?.second.name === 'lab' && reason.by === 'figure')
   if (decision === undefined) throw new Error('No offer was decided between the roles')
   expect(decision.reason).toMatchObject({
@@ -329,7 +329,7 @@ describe('no shapes overlap', () => {
   for (const [name, scenario] of casts) {
     for (const size of sizes) {
       test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
-        const cast = castOf(new ScenarioRun(mesos, scenario).kernel)
+        const cast = castOf(new ScenarioRun(mesosProtocol, scenario).kernel)
         const layout = layOut(cast, size, 1, 76)
         const boxes: Box[] = [
           ...layout.frameworks.values(),

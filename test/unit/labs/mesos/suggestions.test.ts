@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { useDraft } from '../../../../src/labs/mesos/answer/draft.ts'
 import { lessons } from '../../../../src/labs/mesos/lessons.ts'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { useSession } from '../../../../src/store/session.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
@@ -17,7 +17,7 @@ async function trySuggestion(name: string) {
   await recordingEnds()
   lessons.byScenario[name].suggestion.run()
   await recordingEnds()
-  return mesos.result(opened().recording.frame(opened().length))
+  return mesosProtocol.result(opened().recording.frame(opened().length))
 }
 
 test('without waiting, Hadoop runs its first task away from its input', async () => {

@@ -4,13 +4,13 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { layOut } from '../../../../src/labs/mesos/drawing/layout.ts'
 import { mesosMarks } from '../../../../src/labs/mesos/drawing/marks.ts'
 import { castOf } from '../../../../src/labs/mesos/picture/cast.ts'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import type { Box } from '../../../../src/scene/geometry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
-export const recordedMesos = (scenario: Scenario) => recorded(mesos, scenario) as unknown as Recording<unknown>
+export const recordedMesos = (scenario: Scenario) => recorded(mesosProtocol, scenario) as unknown as Recording<unknown>
 
 /** Records the built-in scenario with this name. */
 export const publicRun = (name: string) => recordedMesos(publicScenario(name))

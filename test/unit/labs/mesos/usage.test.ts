@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { usageOf } from '../../../../src/labs/mesos/picture/usage.ts'
-import { KINDS } from '../../../../src/protocols/mesos/resources.ts'
+import { RESOURCE_KINDS } from '../../../../src/protocols/mesos/resources.ts'
 import { publicRun } from './support.ts'
 
 test('DRF (NSDI 2011, section 4.1): A and B end at 3/9 and 6/9 of the CPUs, 12/18 and 2/18 of the memory', () => {
@@ -20,7 +20,7 @@ test('a growing recording gives the same points as a complete recording, and eac
   expect(points).toEqual(usageOf(whole, whole.length))
   for (const [i, point] of points.entries()) expect(point.shares).not.toEqual(points[i - 1]?.shares)
   for (const { shares } of points) {
-    for (const kind of KINDS) expect(sumOf(shares[kind])).toBeLessThanOrEqual(1)
+    for (const kind of RESOURCE_KINDS) expect(sumOf(shares[kind])).toBeLessThanOrEqual(1)
   }
 })
 

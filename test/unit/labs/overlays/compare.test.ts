@@ -14,8 +14,8 @@ import { ringSketch } from '../../../../src/labs/overlays/compare/sketch/ring.ts
 import { treeSketch } from '../../../../src/labs/overlays/compare/sketch/tree.ts'
 import { zonesSketch } from '../../../../src/labs/overlays/compare/sketch/zones.ts'
 import { deedAt, sentenceAt } from '../../../../src/labs/overlays/compare/words.ts'
-import { chord } from '../../../../src/protocols/chord/protocol.ts'
-import { overlays } from '../../../../src/protocols/overlays/protocol.ts'
+import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
 
 async function races(nodes, fail, count) {
@@ -26,7 +26,7 @@ async function races(nodes, fail, count) {
 async function expectColumnsToMatchTheirLabs(nodes, fail) {
   for (const { runs, networks } of await races(nodes, fail, 3))
     for (const trip of runs) {
-      const result = simulate(trip.name === 'chord' ? chord : overlays, read(scenarioOf(trip, fail)))
+      const result = simulate(trip.name === 'chord' ? chordProtocol : overlayProtocol, read(scenarioOf(trip, fail)))
       const { owner, hops, timeouts = 0, ok } = result.operations[0]
       expect([trip.owner, trip.hops, trip.timeouts]).toEqual([owner, hops, timeouts])
       // The Chord lab checks answers against the ring's members, and there is no ring once a whole successor list is

@@ -10,7 +10,7 @@ import { FIGURES } from '../../../../src/labs/overlays/figure/figures.tsx'
 import { pictureOf } from '../../../../src/labs/overlays/picture/picture.ts'
 import { progressOf, STATUS_WORDS } from '../../../../src/labs/overlays/picture/progress.ts'
 import { reasonOf } from '../../../../src/labs/overlays/picture/reason.ts'
-import { overlays } from '../../../../src/protocols/overlays/protocol.ts'
+import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { wayPath, wayPoint } from '../../../../src/scene/way.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -19,7 +19,7 @@ const ROOM = { x: 0, y: 0, width: 900, height: 450 }
 const LAYERS = { contacts: true, keys: true, route: true, table: false }
 
 const builtIn = (name) => publicScenario(`overlays-${name}`)
-const pictureAt = (name, step) => pictureOf(recorded(overlays, builtIn(name)).frame(step))
+const pictureAt = (name, step) => pictureOf(recorded(overlayProtocol, builtIn(name)).frame(step))
 
 function rowsAt(name, step) {
   const { request, rules } = pictureAt(name, step)
@@ -135,7 +135,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
         { do: 'put', from: 0, key: 4e9, value: 'v' },
         { do: 'join', node: 4.1e9, via: 0 },
       ]
-      const recording = recorded(overlays, overlayScenario(config, actions))
+      const recording = recorded(overlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
         const picture = pictureOf(recording.frame(step))
         const { plan, ground } = FIGURES[variant.overlay](picture, ROOM, LAYERS)

@@ -5,10 +5,10 @@ import { formatOverlapOutcome, overlapOutcome, promiseOf } from '../../../../src
 import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
 import { violatingGets, violationText } from '../../../../src/labs/quorum/picture/violationText.ts'
 import { withConfig, withQuorums, withReplicas } from '../../../../src/labs/quorum/sizes.ts'
-import { versionOf } from '../../../../src/protocols/quorum/judgement.ts'
+import { getPutVersion } from '../../../../src/protocols/quorum/judgement.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
-import { missProbability } from '../../../../src/protocols/quorum/subsets.ts'
-import { covers, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
+import { quorumMissProbability } from '../../../../src/protocols/quorum/subsets.ts'
+import { coversVersion, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
 import { publicNames, publicScenario, read } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 import { drawnOn, slowUnless } from './drawn.ts'
@@ -40,13 +40,13 @@ function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement)
     const copyAt = (step) => frame.recording.frame(step).state(name)?.copies?.[get.key]
     if (missed) {
       expect(judgement.fresh).toBe(false)
-      expect(covers(copyAt(returned), judgement.newest), `${name} is ${standing}`).toBe(true)
+      expect(coversVersion(copyAt(returned), judgement.newest), `${name} is ${standing}`).toBe(true)
     }
     const now = copyAt(frame.cursor)
     if (answer !== undefined && look === 'value' && lines.length === 1 && age === 'current' && !standing)
-      expect(covers(answer.copy, now.version), `${name} is new`).toBe(true)
+      expect(coversVersion(answer.copy, now.version), `${name} is new`).toBe(true)
     const isTinted = overlaps.some(({ left, right }) => left < at.x && at.x < right)
-    if (isTinted && now !== undefined) expect(covers(answer.copy, put.version), `${name} is tinted`).toBe(true)
+    if (isTinted && now !== undefined) expect(coversVersion(answer.copy, put.version), `${name} is tinted`).toBe(true)
   }
 }
 
@@ -75,14 +75,14 @@ function compare(scenario, frame) {
   const judgement = get && frame.operations[get.id - 1].judgement?.get
   compareReplicas(frame, { put, get }, marks, judgement)
   const { kept } = promiseOf(scenario.config)
-  expect(missProbability(n, w, r) === 0).toBe(kept)
+  expect(quorumMissProbability(n, w, r) === 0).toBe(kept)
   if (kept && conditionsOf(scenario).length === 0)
     expect(verdictOf(frame, 'SetsOverlap').holds !== false || verdictOf(frame, 'SetsOverlap').isUndecided).toBeTruthy()
   // The overlap guarantee does not cover a put that too few replicas acknowledged.
   const putEnded = put && frame.operations[put.id - 1].result
   if (kept && putEnded) expect(overlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
   if (judgement === undefined) return
-  const isDrawn = put && judgement.newest && isSamePut(versionOf(frame.operations[put.id - 1]), judgement.newest)
+  const isDrawn = put && judgement.newest && isSamePut(getPutVersion(frame.operations[put.id - 1]), judgement.newest)
   if (isDrawn && marks.sets.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
   const gets = frame.operations.filter(({ description }) => description.do === 'get')
   const place = gets.findIndex(({ id }) => id === get.id) + 1

@@ -12,7 +12,7 @@ import {
   systemText,
 } from '../../../../src/labs/quorum/explore/pair.ts'
 import { scenarioOf, stepThroughLink } from '../../../../src/labs/quorum/explore/stepThrough.ts'
-import { setMatrix } from '../../../../src/protocols/quorum/subsets.ts'
+import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/subsets.ts'
 import { parseLink } from '../../../../src/store/link.ts'
 import { read } from '../../../support/scenarios.ts'
 import { quorumResult } from '../../protocols/quorum/support.ts'
@@ -187,7 +187,7 @@ describe('a pair of quorums', () => {
       for (let n = 1; n <= maxN; n++) {
         for (let w = 1; w <= n; w++) {
           for (let r = 1; r <= n; r++) {
-            const { writeSets, readSets } = setMatrix(n, w, r, 0)
+            const { writeSets, readSets } = computeQuorumOverlapMatrix(n, w, r, 0)
             for (const write of writeSets) {
               for (const readBits of readSets) {
                 for (const lost of w > 1 ? [0, w - 1, w] : [0, w]) {

@@ -13,8 +13,8 @@ import {
   isMajority,
 } from '../../../../src/labs/quorum/sliders/text.ts'
 import { oppositeSizes, worstCase } from '../../../../src/labs/quorum/sliders/worstCase.ts'
-import { countPairs } from '../../../../src/protocols/quorum/subsets.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { countQuorumPairs } from '../../../../src/protocols/quorum/subsets.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { placeBeats } from '../../../../src/scene/beats.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -23,7 +23,7 @@ const sizesFor = (n: number) => upTo(n).flatMap((w) => upTo(n).map((r) => ({ n, 
 const ALL_SIZES = upTo(MAX_SLIDER_N).flatMap(sizesFor)
 
 function expectDrawnCases(n: number) {
-  const protocol = protocolOf('quorum')
+  const protocol = getLoadedProtocol('quorum')
   for (const sizes of sizesFor(n)) {
     const scenario = sliderScenario(sizes)
     const recording = recorded(protocol, scenario)
@@ -63,7 +63,7 @@ test('the built-in file is the generated scenario for N = 3, W = 2 and R = 2', (
 
 test('W > N/2 holds exactly when any two write quorums overlap', () => {
   const sizes = upTo(7).flatMap(sizesFor)
-  expect(sizes.map(isMajority)).toEqual(sizes.map(({ n, w }) => countPairs(n, w, w).apart === 0))
+  expect(sizes.map(isMajority)).toEqual(sizes.map(({ n, w }) => countQuorumPairs(n, w, w).apart === 0))
 })
 
 test('the suggested sizes are valid and have the opposite outcome', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { election } from '../../../../src/experiments/raft/election.ts'
 import { picturesOf } from '../../../../src/labs/experiments/pictures.ts'
 import { breachWords } from '../../../../src/labs/raft/picture/breach.ts'
-import { raft } from '../../../../src/protocols/raft/protocol.ts'
+import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
 import { breachesOf } from '../../../../src/scene/breaches.ts'
 import { inWords } from '../../../../src/store/editedWords.ts'
 import { eventWords } from '../../../../src/ui/timeline/words.ts'
@@ -16,9 +16,9 @@ test.each([
   ['read-index', 'serve.confirm', { Linearizable: ['A', '1'] }],
 ])('%s without %s explains the violation, and has no violation with that line', (name, line, evidence) => {
   const violations = (without: string[]) => {
-    const recording = recorded(raft, { ...publicScenario(`raft-${name}`), without })
+    const recording = recorded(raftProtocol, { ...publicScenario(`raft-${name}`), without })
     return Object.fromEntries(
-      breachesOf(recording, raft.suite.properties).map(({ property, step }) => [
+      breachesOf(recording, raftProtocol.suite.properties).map(({ property, step }) => [
         property.name,
         breachWords(property.name, recording.frame(step)),
       ]),
@@ -34,12 +34,12 @@ test.each([
 test('the summary names a line that is disabled or restored', () => {
   const whole = publicScenario('raft-request')
   const bent = { ...whole, without: ['restart.vote'] }
-  const { text } = raft
+  const { text } = raftProtocol
     .listing(whole)
     .flatMap(({ lines }) => lines)
     .find(({ id }) => id === 'restart.vote')
-  const summaries = [inWords(raft, { ...bent, seed: 99 }, whole), inWords(raft, whole, bent)].map(({ summary }) =>
-    summary.replace(whole.title, '<title>'),
+  const summaries = [inWords(raftProtocol, { ...bent, seed: 99 }, whole), inWords(raftProtocol, whole, bent)].map(
+    ({ summary }) => summary.replace(whole.title, '<title>'),
   )
   expect(summaries).toEqual([expect.stringContaining(text), expect.stringContaining(text)])
   expect(summaries[0]).toContain('99')
@@ -52,11 +52,11 @@ test('the summary names a line that is disabled or restored', () => {
 })
 
 test('the table of steps names a client’s request', () => {
-  const { steps } = recorded(raft, publicScenario('raft-request'))
+  const { steps } = recorded(raftProtocol, publicScenario('raft-request'))
   const start = steps.find(({ node, input }) => node === 'S1' && input?.do === 'start')
   const request = steps.find(({ node, input }) => node === 'A' && input?.do === 'request')
-  expect(eventWords(request, raft)).toContain(request.input.asked.value)
-  expect([start, request].map((step) => eventWords(step, raft))).toMatchInlineSnapshot(`
+  expect(eventWords(request, raftProtocol)).toContain(request.input.asked.value)
+  expect([start, request].map((step) => eventWords(step, raftProtocol))).toMatchInlineSnapshot(`
     [
       "S1 starts",
       "A starts put x = 3",

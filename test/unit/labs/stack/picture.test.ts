@@ -7,8 +7,8 @@ import { costsOf } from '../../../../src/labs/stack/picture/costs.ts'
 import { outagesOf } from '../../../../src/labs/stack/picture/outages.ts'
 import { pictureOf } from '../../../../src/labs/stack/picture/picture.ts'
 import { standings } from '../../../../src/labs/stack/picture/words.ts'
-import { countsOn } from '../../../../src/protocols/stack/layers.ts'
-import { stack } from '../../../../src/protocols/stack/protocol.ts'
+import { layerConsidersAlive } from '../../../../src/protocols/stack/layers.ts'
+import { stackProtocol } from '../../../../src/protocols/stack/protocol.ts'
 import { wayPoint } from '../../../../src/scene/way.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -17,7 +17,7 @@ const scenario = publicScenario('stack-machine-dies')
 let recording: ReturnType<typeof recorded>
 let outage: ReturnType<typeof outagesOf>[number]
 beforeAll(() => {
-  recording = recorded(stack, scenario)
+  recording = recorded(stackProtocol, scenario)
   outage = outagesOf(recording)[0]
 }, 300_000)
 
@@ -29,7 +29,10 @@ const marked = (mark: string) => at(recording.milestones.find(({ id }) => id ===
 test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
   const costs = costsOf(at(recording.length))
   for (const { layer, detectionStep } of costs)
-    expect([-1, 0].map((by) => countsOn(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual([true, false])
+    expect([-1, 0].map((by) => layerConsidersAlive(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual([
+      true,
+      false,
+    ])
   expect(costs.toSorted((a, b) => a.undetected_s - b.undetected_s).map(({ layer }) => layer)).toEqual([
     'chord',
     'quorum',
@@ -72,7 +75,7 @@ test('the table reveals no event in advance, and later work does not change the 
 })
 
 test('HDFS never detects a crash if the machine recovers quickly', () => {
-  const brief = recorded(stack, {
+  const brief = recorded(stackProtocol, {
     ...scenario,
     actions: [
       { do: 'crash', node: 'w3', at_ms: 500 },
@@ -90,7 +93,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
 })
 
 test('the repairs after one crash are not attributed to another crash', { tags: ['slow'] }, () => {
-  const twice = recorded(stack, {
+  const twice = recorded(stackProtocol, {
     ...scenario,
     actions: [
       { do: 'submit' },

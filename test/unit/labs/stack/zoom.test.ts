@@ -23,8 +23,8 @@ import { LENSES } from '../../../../src/labs/stack/zoom/lenses.ts'
 import { projector } from '../../../../src/labs/stack/zoom/projector.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
-import type { Layer } from '../../../../src/protocols/stack/layers.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import type { StackLayer } from '../../../../src/protocols/stack/layers.ts'
 import { captionOf } from '../../../../src/scene/caption.ts'
 import { focusOf } from '../../../../src/scene/focus.ts'
 import { BranchTree } from '../../../../src/store/branches.ts'
@@ -39,7 +39,7 @@ const runs = new Map<string, Opened>()
 function whole(name: string): Opened {
   const known = runs.get(name)
   if (known !== undefined) return known
-  const [protocol, scenario] = [protocolOf('stack'), publicScenario(name)]
+  const [protocol, scenario] = [getLoadedProtocol('stack'), publicScenario(name)]
   const tree = BranchTree.of(protocol, scenario)
   const recorder = tree.recorder(0)
   const { recording } = recorder
@@ -68,7 +68,7 @@ const at = (run: Opened, cursor: number): Opened => ({ ...run, cursor, frame: ru
 const SIZE = { width: 1008, height: 520 }
 const ALL_ON = new Proxy({}, { get: () => true }) as never
 
-const DRAW: Readonly<Record<Layer, (run: Opened) => { readonly messages: readonly { readonly id: number }[] }>> = {
+const DRAW: Readonly<Record<StackLayer, (run: Opened) => { readonly messages: readonly { readonly id: number }[] }>> = {
   mapreduce({ frame, scenario }) {
     const [config, focus] = [scenario.config as MapReduceConfig, focusOf(frame)]
     const layout = jobLayout(SIZE, 1, shapeOf(frame as World<never>, config), 'map', false)
@@ -109,7 +109,7 @@ describe.each(LENSES)('inside $id', (lens) => {
       )
       for (const step of distinct.values()) {
         const shown = at(run, step.index)
-        DRAW[lens.id as Layer](shown)
+        DRAW[lens.id as StackLayer](shown)
         const [words, line] = [sentenceToText(captionOf(shown.frame, run.protocol, '')), runningLine(step)]
         if (/undefined|NaN|\[object/.test(words + eventWords(step, run.protocol))) faults.push(words)
         if (line !== undefined && findListingLine(run.listing, line) === undefined) faults.push(line)
@@ -128,7 +128,7 @@ describe.each(LENSES)('inside $id', (lens) => {
       const now = at(run, cursor)
       expect(facts(lens.project(now).frame)).toEqual(facts(worldOfPart(lens.part, now.frame)))
     }
-    const [followed, atOnce] = [lens.project(run).recording, projector(lens.id as Layer)(run).recording]
+    const [followed, atOnce] = [lens.project(run).recording, projector(lens.id as StackLayer)(run).recording]
     for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
   })
 

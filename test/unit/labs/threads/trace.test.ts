@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { pictureOf } from '../../../../src/labs/threads/picture.ts'
 import { traceRows } from '../../../../src/labs/threads/trace/traceRows.ts'
-import { threads } from '../../../../src/protocols/threads/protocol.ts'
+import { threadsProtocol } from '../../../../src/protocols/threads/protocol.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
-const recording = recorded(threads, publicScenario('threads-counter'))
+const recording = recorded(threadsProtocol, publicScenario('threads-counter'))
 const rowsAt = (step: number, count = 10) =>
   traceRows(pictureOf(recording.frame(step)), count).map(({ number, thread, watched }) => [number, thread, watched])
 

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { FAN_OUTS, readAddress } from '../../../../src/labs/tiers/slowest/address.ts'
 import { formatSlowChance, headlineOf } from '../../../../src/labs/tiers/slowest/headline.ts'
 import { exampleOf, sampleRequests } from '../../../../src/labs/tiers/slowest/sample.ts'
-import { tiers } from '../../../../src/protocols/tiers/protocol.ts'
-import { latencyOf } from '../../../../src/protocols/tiers/result.ts'
+import { tiersProtocol } from '../../../../src/protocols/tiers/protocol.ts'
+import { getTiersLatency } from '../../../../src/protocols/tiers/result.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
 const slowCount = (fanOut: number) => sampleRequests(fanOut).filter(({ isSlow }) => isSlow).length
@@ -22,11 +22,11 @@ test('more servers make more of the sampled requests slow', { tags: ['slow'] }, 
 
 test('the simulated request is the request that is drawn', () => {
   const { scenario, replies_ms, slowest_ms, isSlow } = exampleOf(sampleRequests(20))
-  const recording = recorded(tiers, scenario)
+  const recording = recorded(tiersProtocol, scenario)
   expect(isSlow).toBe(true)
   expect(replies_ms).toHaveLength(20)
   // The page takes two more hops of 1 ms to reach the user.
-  expect(latencyOf(recording.frame(recording.length).operations[0])).toBeCloseTo(slowest_ms + 2)
+  expect(getTiersLatency(recording.frame(recording.length).operations[0])).toBeCloseTo(slowest_ms + 2)
 })
 
 test('a link sets k, and a value that is not on the slider is reported', () => {

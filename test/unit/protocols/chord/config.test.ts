@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
-import { identifiers } from '../../../../src/protocols/chord/population.ts'
-import { idOfName } from '../../../../src/protocols/dht/naming.ts'
+import { initialRingIdentifiers } from '../../../../src/protocols/chord/population.ts'
+import { hashNameToId } from '../../../../src/protocols/dht/naming.ts'
 import { faultPaths } from '../../../support/faultPaths.ts'
 import { chordDocument, chordResult, chordScenario, type Document, refusal } from '../../../support/scenarios.ts'
 
@@ -39,18 +39,18 @@ describe('Chord scenario validation', () => {
 
 describe('identifiers from SHA-1 (Stoica et al. 2003, section IV-B)', () => {
   test('an identifier is the leading bits of the digest: sha1("abc") begins with a9993e36 (FIPS 180)', () => {
-    expect(idOfName('abc', 32)).toBe(0xa9993e36)
-    expect(idOfName('abc', 6)).toBe(0xa9993e36 >>> 26)
+    expect(hashNameToId('abc', 32)).toBe(0xa9993e36)
+    expect(hashNameToId('abc', 6)).toBe(0xa9993e36 >>> 26)
   })
 
   test('each machine gets one identifier per virtual node', () => {
     const dice = () => new RandomStream(1, 'workload')
     const nodes = { count: 10, placement: 'hash' } as const
-    const one = identifiers({ bits: 32, nodes }, dice())
-    const four = identifiers({ bits: 32, nodes, virtualNodes: 4 }, dice())
+    const one = initialRingIdentifiers({ bits: 32, nodes }, dice())
+    const four = initialRingIdentifiers({ bits: 32, nodes, virtualNodes: 4 }, dice())
     expect([one.length, four.length]).toEqual([10, 40])
     expect(one.every((id) => four.includes(id))).toBe(true)
-    expect(four).toContain(idOfName('node 3/2', 32))
+    expect(four).toContain(hashNameToId('node 3/2', 32))
   })
 })
 

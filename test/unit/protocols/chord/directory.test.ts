@@ -1,9 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { Kernel } from '../../../../src/engine/kernel/kernel.ts'
 import { DEFAULT_NETWORK } from '../../../../src/engine/network/network.ts'
-import { centralDirectory, DIRECTORY, directoryPopulation } from '../../../../src/protocols/chord/centralDirectory.ts'
-import { moduloNode, movedByHashing, movedByModulo, rangeOf } from '../../../../src/protocols/chord/directory.ts'
-import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
+import {
+  CENTRAL_DIRECTORY_ADDRESS,
+  centralDirectoryBehavior,
+  centralDirectoryNodes,
+} from '../../../../src/protocols/chord/centralDirectory.ts'
+import {
+  keysMovedByConsistentHashing,
+  keysMovedByModuloHashing,
+  nodeByModuloHashing,
+  ownedKeyRange,
+} from '../../../../src/protocols/chord/directory.ts'
+import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { LECTURE_NODES } from '../../../support/scenarios.ts'
 
 const SIZE = 64
@@ -11,7 +20,7 @@ const keys = Array.from({ length: SIZE }, (_, key) => key)
 
 describe('D1 (CS162 slide 8): modulo hashing stores a key on node (key mod M) + 1', () => {
   test('key 14 is on node 7 with 8 nodes, on node 6 with 9 nodes, and on node 1 with 7 nodes', () => {
-    expect([8, 9, 7].map((nodes) => moduloNode(14, nodes))).toEqual([7, 6, 1])
+    expect([8, 9, 7].map((nodes) => nodeByModuloHashing(14, nodes))).toEqual([7, 6, 1])
   })
 
   test.each([1, 2, 3, 7, 8, 16])(
@@ -19,8 +28,8 @@ describe('D1 (CS162 slide 8): modulo hashing stores a key on node (key mod M) + 
     (nodes) => {
       const period = Array.from({ length: nodes * (nodes + 1) }, (_, key) => key)
       const direct = period.filter((key) => key % nodes !== key % (nodes + 1))
-      expect(movedByModulo(period, nodes, nodes + 1)).toEqual(direct)
-      expect(movedByModulo(period, nodes + 1, nodes)).toEqual(direct)
+      expect(keysMovedByModuloHashing(period, nodes, nodes + 1)).toEqual(direct)
+      expect(keysMovedByModuloHashing(period, nodes + 1, nodes)).toEqual(direct)
       expect(direct.length).toBe(nodes * nodes)
     },
   )
@@ -34,12 +43,12 @@ describe('D2 (CS162 slide 9): consistent hashing stores a key on the first node 
       const before = LECTURE_NODES.filter((node) => node < id).at(-1) ?? 58
       const range =
         id > before ? keys.filter((key) => key > before && key <= id) : keys.filter((key) => key > before || key <= id)
-      expect(movedByHashing(keys, LECTURE_NODES, after)).toEqual(range)
+      expect(keysMovedByConsistentHashing(keys, LECTURE_NODES, after)).toEqual(range)
     },
   )
 
   test('keys after the last node wrap around to the first node', () => {
-    expect([58, 59, 63, 0, 4, 5].map((key) => ownerOf(key, LECTURE_NODES))).toEqual([58, 4, 4, 4, 4, 8])
+    expect([58, 59, 63, 0, 4, 5].map((key) => findKeyOwner(key, LECTURE_NODES))).toEqual([58, 4, 4, 4, 4, 8])
   })
 })
 
@@ -54,22 +63,22 @@ describe('D3 (CS162 slide 10): m = 6, nodes 4, 8, 15, 20, 32, 35, 44, 58', () =>
     [58, [45, 58]],
     [4, [59, 4]],
   ])('node %i owns the range %j', (node, range) => {
-    expect(rangeOf(node, LECTURE_NODES, SIZE)).toEqual(range)
+    expect(ownedKeyRange(node, LECTURE_NODES, SIZE)).toEqual(range)
   })
 
   test('node 15 owns key 14', () => {
-    expect(ownerOf(14, LECTURE_NODES)).toBe(15)
+    expect(findKeyOwner(14, LECTURE_NODES)).toBe(15)
   })
 
   test('a single node owns every key', () => {
-    expect(rangeOf(15, [15], SIZE)).toEqual([16, 15])
+    expect(ownedKeyRange(15, [15], SIZE)).toEqual([16, 15])
   })
 })
 
 describe('D4 (CS162 slide 11): a central directory that every query contacts', () => {
   function directory() {
-    const kernel = new Kernel(centralDirectory, DEFAULT_NETWORK, 1)
-    for (const [address, state] of directoryPopulation(LECTURE_NODES)) kernel.addNode(address, state)
+    const kernel = new Kernel(centralDirectoryBehavior, DEFAULT_NETWORK, 1)
+    for (const [address, state] of centralDirectoryNodes(LECTURE_NODES)) kernel.addNode(address, state)
     const lookup = (from: number, key: number) => {
       const before = kernel.steps
       kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })
@@ -81,18 +90,18 @@ describe('D4 (CS162 slide 11): a central directory that every query contacts', (
 
   test('it has one entry per node and answers every query correctly in two hops plus the reply', () => {
     const { kernel, lookup } = directory()
-    expect(kernel.state(DIRECTORY)?.entries).toEqual(LECTURE_NODES)
+    expect(kernel.state(CENTRAL_DIRECTORY_ADDRESS)?.entries).toEqual(LECTURE_NODES)
     for (const from of LECTURE_NODES) {
       for (const key of keys) {
         // The four steps: the command, then the messages to the directory, to the owner, and back to the starting node.
-        expect(lookup(from, key)).toEqual({ result: { owner: ownerOf(key, LECTURE_NODES) }, steps: 4 })
+        expect(lookup(from, key)).toEqual({ result: { owner: findKeyOwner(key, LECTURE_NODES) }, steps: 4 })
       }
     }
   })
 
   test('when it crashes, no query is answered although all nodes are up', () => {
     const { kernel, lookup } = directory()
-    kernel.execute({ do: 'crash', node: DIRECTORY })
+    kernel.execute({ do: 'crash', node: CENTRAL_DIRECTORY_ADDRESS })
     for (const from of LECTURE_NODES) expect(lookup(from, 14).result).toBeUndefined()
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { type ChordMessage, label } from '../../../../src/protocols/chord/messages.ts'
-import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
+import { type ChordMessage, chordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
+import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
 /** The ring of Stoica et al. 2003, figures 2 to 5, with m = 6. */
@@ -10,7 +10,7 @@ const tonRing = (actions: readonly Document[], config: Document = {}) =>
 
 /** By definition, finger[i] is the first node at or after n + 2^i. */
 const tableOf = (n: number, bits: number, nodes: readonly number[]) =>
-  Array.from({ length: bits }, (_, i) => ownerOf((n + 2 ** i) % 2 ** bits, nodes))
+  Array.from({ length: bits }, (_, i) => findKeyOwner((n + 2 ** i) % 2 ** bits, nodes))
 
 describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 112', () => {
   const nodes = [20, 32, 45, 80, 96, 112]
@@ -50,7 +50,7 @@ describe('C4 (CS162 slide 29): finger tables, m = 7, nodes 20, 32, 45, 80, 96, 1
       .map(({ message }) => message as ChordMessage)
       .filter((message) => message.kind === 'query' && message.query.do === 'finger')
     expect(new Set(fingerQueries.map(({ query }) => query.key))).toEqual(new Set([112, 16]))
-    expect(label(fingerQueries[0])).toMatchInlineSnapshot(`"find_successor(112)"`)
+    expect(chordMessageLabel(fingerQueries[0])).toMatchInlineSnapshot(`"find_successor(112)"`)
   })
 
   test('fixFingers on "all" builds every node\'s table and corrects wrong entries', () => {
@@ -95,7 +95,7 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
       { from: 8, to: 56, message: { kind: 'query' } },
       { from: 56, to: 8, message: { kind: 'answer', owner: 56 } },
     ])
-    expect(messages.map(({ message }) => label(message as ChordMessage)).join('; ')).toMatchInlineSnapshot(
+    expect(messages.map(({ message }) => chordMessageLabel(message as ChordMessage)).join('; ')).toMatchInlineSnapshot(
       `"next(54)?; next = 51; next(54)?; next = 56; lookup(54); owner = 56"`,
     )
   })
@@ -135,7 +135,7 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
       const { operations } = chordResult(tonRing(actions, { routing, mode }))
       expect(operations).toHaveLength(640)
       for (const { key, from, owner, path, ok } of operations) {
-        expect([owner, ok, path[0], path.at(-1)]).toEqual([ownerOf(key, TON), true, from, owner])
+        expect([owner, ok, path[0], path.at(-1)]).toEqual([findKeyOwner(key, TON), true, from, owner])
       }
     }
   })

@@ -4,20 +4,20 @@ import { resolveKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
 import { hiddenProperties } from '../../../../src/labs/chord/hiddenProperties.ts'
 import { FingerTracker } from '../../../../src/protocols/chord/fingerTracker.ts'
-import { IdCircle } from '../../../../src/protocols/chord/idCircle.ts'
+import { CircularIdSet } from '../../../../src/protocols/chord/idCircle.ts'
 import {
+  chordMilestones,
   IDEAL_WITH_STALE_FINGERS,
   JOIN_COMPLETE,
   JOIN_COMPLETE_WITH_STALE_FINGERS,
-  milestones,
   RING_STABILIZED,
 } from '../../../../src/protocols/chord/milestones.ts'
-import { chord } from '../../../../src/protocols/chord/protocol.ts'
-import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
+import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const RING = { bits: 5, nodes: [2, 5, 10, 13, 17, 22, 24, 29], routing: 'finger' }
-const INDEX = chord.suite.properties.findIndex(({ name }) => name === 'FingersCorrect')
+const INDEX = chordProtocol.suite.properties.findIndex(({ name }) => name === 'FingersCorrect')
 
 const afterJoin = (rounds: number, config = {}, later = []) =>
   chordScenario([{ do: 'join', node: 8, via: 2 }, { do: 'maintain', rounds }, ...later], {
@@ -68,7 +68,7 @@ describe('FingersCorrect', () => {
       const frame = recording.frame(index)
       const live = frame.addresses.filter((id) => frame.status(id) === 'up').toSorted((a, b) => a - b)
       const isCorrect = (id: number) =>
-        [1, 2, 4, 8, 16].every((distance, i) => frame.state(id).fingers[i] === ownerOf((id + distance) % 32, live))
+        [1, 2, 4, 8, 16].every((distance, i) => frame.state(id).fingers[i] === findKeyOwner((id + distance) % 32, live))
       return live.every(isCorrect) ? 'holds' : 'violated'
     })
     expect(new Set(expected).size).toBe(2)
@@ -78,7 +78,7 @@ describe('FingersCorrect', () => {
   test('a crash among 1,024 nodes rechecks only the tables that point to the crashed node', () => {
     const config = { bits: 16, nodes: { count: 1024, placement: 'even' } }
     const { kernel } = chordRun(chordScenario([], { config }))
-    const live = new IdCircle(kernel.addresses)
+    const live = new CircularIdSet(kernel.addresses)
     const tracker = new FingerTracker(kernel, live, config.bits)
     const checked = []
     // The check of a table begins with the node's successor.
@@ -99,7 +99,8 @@ describe('FingersCorrect', () => {
   })
 
   test('is the only property for which the model checker runs fix_fingers', () => {
-    const verbs = (property: string) => chord.modelCheckSpec(afterJoin(1), property).may.map((action) => action.do)
+    const verbs = (property: string) =>
+      chordProtocol.modelCheckSpec(afterJoin(1), property).may.map((action) => action.do)
     expect(verbs('FingersCorrect')).toEqual(['stabilize', 'fixFingers'])
     expect(verbs('Ideal')).toEqual(['stabilize'])
   })
@@ -112,19 +113,19 @@ describe('the milestones of a repair', () => {
     const recording = recordedChord(afterJoin(2))
     const last = recording.milestones.at(-1)
     expect(last).toMatchObject(JOIN_COMPLETE_WITH_STALE_FINGERS)
-    expect(last.label).not.toBe(milestones.ringRepaired().label)
-    const stored = [{ at: last.id }, { at: milestones.ringRepaired().releasedLabel }]
+    expect(last.label).not.toBe(chordMilestones.ringRepaired().label)
+    const stored = [{ at: last.id }, { at: chordMilestones.ringRepaired().releasedLabel }]
     expect(resolveKeySteps(recording, stored, false)).toEqual([last.step, last.step])
   })
 
   test('the ring is labeled as repaired when the last finger is corrected', () => {
     const recording = recordedChord(afterJoin(3))
     const { index } = recording.steps.find(({ verdicts }) => verdicts[INDEX].holds)
-    expect(recording.milestones.at(-1)).toMatchObject({ ...milestones.fingersRepaired(), step: index })
+    expect(recording.milestones.at(-1)).toMatchObject({ ...chordMilestones.fingersRepaired(), step: index })
   })
 
   test.each([
-    ['fail', milestones.ringRepaired()],
+    ['fail', chordMilestones.ringRepaired()],
     ['leave', RING_STABILIZED],
   ])('stabilization counts as a repair only after a crash (%s)', (verb, expected) => {
     const later = [
@@ -159,7 +160,7 @@ describe('the milestones of a repair', () => {
 
   test('a trace has the same milestones as a recording', () => {
     const scenario = afterJoin(3, {}, [{ do: 'fail', node: 8 }])
-    const stream = new StepStream(chord, scenario)
+    const stream = new StepStream(chordProtocol, scenario)
     const { steps } = recordedChord(scenario)
     expect(steps.map(() => stream.next().step.milestone)).toEqual(steps.map(({ milestone }) => milestone))
   })

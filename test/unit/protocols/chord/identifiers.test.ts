@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { inHalfOpen, inOpen, ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
+import { findKeyOwner, inHalfOpenInterval, inOpenInterval } from '../../../../src/protocols/dht/identifiers.ts'
 
 const SIZE = 16
 
@@ -19,23 +19,23 @@ const triples = circle.flatMap((x) => circle.flatMap((a) => circle.map((b) => [x
 describe('intervals of the identifier circle', () => {
   test(`(a, b) contains the identifiers clockwise from a to b without both ends, for all ${SIZE}³ triples`, () => {
     for (const [x, a, b] of triples) {
-      expect(inOpen(x, a, b), `${x} in (${a}, ${b})`).toBe(walk(a, b).slice(0, -1).includes(x))
+      expect(inOpenInterval(x, a, b), `${x} in (${a}, ${b})`).toBe(walk(a, b).slice(0, -1).includes(x))
     }
   })
 
   test(`(a, b] contains the identifiers clockwise after a up to and including b, for all ${SIZE}³ triples`, () => {
     for (const [x, a, b] of triples) {
-      expect(inHalfOpen(x, a, b), `${x} in (${a}, ${b}]`).toBe(walk(a, b).includes(x))
+      expect(inHalfOpenInterval(x, a, b), `${x} in (${a}, ${b}]`).toBe(walk(a, b).includes(x))
     }
   })
 
   test('the intervals match the slides: 44 ∉ (50, 58), 50 ∈ (44, 58), 37 ∈ (35, 44], 62 ∈ (58, 4]', () => {
-    expect([inOpen(44, 50, 58), inOpen(50, 44, 58), inHalfOpen(37, 35, 44), inHalfOpen(62, 58, 4)]).toEqual([
-      false,
-      true,
-      true,
-      true,
-    ])
+    expect([
+      inOpenInterval(44, 50, 58),
+      inOpenInterval(50, 44, 58),
+      inHalfOpenInterval(37, 35, 44),
+      inHalfOpenInterval(62, 58, 4),
+    ]).toEqual([false, true, true, true])
   })
 })
 
@@ -47,19 +47,23 @@ describe('the owner of a key (D2, CS162 slide 9)', () => {
         const sorted = [...nodes].sort((a, b) => a - b)
         for (const key of circle) {
           const first = [key, ...walk(key, (key + SIZE - 1) % SIZE)].find((at) => nodes.includes(at))
-          expect(ownerOf(key, sorted)).toBe(first)
+          expect(findKeyOwner(key, sorted)).toBe(first)
         }
       }),
     )
   })
 
   test('is undefined in an empty ring', () => {
-    expect(ownerOf(3, [])).toBeUndefined()
+    expect(findKeyOwner(3, [])).toBeUndefined()
   })
 
   test('is correct at both ends of the largest circle, which has 2³² identifiers', () => {
     const top = 2 ** 32 - 1
-    expect([ownerOf(top, [5, top]), ownerOf(top, [5, 10]), ownerOf(0, [5, top])]).toEqual([top, 5, 5])
-    expect([inOpen(0, top, 1), inOpen(top, 5, 0), inHalfOpen(top, top - 1, 3)]).toEqual([true, true, true])
+    expect([findKeyOwner(top, [5, top]), findKeyOwner(top, [5, 10]), findKeyOwner(0, [5, top])]).toEqual([top, 5, 5])
+    expect([inOpenInterval(0, top, 1), inOpenInterval(top, 5, 0), inHalfOpenInterval(top, top - 1, 3)]).toEqual([
+      true,
+      true,
+      true,
+    ])
   })
 })

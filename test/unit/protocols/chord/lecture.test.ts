@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { type ChordMessage, label } from '../../../../src/protocols/chord/messages.ts'
-import { chord } from '../../../../src/protocols/chord/protocol.ts'
-import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
+import { type ChordMessage, chordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
+import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { captionOf } from '../../../../src/scene/caption.ts'
 import {
   chordResult,
@@ -29,7 +29,7 @@ describe('D2, D3 (CS162 slides 9 and 10): mapping keys to nodes', () => {
   ]
 
   test.each(intervals)('node %i owns the range [%i, %i]', (node, first, last) => {
-    const keys = everyId.filter((key) => ownerOf(key, LECTURE_NODES) === node)
+    const keys = everyId.filter((key) => findKeyOwner(key, LECTURE_NODES) === node)
     const expected = everyId.filter((key) =>
       first <= last ? first <= key && key <= last : key >= first || key <= last,
     )
@@ -41,7 +41,7 @@ describe('D2, D3 (CS162 slides 9 and 10): mapping keys to nodes', () => {
     const { nodes } = chordResult(chordScenario([], { config: { keys } }))
     expect(nodes.map(({ id }) => id)).toEqual([...LECTURE_NODES])
     for (const { id, keys: stored } of nodes) {
-      expect(Object.keys(stored).map(Number)).toEqual(everyId.filter((key) => ownerOf(key, LECTURE_NODES) === id))
+      expect(Object.keys(stored).map(Number)).toEqual(everyId.filter((key) => findKeyOwner(key, LECTURE_NODES) === id))
     }
   })
 
@@ -74,7 +74,7 @@ describe('D2, D3 (CS162 slides 9 and 10): mapping keys to nodes', () => {
     const { operations } = chordResult(chordScenario(actions))
     expect(operations).toHaveLength(8 * 64)
     for (const { key, owner, ok } of operations) {
-      expect([owner, ok]).toEqual([ownerOf(key, LECTURE_NODES), true])
+      expect([owner, ok]).toEqual([findKeyOwner(key, LECTURE_NODES), true])
     }
   })
 })
@@ -107,7 +107,7 @@ describe('C1 (CS162 slide 13): lookup(37) using successor pointers', () => {
       [35, 44, 'query'],
       [44, 4, 'answer'],
     ])
-    const labels = recording.messages.map(({ message }) => label(message as ChordMessage))
+    const labels = recording.messages.map(({ message }) => chordMessageLabel(message as ChordMessage))
     expect([...new Set(labels)].join('; ')).toMatchInlineSnapshot(`"lookup(37); owner = 44"`)
   })
 
@@ -129,7 +129,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
     const frame = recording.frame(step)
     return Object.fromEntries([50, 58, 44].map((id) => [id, pointers((address) => frame.state(address), id)]))
   }
-  const message = (step: number) => label(recording.step(step)?.input as ChordMessage)
+  const message = (step: number) => chordMessageLabel(recording.step(step)?.input as ChordMessage)
 
   // For each slide, the step that leads to it and the pointers that it shows.
   const slides: readonly [
@@ -217,7 +217,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('the narration at slide 19 explains why node 50 sends notify(50)', () => {
-    expect(sentenceToText(captionOf(recording.frame(10), chord, ''))).toMatchInlineSnapshot(
+    expect(sentenceToText(captionOf(recording.frame(10), chordProtocol, ''))).toMatchInlineSnapshot(
       `"Node 50 keeps node 58 as its successor, because node 44 does not lie between them. It sends notify(50) to announce itself to node 58."`,
     )
   })
@@ -252,7 +252,7 @@ describe('C3 (CS162 slides 15-28): join(50)', () => {
   })
 
   test('the ring is not ideal while node 50 joins, and is ideal again at the last step', () => {
-    const index = chord.suite.properties.findIndex(({ name }) => name === 'Ideal')
+    const index = chordProtocol.suite.properties.findIndex(({ name }) => name === 'Ideal')
     const ideal = Array.from({ length: 17 }, (_, cursor) => {
       const verdict = recording.frame(cursor).verdicts[index]
       return verdict?.holds

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
-import { chord } from '../../../../src/protocols/chord/protocol.ts'
-import { ownerOf } from '../../../../src/protocols/dht/identifiers.ts'
+import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
+import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, chordScenario, type Document, LECTURE_NODES, recordedChord } from '../../../support/scenarios.ts'
 
 const withLists = (actions: readonly Document[], config: Document = {}) =>
@@ -47,7 +47,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     expect(timeout?.sent.map((id) => recording.message(id))).toMatchObject([
       { to: 20, message: { kind: 'askPredecessor' } },
     ])
-    expect(timeout && narrateStepAsText(timeout, chord as never)).toMatchInlineSnapshot(
+    expect(timeout && narrateStepAsText(timeout, chordProtocol as never)).toMatchInlineSnapshot(
       `"Node 8 gets no reply from node 15, so it makes node 20 its successor. It asks its successor, node 20, for 20’s predecessor."`,
     )
   })
@@ -96,7 +96,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     const { operations } = chordResult(withLists(actions, { routing, mode, variant: 'paper' }))
     expect(operations).toHaveLength(24)
     // Every list still has a live node, so the live nodes form a ring that defines the correct owner.
-    for (const { key, owner, ok } of operations) expect([owner, ok]).toEqual([ownerOf(key, live), true])
+    for (const { key, owner, ok } of operations) expect([owner, ok]).toEqual([findKeyOwner(key, live), true])
   })
 
   test('a query fails when no node is left to try, and the run ends', () => {
@@ -179,7 +179,7 @@ test('without timeouts (slide 13), a lookup sent to a dead node is lost, and the
     const step = recording.steps.find(({ kind }) => kind === 'lost')
     expect(step).toMatchObject({ node: 20, from: 80, input: { kind: 'query' } })
     expect(recording.steps.some(({ kind }) => kind === 'timer')).toBe(successors > 1)
-    return step && narrateStepAsText(step, chord)
+    return step && narrateStepAsText(step, chordProtocol)
   }
   expect(lost(1)).not.toBe(lost(2))
   expect(lost(1)).toMatchInlineSnapshot(
@@ -203,7 +203,7 @@ test('a node that replies for a dead owner is described as a replica holder unti
   )
   const answers = recording.steps
     .filter(({ node, notes }) => node === 20 && notes.some(({ sends }) => JSON.stringify(sends)?.includes('V14')))
-    .map((step) => narrateStepAsText(step, chord))
+    .map((step) => narrateStepAsText(step, chordProtocol))
   expect(answers).toHaveLength(2)
   expect(answers[0]).not.toBe(answers[1])
   expect(answers[0]).toMatchInlineSnapshot(

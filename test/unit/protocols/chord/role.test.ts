@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import type { HandlerContext, StepNote } from '../../../../src/engine/kernel/role.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../../../src/protocols/chord/messages.ts'
-import { chordNode } from '../../../../src/protocols/chord/role.ts'
-import { settingsOf } from '../../../../src/protocols/chord/settings.ts'
-import { emptyState } from '../../../../src/protocols/chord/state.ts'
+import { chordNodeRole } from '../../../../src/protocols/chord/role.ts'
+import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
+import { emptyChordState } from '../../../../src/protocols/chord/state.ts'
 import { chordScenario } from '../../../support/scenarios.ts'
 
-const lectureNode = chordNode(settingsOf(chordScenario([])))
+const lectureNode = chordNodeRole(chordSettingsOf(chordScenario([])))
 
 type Sent = [to: number, message: ChordMessage]
 
 /** Creates a node whose handlers can be called in isolation. */
 function on(self: number, state: Partial<ChordState>) {
-  const n: ChordState = { ...emptyState(), ...state }
+  const n: ChordState = { ...emptyChordState(), ...state }
   const sent: Sent[] = []
   const notes: StepNote[] = []
   const replies: unknown[] = []

@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../../src/cli/json-schema.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { serializeScenario } from '../../../../src/engine/scenario/parse.ts'
-import { widened, withBits } from '../../../../src/protocols/dht/names.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { widenIdentifiers, withIdentifierBits } from '../../../../src/protocols/dht/names.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { faultPaths } from '../../../support/faultPaths.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
 import { chordDocument, read, refusal } from '../../../support/scenarios.ts'
 
 const sha1 = (name, bits = 8) => createHash('sha1').update(name).digest().readUInt32BE(0) >>> (32 - bits)
-const run = (document) => simulate(protocolOf(document.lab), read(document))
+const run = (document) => simulate(getLoadedProtocol(document.lab), read(document))
 
 describe.each([
   ['chord', {}],
@@ -46,8 +46,12 @@ describe.each([
   })
 
   test('names are hashed again when the number of bits changes', () => {
-    expect(read(withBits(read(sheet()), 12))).toEqual(read(sheet(undefined, 12)))
-    expect(read(widened(read(sheet()), 12)).config.nodes).toEqual([sha1('ada', 12), sha1('10.0.0.2', 12), 7 * 16])
+    expect(read(withIdentifierBits(read(sheet()), 12))).toEqual(read(sheet(undefined, 12)))
+    expect(read(widenIdentifiers(read(sheet()), 12)).config.nodes).toEqual([
+      sha1('ada', 12),
+      sha1('10.0.0.2', 12),
+      7 * 16,
+    ])
   })
 
   test('composed and decomposed accents hash to the same identifier', () => {

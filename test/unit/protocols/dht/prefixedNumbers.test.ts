@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../../src/cli/json-schema.ts'
 import { run } from '../../../../src/cli/library.ts'
 import { idOfText, needOf } from '../../../../src/labs/overlays/compare/place.ts'
-import { withBits } from '../../../../src/protocols/dht/names.ts'
-import { idOfName } from '../../../../src/protocols/dht/naming.ts'
+import { withIdentifierBits } from '../../../../src/protocols/dht/names.ts'
+import { hashNameToId } from '../../../../src/protocols/dht/naming.ts'
 import { faultPaths } from '../../../support/faultPaths.ts'
 import { accepts } from '../../../support/jsonSchema.ts'
 import { chordDocument, read } from '../../../support/scenarios.ts'
@@ -64,10 +64,10 @@ test.each([
 })
 
 test('an exported file in which "0x2c" was hashed keeps its identifier', () => {
-  const hash = idOfName('0x2c', 6)
+  const hash = hashNameToId('0x2c', 6)
   const stored = read(chordDocument([], { config: { nodes: [hash], names: { nodes: ['0x2c'] } } }))
   expect(hash).not.toBe(0x2c)
-  expect([stored.config.nodes, read(withBits(stored, 8)).config.nodes]).toEqual([[hash], [hash]])
+  expect([stored.config.nodes, read(withIdentifierBits(stored, 8)).config.nodes]).toEqual([[hash], [hash]])
 })
 
 test('the comparison page reads prefixed numbers', () => {

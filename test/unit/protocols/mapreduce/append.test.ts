@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict, type PropertyVerdict } from '../../../../src/engine/explore/property.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
-import { discard as discardOn } from '../../../../src/protocols/mapreduce/hdfs/datanode.ts'
-import { isMadeOf } from '../../../../src/protocols/mapreduce/hdfs/pieces.ts'
+import { discardReplicas } from '../../../../src/protocols/mapreduce/hdfs/datanode.ts'
+import { consistsOfWholeRecords } from '../../../../src/protocols/mapreduce/hdfs/pieces.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
 import { mapReduceProperties } from '../../../../src/protocols/mapreduce/properties.ts'
 import type { MapReduceContext } from '../../../../src/protocols/mapreduce/settings.ts'
@@ -167,7 +167,7 @@ describe('the 60 s lease of a primary (GFS, SOSP 2003, section 3.1)', () => {
   test('a command to delete an older replica does not delete a newer replica', () => {
     const discard = (stamp: number) => {
       const disk = { blocks: { blk_1: { file: 'log', index: 0, data: 'a', stamp: 2 } }, relays: {} }
-      discardOn(disk, { kind: 'discard', blocks: ['blk_1'], stamps: { blk_1: stamp } }, {} as MapReduceContext)
+      discardReplicas(disk, { kind: 'discard', blocks: ['blk_1'], stamps: { blk_1: stamp } }, {} as MapReduceContext)
       return Object.keys(disk.blocks)
     }
     expect([discard(1), discard(2)]).toEqual([['blk_1'], []])
@@ -196,7 +196,7 @@ describe('the allowed results of reading appended records', () => {
     ['a torn record', 'aaaabab', 0, false],
     ['something else', 'aaaax', 0, false],
   ])('%s', (_, text, from, isRight) => {
-    expect(isMadeOf(text, from, 100, records)).toBe(isRight)
+    expect(consistsOfWholeRecords(text, from, 100, records)).toBe(isRight)
   })
 })
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { groupsOf, planRound } from '../../../../src/protocols/mapreduce/hdfs/balancer.ts'
+import { classifyDatanodesByUsage, planBalancerRound } from '../../../../src/protocols/mapreduce/hdfs/balancer.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
 import { refusal } from '../../../support/scenarios.ts'
 import { hdfs, NAMES, namenode, rackOf, WORKERS, write } from './hdfsSupport.ts'
@@ -28,11 +28,11 @@ function filled(blocks: Readonly<Record<string, number>>, bytes = 5): NamenodeSt
   return n
 }
 
-const ways = (n: NamenodeState) => [...new Set(planRound(n, 1).map(({ from, to }) => `${from} to ${to}`))]
+const ways = (n: NamenodeState) => [...new Set(planBalancerRound(n, 1).map(({ from, to }) => `${from} to ${to}`))]
 
 describe('the balancer (Hadoop’s Balancer.java)', () => {
   test('a datanode within 10 percentage points of the cluster’s mean usage counts as balanced', () => {
-    const { mean, datanodes } = groupsOf(filled({ d0: 12, d1: 8, d2: 7, d3: 7, d4: 7, d5: 1 }))
+    const { mean, datanodes } = classifyDatanodesByUsage(filled({ d0: 12, d1: 8, d2: 7, d3: 7, d4: 7, d5: 1 }))
     expect(mean).toBeCloseTo(0.35)
     expect(datanodes.map(({ group }) => group)).toEqual(['over', 'above', 'below', 'below', 'below', 'under'])
   })
@@ -50,19 +50,19 @@ describe('the balancer (Hadoop’s Balancer.java)', () => {
   })
 
   test('in one round, a datanode sends or receives at most 10% of its disk and at most 10 GB', () => {
-    const moves = planRound(filled({ d0: 20 }), 1)
+    const moves = planBalancerRound(filled({ d0: 20 }), 1)
     expect(moves).toHaveLength(2)
     const large = filled({ d0: 20 }, 5e9)
     for (const datanode of Object.values(large.datanodes)) Object.assign(datanode, { disk: 1e12 })
     for (const name of NAMES.slice(1)) Object.assign(large.datanodes[name] ?? {}, { disk: 1e11 })
     Object.assign(large.datanodes.d0 ?? {}, { disk: 1.1e11 })
-    expect(planRound(large, 1)).toHaveLength(2)
+    expect(planBalancerRound(large, 1)).toHaveLength(2)
   })
 
   test('a block never moves to a datanode that already stores it, and never ends up on fewer racks', () => {
     const n = filled({})
     n.files.log = Array.from({ length: 10 }, (_, i) => ({ id: `blk_${i}`, bytes: 5, replicas: ['d0', 'd2'] }))
-    const moves = planRound(n, 1)
+    const moves = planBalancerRound(n, 1)
     expect(moves).not.toEqual([])
     for (const { from, to } of moves) {
       expect(['d0', 'd2']).not.toContain(to)

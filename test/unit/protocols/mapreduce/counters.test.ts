@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { splitCount, splitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+import { countInputSplits, inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
 import { countWords } from '../../../support/labCount.ts'
 import { job, resultOf } from './support.ts'
 
@@ -62,8 +62,8 @@ describe('FileInputFormat.java: a file is split while more than 1.1 times the sp
     [260, [64, 64, 64, 68]],
     [0, [0]],
   ])('a file of %i bytes with a split size of 64 gives the splits %j', (bytes, lengths) => {
-    expect(splitRanges(bytes, 64).map(({ length }) => length)).toEqual(lengths)
-    expect(splitCount(bytes, 64)).toBe(lengths.length)
+    expect(inputSplitRanges(bytes, 64).map(({ length }) => length)).toEqual(lengths)
+    expect(countInputSplits(bytes, 64)).toBe(lengths.length)
     const text = 'x\n'.repeat(bytes / 2)
     const scenario = job({ input: { text }, split_bytes: 64, block_bytes: 1000 })
     expect(resultOf(scenario).attempts.filter(({ task }) => task.startsWith('m'))).toHaveLength(lengths.length)

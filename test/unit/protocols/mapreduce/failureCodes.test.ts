@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { decodeFailure, encodeFailure } from '../../../../src/protocols/mapreduce/failureCodes.ts'
-import { formatFailure } from '../../../../src/protocols/mapreduce/failures.ts'
+import { formatJobFailure } from '../../../../src/protocols/mapreduce/failures.ts'
 
 const file = 'a b.txt'
 const stopped = (line, limit) => ({ kind: 'functionStopped', name: 'map', line, limit })
@@ -34,5 +34,5 @@ test.each([
   expect(decodeFailure(code)).toEqual(failure)
   expect(encodeFailure(taskFailed)).toBe(`m10 failed 4 times: ${code}`)
   expect(decodeFailure(encodeFailure(taskFailed))).toEqual(taskFailed)
-  expect(formatFailure(failure)).toMatchSnapshot()
+  expect(formatJobFailure(failure)).toMatchSnapshot()
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
-import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { formats } from '../../../../src/protocols/registry.ts'
+import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { refusal } from '../../../support/scenarios.ts'
 import { errorPaths, job, jobDocument, record, resultOf } from './support.ts'
@@ -11,7 +11,7 @@ const refused = (config: Record<string, unknown>, actions: Record<string, unknow
 
 /** Expects a validation error at `path` whose message contains these numbers. */
 function expectLimit(document, path, numbers) {
-  const error = validateScenario(document, formats).faults.find((one) => one.path === path)
+  const error = validateScenario(document, scenarioFormats).faults.find((one) => one.path === path)
   expect(numbersIn(error.text)).toEqual(expect.arrayContaining(numbers))
   expect(error.text).toMatchSnapshot()
 }
@@ -107,10 +107,10 @@ describe('an action from the page that omits optional fields', () => {
     const scenario = job()
     const action = { do: 'read', file: 'input', length: 5 }
     const world = {} as never
-    expect(mapreduce.instructions(action as never, world, scenario)).toEqual([
+    expect(mapReduceProtocol.instructions(action as never, world, scenario)).toEqual([
       { do: 'command', node: 'client', command: { do: 'read', file: 'input', offset: 0, length: 5 } },
     ])
     const recording = record(scenario)
-    expect(mapreduce.checkPreconditions?.(action as never, recording.frame(recording.length))).toEqual([])
+    expect(mapReduceProtocol.checkPreconditions?.(action as never, recording.frame(recording.length))).toEqual([])
   })
 })

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { functionsOf, READY_JOBS } from '../../../../src/protocols/mapreduce/functions/readyJobs.ts'
+import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/functions/readyJobs.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
-import type { MapFunction } from '../../../../src/protocols/mapreduce/state.ts'
+import type { MapInputMode } from '../../../../src/protocols/mapreduce/state.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { failureOf, job, outputPairs, publicJob, resultOf } from './support.ts'
 
@@ -20,10 +20,10 @@ const days = {
   ],
 }
 
-const ready = (id: string, how: MapFunction) => {
-  const found = READY_JOBS.find((one) => one.id === id)
+const ready = (id: string, how: MapInputMode) => {
+  const found = EXAMPLE_JOBS.find((one) => one.id === id)
   if (found === undefined) throw new Error(id)
-  return functionsOf(found, how)
+  return exampleJobFunctions(found, how)
 }
 
 describe('custom map and reduce functions', () => {

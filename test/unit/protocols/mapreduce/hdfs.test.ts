@@ -1,16 +1,21 @@
 import { describe, expect, test } from 'vitest'
 import type { Address } from '../../../../src/engine/kernel/role.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
-import { freeOn, placesFor, surplusOf, type Wanted } from '../../../../src/protocols/mapreduce/hdfs/placement.ts'
+import {
+  chooseReplicaTargets,
+  chooseSurplusReplicas,
+  datanodeFreeBytes,
+  type ReplicaPlacementRequest,
+} from '../../../../src/protocols/mapreduce/hdfs/placement.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
-import { queueOf, repair } from '../../../../src/protocols/mapreduce/hdfs/upkeep.ts'
-import { type MapReduceContext, settingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
+import { reReplicateBlocks, reReplicationPriority } from '../../../../src/protocols/mapreduce/hdfs/upkeep.ts'
+import { type MapReduceContext, mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
 import { type Document, refusal } from '../../../support/scenarios.ts'
 import { hdfs, NAMES, namenode, rackOf, rest, WORKERS, write } from './hdfsSupport.ts'
 import { messagesOf, narrationOf, record, resultOf, stepOnLine, stepWhere } from './support.ts'
 
-const places = (wanted: Partial<Wanted>, full?: readonly string[]) =>
-  placesFor(namenode(full), { source: 'd0', has: [], count: 3, bytes: 1, excluded: [], ...wanted }).map(
+const places = (wanted: Partial<ReplicaPlacementRequest>, full?: readonly string[]) =>
+  chooseReplicaTargets(namenode(full), { source: 'd0', has: [], count: 3, bytes: 1, excluded: [], ...wanted }).map(
     ({ datanode }) => datanode,
   )
 
@@ -56,7 +61,7 @@ describe('placement (Hadoop’s BlockPlacementPolicyDefault and TestReplicationP
   test('the narration explains why each datanode was chosen', () => {
     const step = stepOnLine(record(hdfs([write('log.txt', 1e6, 'd0')])), 'allocate.return')
     expect(step.node).toBe('namenode')
-    expect(placesFor(namenode(), { source: 'd0', has: [], count: 3, bytes: 1, excluded: [] })).toEqual([
+    expect(chooseReplicaTargets(namenode(), { source: 'd0', has: [], count: 3, bytes: 1, excluded: [] })).toEqual([
       { datanode: 'd0', reason: { kind: 'writer' } },
       { datanode: 'd2', reason: { kind: 'otherRack' } },
       { datanode: 'd3', reason: { kind: 'sameRack', node: 'd2' } },
@@ -110,7 +115,7 @@ describe('re-replication (H3; Hadoop’s LowRedundancyBlocks)', () => {
     [6, 6, 3],
     [0, 3, 4],
   ])('a block with %i of %i replicas goes into priority queue %i', (live, wanted, queue) => {
-    expect(queueOf(live, wanted)).toBe(queue)
+    expect(reReplicationPriority(live, wanted)).toBe(queue)
   })
 
   test('all blocks are re-replicated soon after the timeout, starting with those that have one replica left', () => {
@@ -148,7 +153,7 @@ describe('re-replication (H3; Hadoop’s LowRedundancyBlocks)', () => {
         self: 'namenode',
         send: (to: Address) => void sources.push(to),
       } as unknown as MapReduceContext
-      repair(n, settingsOf(hdfs([]).config as MapReduceConfig), ctx)
+      reReplicateBlocks(n, mapReduceSettingsOf(hdfs([]).config as MapReduceConfig), ctx)
       return sources
     }
     const sources = ordered(5)
@@ -166,12 +171,12 @@ describe('re-replication (H3; Hadoop’s LowRedundancyBlocks)', () => {
 
   test('with 4, 3, 2 and 0.5 MB free on d0, d1, d2 and d5, the surplus replicas are removed from d5 and then d1', () => {
     const free = { d0: 4, d1: 3, d2: 2, d5: 0.5 } as Record<string, number>
-    const surplus = surplusOf(namenode(), ['d0', 'd1', 'd2', 'd5'], 2, (name) => free[name] as number)
+    const surplus = chooseSurplusReplicas(namenode(), ['d0', 'd1', 'd2', 'd5'], 2, (name) => free[name] as number)
     expect(surplus.map(({ datanode }) => datanode)).toEqual(['d5', 'd1'])
     const late = namenode()
     late.tick = 9
     for (const name of ['d1', 'd2', 'd5']) (late.datanodes[name] as { heard: number }).heard = 8
-    expect(surplusOf(late, ['d0', 'd1', 'd2', 'd5'], 3, () => 1)[0]?.datanode).toBe('d0')
+    expect(chooseSurplusReplicas(late, ['d0', 'd1', 'd2', 'd5'], 3, () => 1)[0]?.datanode).toBe('d0')
   })
 
   test('surplus replicas are deleted after a recovery, and every block keeps three replicas', () => {
@@ -225,7 +230,7 @@ describe('HDFS file operations (H1, H2)', () => {
     const workers = WORKERS.map((worker) => (worker.name === 'd2' ? { ...worker, disk_mb: 0.5 } : worker))
     const { blocks } = resultOf(hdfs([write('log.txt', 1e6, 'd0')], { workers }))
     expect(blocks[0]?.replicas).not.toContain('d2')
-    expect(freeOn(namenode(), 'd1')).toBe(100)
+    expect(datanodeFreeBytes(namenode(), 'd1')).toBe(100)
   })
 
   test('submit requires an input, and a file operation requires the client or a worker', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
-import { groupsIn, pairsIn } from '../../../../src/protocols/mapreduce/pairs.ts'
-import { dataIn } from '../../../../src/protocols/mapreduce/settings.ts'
+import { parseKeyGroups, parsePairs } from '../../../../src/protocols/mapreduce/pairs.ts'
+import { messageDataBytes } from '../../../../src/protocols/mapreduce/settings.ts'
 import type { MapAttempt } from '../../../../src/protocols/mapreduce/state.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import {
@@ -30,7 +30,7 @@ describe('MapReduce as taught in the lecture', () => {
     expect(resultOf(scenario).grouped).toEqual({ a: [1, 5], b: [2, 7], c: [2, 8, 9] })
     const recording = record(scenario)
     const w2 = workerAt(recording, recording.length, 'w2')
-    const emitted = w2.maps['m1.0']?.output.flatMap(({ data }) => pairsIn(data))
+    const emitted = w2.maps['m1.0']?.output.flatMap(({ data }) => parsePairs(data))
     expect(emitted).toEqual([['c', 9]])
   })
 
@@ -49,7 +49,7 @@ describe('MapReduce as taught in the lecture', () => {
     const writes = recording.step(emits.index + 1)
     expect([writes?.node, writes?.time_us]).toEqual(['w1', emits.time_us])
     const { phase, output } = workerAt(recording, emits.index + 1, 'w1').maps['m0.0'] as MapAttempt
-    expect([phase, ...output.map(({ data }) => pairsIn(data))]).toEqual([
+    expect([phase, ...output.map(({ data }) => parsePairs(data))]).toEqual([
       'done',
       [
         ['a', 3],
@@ -66,7 +66,7 @@ describe('MapReduce as taught in the lecture', () => {
     const writes = stepOnLine(recording, 'map.write', ({ node }) => node === 'w2')
     expect(writes.index).toBe(emits.index + 1)
     const { output } = workerAt(recording, writes.index, 'w2').maps['m1.0']
-    expect(output.flatMap(({ data }) => pairsIn(data))).toEqual([
+    expect(output.flatMap(({ data }) => parsePairs(data))).toEqual([
       ['c', 3],
       ['c', 6],
     ])
@@ -104,7 +104,7 @@ describe('MapReduce as taught in the lecture', () => {
     })
     const recording = record(scenario)
     const combined = ['w1', 'w2'].map((name, task) =>
-      workerAt(recording, recording.length, name).maps[`m${task}.0`]?.output.flatMap(({ data }) => pairsIn(data)),
+      workerAt(recording, recording.length, name).maps[`m${task}.0`]?.output.flatMap(({ data }) => parsePairs(data)),
     )
     expect(combined).toEqual([
       [
@@ -182,7 +182,7 @@ describe('MapReduce as taught in the lecture', () => {
     expect(keys.flat()).not.toEqual(keys.flat().sort((a, b) => (a < b ? -1 : 1)))
     const recording = record(publicJob('word-count'))
     const grouped = workerAt(recording, recording.length, 'w1').reduces['r0.0']?.grouped ?? ''
-    expect(groupsIn(grouped)).toEqual([
+    expect(parseKeyGroups(grouped)).toEqual([
       ['a', [1, 3]],
       ['any', [1]],
       ['be', [2, 2]],
@@ -268,7 +268,7 @@ describe('HDFS under a MapReduce job', () => {
     for (const name of ['word-count', 'block-boundary', 'worker-fails']) {
       const messages = messagesOf(record(publicJob(name)))
       const bytes = (list: readonly { message: MapReduceMessage }[]) =>
-        list.reduce((sum, { message }) => sum + dataIn(message), 0)
+        list.reduce((sum, { message }) => sum + messageDataBytes(message), 0)
       expect(bytes(messages)).toBeGreaterThan(0)
       expect(bytes(messages.filter(touchesNamenode))).toBe(0)
     }

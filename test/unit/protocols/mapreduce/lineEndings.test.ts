@@ -1,10 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { finder, findWord } from '../../../../src/labs/mapreduce/result/find.ts'
-import { countHere, countPieces } from '../../../../src/protocols/mapreduce/countPieces.ts'
+import { countWordsInChunks, createInlineWordCounter } from '../../../../src/protocols/mapreduce/countPieces.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
-import { endsWithinRecord, lineStart, rangeRead, recordsIn } from '../../../../src/protocols/mapreduce/records.ts'
-import { splitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+import {
+  endsWithinRecord,
+  findLineStart,
+  rangeReadBySplit,
+  readSplitRecords,
+} from '../../../../src/protocols/mapreduce/records.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
 import { job, outputPairs, resultOf } from './support.ts'
 
 const TEXT = 'a b\r\nb\rc a\n\r\n\r\ra\n\rb b\r'
@@ -12,11 +17,11 @@ const LINES = ['a b', 'b', 'c a', '', '', '', 'a', '', 'b b']
 
 /** Returns the lines of each split, reading past the split's end one byte at a time. */
 function linesBySplit(text: string, splitBytes: number): string[][] {
-  return splitRanges(text.length, splitBytes).map((range) => {
+  return inputSplitRanges(text.length, splitBytes).map((range) => {
     const split = { ...range, fileBytes: text.length }
     let end = range.offset + range.length
     while (endsWithinRecord(split, text.slice(range.offset, end))) end++
-    return recordsIn(split, text.slice(range.offset, end))
+    return readSplitRecords(split, text.slice(range.offset, end))
   })
 }
 
@@ -33,8 +38,8 @@ describe('a line ends at CR, LF or CRLF', () => {
 
   test('a CRLF across a split boundary is one line ending', () => {
     expect(linesBySplit('abc\r\nde\n', 4)).toEqual([['abc'], ['de']])
-    expect(rangeRead({ offset: 4, length: 4 }, 'abc\r\ndef\r\n')).toEqual({ offset: 5, length: 3 })
-    expect([3, 4, 5].map((at) => lineStart('abc\r\nde\n', at))).toEqual([0, 0, 5])
+    expect(rangeReadBySplit({ offset: 4, length: 4 }, 'abc\r\ndef\r\n')).toEqual({ offset: 5, length: 3 })
+    expect([3, 4, 5].map((at) => findLineStart('abc\r\nde\n', at))).toEqual([0, 0, 5])
   })
 
   test('a line that starts at a split boundary after a CR belongs to the previous split', () => {
@@ -85,8 +90,8 @@ describe('a line ends at CR, LF or CRLF', () => {
       await fc.assert(
         fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
           const splits = linesBySplit(text, splitBytes)
-          const thread = countHere({ splitBytes, splits: splits.length, words })
-          const table = await countPieces(sourceOf(text), [thread], undefined, pieceBytes)
+          const thread = createInlineWordCounter({ splitBytes, splits: splits.length, words })
+          const table = await countWordsInChunks(sourceOf(text), [thread], undefined, pieceBytes)
           const distinctWords = splits.flatMap((lines) => [...new Set(lines.join(' ').match(/\S+/g))])
           expect(table?.counters(splits.length, 1)).toMatchObject({
             MAP_INPUT_RECORDS: splits.flat().length,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { jobFunctions } from '../../../../src/protocols/mapreduce/functions/precompute.ts'
-import { finishesWithin } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
-import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { mapReduceUserCode } from '../../../../src/protocols/mapreduce/functions/precompute.ts'
+import { finishesWithinFuel } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
+import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { recorded } from '../../../support/scenarios.ts'
 import { job, resultOf } from './support.ts'
 
@@ -15,17 +15,17 @@ test.each([
 ])('after precompute, a run and its narration need no fuel: %#', (config) => {
   const map = '(file, line) => line.split(" ").filter(Boolean).map((word) => [word, 1])'
   const scenario = job({ ...config, job: { map, reduce: SUM } })
-  const run = () => recorded(mapreduce, scenario).steps.map((step) => step.notes)
-  expect(finishesWithin(0, run)).toBe(false)
-  jobFunctions.precompute(scenario)
-  expect(finishesWithin(0, run)).toBe(true)
+  const run = () => recorded(mapReduceProtocol, scenario).steps.map((step) => step.notes)
+  expect(finishesWithinFuel(0, run)).toBe(false)
+  mapReduceUserCode.precompute(scenario)
+  expect(finishesWithinFuel(0, run)).toBe(true)
   expect(resultOf(scenario).status).toBe('done')
 })
 
 test('a quick job is ready at once, and a slow job only after its results are adopted', () => {
-  expect(jobFunctions.isReady(job({ job: { map: WORDS, reduce: SUM } }))).toBe(true)
+  expect(mapReduceUserCode.isReady(job({ job: { map: WORDS, reduce: SUM } }))).toBe(true)
   const slow = job({ job: { map: '() => new Array(4e9).indexOf(1)', reduce: SUM } })
-  expect(jobFunctions.isReady(slow)).toBe(false)
-  jobFunctions.adopt(slow, undefined)
-  expect(jobFunctions.isReady(slow)).toBe(true)
+  expect(mapReduceUserCode.isReady(slow)).toBe(false)
+  mapReduceUserCode.adopt(slow, undefined)
+  expect(mapReduceUserCode.isReady(slow)).toBe(true)
 })

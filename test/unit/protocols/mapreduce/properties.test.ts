@@ -3,7 +3,7 @@ import type { Address } from '../../../../src/engine/kernel/role.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
 import { mapReduceProperties } from '../../../../src/protocols/mapreduce/properties.ts'
-import type { MapReduceState, WorkerState } from '../../../../src/protocols/mapreduce/state.ts'
+import type { MapReduceState, MapReduceWorkerState } from '../../../../src/protocols/mapreduce/state.ts'
 import { publicJob, record } from './support.ts'
 
 const recording = record(publicJob('word-count'))
@@ -36,7 +36,7 @@ function violated(world: World<MapReduceState>): string[] {
   return mapReduceProperties.properties.filter((_, i) => !verdicts[i]?.holds).map(({ name }) => name)
 }
 
-const worker = (state: (address: Address) => MapReduceState, name: string) => state(name) as WorkerState
+const worker = (state: (address: Address) => MapReduceState, name: string) => state(name) as MapReduceWorkerState
 
 /** Replaces text in every replica of the output files. */
 function rewrite(state: (address: Address) => MapReduceState, from: string, to: string): void {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { hdfs, rest, write } from './hdfsSupport.ts'
 import { job, messagesOf, milestoneStep, record, resultOf, stepHandling } from './support.ts'
 
@@ -65,7 +65,7 @@ describe('re-replication in a scenario with a job', () => {
 test('a run ends if no live datanode has space for a lost replica', () => {
   const workers = [{ name: 'd0' }, { name: 'd1' }, { name: 'd2', disk_mb: 0.000_001 }]
   const scenario = hdfs([write('log', 100), { do: 'crash', node: 'd0' }], { workers, replication: 2 })
-  expect(new ScenarioRun(mapreduce, scenario).toEnd(5000)).toBe(true)
+  expect(new ScenarioRun(mapReduceProtocol, scenario).toEnd(5000)).toBe(true)
   expect(resultOf(scenario).properties.BlocksReplicated).toBe('violated')
 })
 
@@ -78,7 +78,10 @@ test('a run ends if the only possible transfer needs a link that is down', { tag
       ['namenode', 'd2'],
     ],
   }
-  const run = new ScenarioRun(mapreduce, hdfs([write('log', 100), linkDown, rest(30)], { workers, replication: 2 }))
+  const run = new ScenarioRun(
+    mapReduceProtocol,
+    hdfs([write('log', 100), linkDown, rest(30)], { workers, replication: 2 }),
+  )
   expect(run.toEnd(50_000)).toBe(true)
   expect(run.kernel.state('namenode').lacking).toMatchObject([{ live: 1, copy: { from: 'd0', to: 'd2' } }])
 })

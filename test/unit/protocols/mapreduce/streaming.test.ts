@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { functionsOf, READY_JOBS } from '../../../../src/protocols/mapreduce/functions/readyJobs.ts'
+import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/functions/readyJobs.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/functions/sandbox.ts'
 import { runPipe, simulatedOutput, withExportedJob } from '../../../support/exportedJob.ts'
 import { job, publicJob } from './support.ts'
@@ -71,9 +71,9 @@ describe('pipe.sh prints the output of the run', () => {
       'words without case and punctuation',
       { input: { text: `A rose, “a Rose”; is_ a ROSE.\n它是玫瑰\n${'é'.repeat(1500)}` }, words: 'plain' },
     ],
-    ...READY_JOBS.flatMap((one) => [
-      [one.id, { input: { files }, job: functionsOf(one, 'words'), combiner: true }] as const,
-      [`${one.id} on pairs`, { input: { pairs }, job: functionsOf(one, 'pairs') }] as const,
+    ...EXAMPLE_JOBS.flatMap((one) => [
+      [one.id, { input: { files }, job: exampleJobFunctions(one, 'words'), combiner: true }] as const,
+      [`${one.id} on pairs`, { input: { pairs }, job: exampleJobFunctions(one, 'pairs') }] as const,
     ]),
   ])('%s', { tags: ['slow'] }, (_, config) => {
     expectSameOutput(job({ ...config, reducers: 2 }))

@@ -7,9 +7,13 @@ import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { decodeFailure } from '../../../../src/protocols/mapreduce/failureCodes.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
-import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
-import type { MapReduceState, MasterState, WorkerState } from '../../../../src/protocols/mapreduce/state.ts'
-import { formats } from '../../../../src/protocols/registry.ts'
+import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import type {
+  MapReduceMasterState,
+  MapReduceState,
+  MapReduceWorkerState,
+} from '../../../../src/protocols/mapreduce/state.ts'
+import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 
 /**
@@ -70,7 +74,7 @@ export interface JobResult {
 }
 
 export function resultOf(scenario: Scenario) {
-  const result = simulate(mapreduce, scenario)
+  const result = simulate(mapReduceProtocol, scenario)
   return { ...result, ...(result as unknown as JobResult) }
 }
 
@@ -78,7 +82,7 @@ export function resultOf(scenario: Scenario) {
 export const outputPairs = ({ output }: JobResult) =>
   output.flatMap(({ pairs }) => pairs).sort((a, b) => (a[0] < b[0] ? -1 : 1))
 
-export const record = (scenario: Scenario): Recording<MapReduceState> => recorded(mapreduce, scenario)
+export const record = (scenario: Scenario): Recording<MapReduceState> => recorded(mapReduceProtocol, scenario)
 
 type JobStep = Step<MapReduceState>
 
@@ -106,11 +110,11 @@ export const milestoneStep = (recording: Recording<MapReduceState>, id: string) 
 /** Returns the time in milliseconds at which a line of the listing first runs. */
 export const timeOfLine = (scenario: Scenario, line: string) => stepOnLine(record(scenario), line).time_us / 1000
 
-export const narrationOf = (step: JobStep) => narrateStepAsText(step, mapreduce)
+export const narrationOf = (step: JobStep) => narrateStepAsText(step, mapReduceProtocol)
 
 /** The state of a node at the end of a run. */
 export function finalState(scenario: Scenario, node: string) {
-  const run = new ScenarioRun(mapreduce, scenario)
+  const run = new ScenarioRun(mapReduceProtocol, scenario)
   run.toEnd()
   return run.kernel.state(node)
 }
@@ -120,7 +124,7 @@ export const failureOf = (scenario: Scenario) => decodeFailure(finalState(scenar
 
 /** Returns the paths of a document's validation errors. */
 export function errorPaths(document: Document): string[] {
-  const result = validateScenario(document, formats)
+  const result = validateScenario(document, scenarioFormats)
   return result.ok ? [] : result.faults.map(({ path }) => path)
 }
 
@@ -133,10 +137,10 @@ export const messagesOf = (recording: Recording<MapReduceState>) =>
     message: message as MapReduceMessage,
   }))
 
-export function masterAt(recording: Recording<MapReduceState>, cursor: number): MasterState {
-  return recording.frame(cursor).state('master') as MasterState
+export function masterAt(recording: Recording<MapReduceState>, cursor: number): MapReduceMasterState {
+  return recording.frame(cursor).state('master') as MapReduceMasterState
 }
 
-export function workerAt(recording: Recording<MapReduceState>, cursor: number, name: string): WorkerState {
-  return recording.frame(cursor).state(name) as WorkerState
+export function workerAt(recording: Recording<MapReduceState>, cursor: number, name: string): MapReduceWorkerState {
+  return recording.frame(cursor).state(name) as MapReduceWorkerState
 }

@@ -1,10 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { groupsIn, pairsIn, writeGroups } from '../../../../src/protocols/mapreduce/pairs.ts'
-import { endsWithinRecord, rangeRead, recordsIn } from '../../../../src/protocols/mapreduce/records.ts'
-import { splitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
-import { toBytes, toText } from '../../../../src/protocols/mapreduce/text.ts'
-import { map, runMap, runReduce, sortAndGroup } from '../../../../src/protocols/mapreduce/wordCount.ts'
+import { parseKeyGroups, parsePairs, serializeKeyGroups } from '../../../../src/protocols/mapreduce/pairs.ts'
+import { endsWithinRecord, rangeReadBySplit, readSplitRecords } from '../../../../src/protocols/mapreduce/records.ts'
+import { inputSplitRanges } from '../../../../src/protocols/mapreduce/splits.ts'
+import { decodeUtf8, encodeUtf8 } from '../../../../src/protocols/mapreduce/text.ts'
+import {
+  executeMapTask,
+  executeReduceTask,
+  sortAndGroupByKey,
+  wordCountMap,
+} from '../../../../src/protocols/mapreduce/wordCount.ts'
 
 const shape = { map: 'words', combiner: true, partitioner: 'hash', reducers: 1 } as const
 
@@ -12,7 +17,7 @@ describe('records of a split', () => {
   const data = 'one\ntwo\nthree\n'
   const fileBytes = data.length
   const records = (offset: number, length: number, end = fileBytes) =>
-    recordsIn({ offset, length, fileBytes }, data.slice(offset, end))
+    readSplitRecords({ offset, length, fileBytes }, data.slice(offset, end))
 
   test('a line belongs to the split in which it starts, even if it ends in the next split', () => {
     expect(records(0, 6)).toEqual(['one', 'two'])
@@ -29,9 +34,9 @@ describe('records of a split', () => {
     const texts = fc.array(words, { minLength: 1 }).map((all) => all.join(''))
     fc.assert(
       fc.property(texts, fc.integer({ min: 1, max: 30 }), (text, splitBytes) => {
-        for (const { offset, length } of splitRanges(text.length, splitBytes)) {
-          const records = recordsIn({ offset, length, fileBytes: text.length }, text.slice(offset))
-          const read = rangeRead({ offset, length }, text)
+        for (const { offset, length } of inputSplitRanges(text.length, splitBytes)) {
+          const records = readSplitRecords({ offset, length, fileBytes: text.length }, text.slice(offset))
+          const read = rangeReadBySplit({ offset, length }, text)
           const lines = text.slice(read.offset, read.offset + read.length).split('\n')
           expect(lines.filter(Boolean)).toEqual(records.filter(Boolean))
         }
@@ -52,42 +57,48 @@ describe('records of a split', () => {
   })
 
   test('the last line needs no line break, and a trailing line break adds no line', () => {
-    expect(recordsIn({ offset: 0, length: 3, fileBytes: 3 }, 'a\nb')).toEqual(['a', 'b'])
-    expect(recordsIn({ offset: 0, length: 2, fileBytes: 2 }, 'a\n')).toEqual(['a'])
-    expect(recordsIn({ offset: 0, length: 2, fileBytes: 2 }, '\n\n')).toEqual(['', ''])
-    expect(recordsIn({ offset: 0, length: 0, fileBytes: 0 }, '')).toEqual([])
+    expect(readSplitRecords({ offset: 0, length: 3, fileBytes: 3 }, 'a\nb')).toEqual(['a', 'b'])
+    expect(readSplitRecords({ offset: 0, length: 2, fileBytes: 2 }, 'a\n')).toEqual(['a'])
+    expect(readSplitRecords({ offset: 0, length: 2, fileBytes: 2 }, '\n\n')).toEqual(['', ''])
+    expect(readSplitRecords({ offset: 0, length: 0, fileBytes: 0 }, '')).toEqual([])
   })
 
   test.each([1, 2, 3, 4])(
     'the first line is read without the UTF-8 byte order mark, even with splits of %s bytes',
     (length) => {
-      const marked = toBytes('\uFEFFone\ntwo')
+      const marked = encodeUtf8('\uFEFFone\ntwo')
       const split = { offset: 0, length, fileBytes: marked.length }
       expect(endsWithinRecord(split, marked.slice(0, length))).toBe(true)
-      expect(recordsIn(split, marked)).toEqual(['one'])
-      expect(recordsIn({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
+      expect(readSplitRecords(split, marked)).toEqual(['one'])
+      expect(readSplitRecords({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
     },
   )
 })
 
 describe('map, combine, sort, reduce', () => {
   test('words are separated by space, tab, line feed, carriage return or form feed', () => {
-    expect(map(' a\tb\fc\rd  e,f\u000bg ', 'words').map(([word]) => word)).toEqual(['a', 'b', 'c', 'd', 'e,f\u000bg'])
+    expect(wordCountMap(' a\tb\fc\rd  e,f\u000bg ', 'words').map(([word]) => word)).toEqual([
+      'a',
+      'b',
+      'c',
+      'd',
+      'e,f\u000bg',
+    ])
   })
 
   test('a no-break space and other Unicode spaces do not separate words', () => {
-    const line = toBytes('a\u00a0b\u3000c')
-    expect(map(line, 'words').map(([word]) => toText(word))).toEqual(['a\u00a0b\u3000c'])
+    const line = encodeUtf8('a\u00a0b\u3000c')
+    expect(wordCountMap(line, 'words').map(([word]) => decodeUtf8(word))).toEqual(['a\u00a0b\u3000c'])
   })
 
   test('a combiner leaves one pair per key, and without a combiner every pair is written', () => {
     const lines = ['b a', 'a']
-    expect(pairsIn(runMap(lines, shape).output[0]?.data ?? '')).toEqual([
+    expect(parsePairs(executeMapTask(lines, shape).output[0]?.data ?? '')).toEqual([
       ['a', 2],
       ['b', 1],
     ])
-    const plain = runMap(lines, { ...shape, combiner: false })
-    expect(pairsIn(plain.output[0]?.data ?? '')).toEqual([
+    const plain = executeMapTask(lines, { ...shape, combiner: false })
+    expect(parsePairs(plain.output[0]?.data ?? '')).toEqual([
       ['a', 1],
       ['a', 1],
       ['b', 1],
@@ -96,23 +107,25 @@ describe('map, combine, sort, reduce', () => {
   })
 
   test('the size of a pair is the UTF-8 length of its key plus four bytes for its value', () => {
-    const { output, report } = runMap([toBytes('é é')], shape)
+    const { output, report } = executeMapTask([encodeUtf8('é é')], shape)
     expect([output[0]?.bytes, report.pairBytes]).toEqual([6, 12])
   })
 
   test('keys are sorted by their bytes and values in ascending order, regardless of the order of arrival', () => {
     const pieces = [{ data: 'b\t2\né\t1\n' }, { data: 'Z\t4\nb\t10\nb\t1\n' }].map(({ data }) => ({
-      data: toBytes(data),
+      data: encodeUtf8(data),
     }))
-    const groups = sortAndGroup(pieces)
-    expect(groups.map(([key, values]) => [toText(key), values])).toEqual([
+    const groups = sortAndGroupByKey(pieces)
+    expect(groups.map(([key, values]) => [decodeUtf8(key), values])).toEqual([
       ['Z', [4]],
       ['b', [1, 2, 10]],
       ['é', [1]],
     ])
-    expect(sortAndGroup([...pieces].reverse())).toEqual(groups)
-    expect(groupsIn(writeGroups(groups))).toEqual(groups)
-    const { output, report } = runReduce(pieces.map((piece) => ({ ...piece, records: 2, bytes: 10, fileBytes: 15 })))
+    expect(sortAndGroupByKey([...pieces].reverse())).toEqual(groups)
+    expect(parseKeyGroups(serializeKeyGroups(groups))).toEqual(groups)
+    const { output, report } = executeReduceTask(
+      pieces.map((piece) => ({ ...piece, records: 2, bytes: 10, fileBytes: 15 })),
+    )
     expect(output.map(([, sum]) => sum)).toEqual([4, 13, 1])
     expect(report).toEqual({
       inputGroups: 3,
@@ -125,9 +138,9 @@ describe('map, combine, sort, reduce', () => {
 
   test('toBytes and toText are inverses, and each byte is a character from 0 to 255', () => {
     const text = `\uFEFFnaïve 漢字 👍${'x'.repeat(20_000)}é`
-    const bytes = toBytes(text)
+    const bytes = encodeUtf8(text)
     expect(bytes.split('').every((byte) => byte.charCodeAt(0) < 256)).toBe(true)
     expect(bytes.length).toBe(new TextEncoder().encode(text).length)
-    expect(toText(bytes)).toBe(text)
+    expect(decodeUtf8(bytes)).toBe(text)
   })
 })

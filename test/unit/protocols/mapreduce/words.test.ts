@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
-import { LISTING } from '../../../../src/protocols/mapreduce/listing.ts'
-import { label } from '../../../../src/protocols/mapreduce/messages.ts'
-import { objections } from '../../../../src/protocols/mapreduce/objections.ts'
-import { mapreduce } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { pairsText } from '../../../../src/protocols/mapreduce/words.ts'
+import { MAPREDUCE_LISTING } from '../../../../src/protocols/mapreduce/listing.ts'
+import { mapReduceMessageLabel } from '../../../../src/protocols/mapreduce/messages.ts'
+import { mapReducePreconditionErrors } from '../../../../src/protocols/mapreduce/objections.ts'
+import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { formatPartitionPreview } from '../../../../src/protocols/mapreduce/words.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { job, messagesOf, publicJob, record, stepWhere } from './support.ts'
 
@@ -26,10 +26,10 @@ describe('narration of the built-in scenarios', () => {
   test.each(NAMES)(
     '%s: every step has a sentence of reasonable length and refers only to lines of the listing',
     (name) => {
-      const lines = new Set(LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+      const lines = new Set(MAPREDUCE_LISTING.flatMap((procedure) => procedure.lines.map(({ id }) => id)))
       const steps = record(publicJob(name)).steps.filter(({ kind }) => !KERNELS_OWN.includes(kind))
       for (const step of steps) {
-        const words = narrateStepAsText(step, mapreduce)
+        const words = narrateStepAsText(step, mapReduceProtocol)
         expect(
           step.notes.some(({ says, sends }) => says !== undefined || sends !== undefined),
           words,
@@ -37,7 +37,7 @@ describe('narration of the built-in scenarios', () => {
         expect(words).toMatch(/^[\p{L}\d][^!]*\.$/u)
         for (const { line } of step.notes) if (line !== undefined) expect(lines).toContain(line)
       }
-      const long = steps.map((step) => narrateStepAsText(step, mapreduce)).filter((words) => words.length > 150)
+      const long = steps.map((step) => narrateStepAsText(step, mapReduceProtocol)).filter((words) => words.length > 150)
       expect(long.length / steps.length).toBeLessThan(0.03)
     },
   )
@@ -53,7 +53,7 @@ describe('narration of the built-in scenarios', () => {
   })
 
   test('every line of the listing has at most 38 characters and a unique ID', () => {
-    const lines = LISTING.flatMap((procedure) => procedure.lines)
+    const lines = MAPREDUCE_LISTING.flatMap((procedure) => procedure.lines)
     expect(lines.filter(({ text }) => text.length > 38)).toEqual([])
     expect(new Set(lines.map(({ id }) => id)).size).toBe(lines.length)
   })
@@ -62,21 +62,21 @@ describe('narration of the built-in scenarios', () => {
 describe('labels and messages', () => {
   test('a shuffle message in flight shows its pairs', () => {
     const pieces = messagesOf(record(publicJob('word-count'))).filter(({ message }) => message.kind === 'piece')
-    expect(pieces.map(({ message }) => label(message))).toContain('("be", 2), ("it", 2)')
+    expect(pieces.map(({ message }) => mapReduceMessageLabel(message))).toContain('("be", 2), ("it", 2)')
   })
 
   test('long lists of pairs are truncated', () => {
-    const text = pairsText({ data: 'a\t1\nb\t2\nc\t3\nd\t4\n', records: 4 })
+    const text = formatPartitionPreview({ data: 'a\t1\nb\t2\nc\t3\nd\t4\n', records: 4 })
     expect(numbersIn(text)).toEqual([1, 2, 3, 1])
     expect(text).toMatchInlineSnapshot(`"("a", 1), ("b", 2), ("c", 3) and 1 more"`)
-    expect(pairsText({ data: '', records: 0 })).toMatchInlineSnapshot(`"no pairs"`)
+    expect(formatPartitionPreview({ data: '', records: 0 })).toMatchInlineSnapshot(`"no pairs"`)
   })
 
   test('an action whose precondition fails is rejected with a reason', () => {
     const recording = record(job({}, [{ do: 'crash', node: 'w1', at_ms: 5000 }]))
     const at = (cursor: number) => recording.frame(cursor)
-    const texts = (action: Parameters<typeof objections>[0], cursor: number) =>
-      objections(action, at(cursor)).map(({ text }) => text)
+    const texts = (action: Parameters<typeof mapReducePreconditionErrors>[0], cursor: number) =>
+      mapReducePreconditionErrors(action, at(cursor)).map(({ text }) => text)
     expect(texts({ do: 'submit' }, 0)).toEqual([])
     const crash = stepWhere(recording, ({ kind }) => kind === 'crash').index
     const rejected = [

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
-import { turnOf } from '../../../../src/protocols/mesos/master/allocation.ts'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
-import { MASTER } from '../../../../src/protocols/mesos/state.ts'
+import { rankFrameworks } from '../../../../src/protocols/mesos/master/allocation.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { FIRST_MESOS_MASTER } from '../../../../src/protocols/mesos/state.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 
 // These are the test cases of the Apache Mesos allocator (sorter_tests.cpp, hierarchical_allocator_tests.cpp), run
@@ -41,9 +41,9 @@ describe('the order of frameworks (sorter_tests.cpp)', () => {
     { name: 'S2', cpus: 50, mem_gb: 1 },
   ]
   function orderOf(frameworks, actions = []) {
-    const world = new ScenarioRun(mesos, mesosScenario({ agents: HUNDRED, frameworks }, actions))
+    const world = new ScenarioRun(mesosProtocol, mesosScenario({ agents: HUNDRED, frameworks }, actions))
     world.toEnd()
-    return turnOf(world.kernel.state(MASTER)).map(({ framework }) => framework)
+    return rankFrameworks(world.kernel.state(FIRST_MESOS_MASTER)).map(({ framework }) => framework)
   }
   const [a, b, c, d] = [holding('a', [5, 5]), holding('b', [6, 6]), holding('c', [1, 1]), holding('d', [3, 1])]
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
-import type { MasterState } from '../../../../src/protocols/mesos/state.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import type { MesosMasterState } from '../../../../src/protocols/mesos/state.ts'
 import { type Document, recorded } from '../../../support/scenarios.ts'
 import { findStep, hasMilestone, mesosScenario, narrationOf, receives, run, stopsOf } from './support.ts'
 
@@ -22,7 +22,7 @@ const one = (more: Document = {}, policy: Document = {}) => ({
 
 /** Returns a scenario in which the user drops the first message of a kind. */
 function withoutFirst(kind: string, config: Document) {
-  const { messages } = recorded(mesos, mesosScenario(config))
+  const { messages } = recorded(mesosProtocol, mesosScenario(config))
   const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
   if (record === undefined) throw new Error(`There is no ${kind}`)
   return mesosScenario(config, [{ do: 'drop', message: record.id, at_step: record.sentStep }])
@@ -54,7 +54,7 @@ describe('an agent fails', () => {
   test('an agent that recovers before it is marked dead has still lost its tasks, and registers with a new session', () => {
     const { placed } = run(mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(placed[0]?.[3]).toBe('finished')
-    const recording = recorded(mesos, mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
+    const recording = recorded(mesosProtocol, mesosScenario(one(), [crash, { at_ms: 5500, do: 'recover', node: 'S1' }]))
     expect(recording.frame(recording.length).state('S1')).toMatchObject({ session: 2, registered: true })
   })
 
@@ -82,7 +82,7 @@ describe('a message is lost', () => {
   })
 
   test('a lost status update is repeated in the next report', () => {
-    const { messages } = recorded(mesos, mesosScenario(one()))
+    const { messages } = recorded(mesosProtocol, mesosScenario(one()))
     const last = messages.findLast(
       ({ message, to }) => (message as { kind: string }).kind === 'statusUpdate' && to === 'master',
     )
@@ -126,7 +126,7 @@ describe('a message is lost', () => {
     (kind) => {
       const task = { cpus: 1, mem_gb: 1, duration_s: 1 }
       const submit = { at_ms: 2000, do: 'submit', framework: 'Hadoop', task }
-      const { messages } = recorded(mesos, mesosScenario(one(), [submit]))
+      const { messages } = recorded(mesosProtocol, mesosScenario(one(), [submit]))
       const record = messages.find(({ message }) => (message as { kind: string }).kind === kind)
       const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
       const { placed } = run(mesosScenario(one(), [submit, drop]))
@@ -140,7 +140,7 @@ describe('a message is lost', () => {
       { at_ms: 1000, do: 'decline', framework: 'Hadoop', refuse_s: 1000 },
       { at_ms: 2000, do: 'revive', framework: 'Hadoop' },
     ]
-    const { messages } = recorded(mesos, mesosScenario(config, actions))
+    const { messages } = recorded(mesosProtocol, mesosScenario(config, actions))
     const record = messages.find(({ message }) => (message as { kind: string }).kind === 'revive')
     const drop = { do: 'drop', message: record?.id, at_step: record?.sentStep }
     const { offers } = run(mesosScenario(config, [...actions, drop]))
@@ -235,7 +235,7 @@ describe('master failover', () => {
 
   test('weights, quotas and removed agents survive a failover, but offers and filters do not', () => {
     const recording = recorded(
-      mesos,
+      mesosProtocol,
       mesosScenario(config, [
         { do: 'setWeight', role: 'ads', weight: 3 },
         { do: 'setQuota', role: 'ads', cpus: 1 },
@@ -244,7 +244,7 @@ describe('master failover', () => {
         { do: 'advance', seconds: 60 },
       ]),
     )
-    const master = recording.frame(recording.length).state('master 2') as MasterState
+    const master = recording.frame(recording.length).state('master 2') as MesosMasterState
     expect(master).toMatchObject({ leading: true, epoch: 2, registry: { weights: { ads: 3 } } })
     expect(master.registry.quotas).toEqual({ ads: { guarantee: { cpus: 1 }, limit: {} } })
     expect(master.agents.S2?.state).toBe('removed')

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import type { ScenarioAction } from '../../../../src/engine/scenario/scenario.ts'
-import { objections } from '../../../../src/protocols/mesos/objections.ts'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
+import { checkMesosPreconditions } from '../../../../src/protocols/mesos/objections.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import { type Document, publicScenario, refusal } from '../../../support/scenarios.ts'
 import { mesosDocument, mesosScenario } from './support.ts'
 
@@ -121,12 +121,12 @@ describe('invalid Mesos scenarios are rejected', () => {
 
 describe('precondition errors for user actions', () => {
   const scenario = publicScenario('mesos-answer-yourself')
-  const start = new ScenarioRun(mesos, scenario).kernel
-  const run = new ScenarioRun(mesos, scenario)
+  const start = new ScenarioRun(mesosProtocol, scenario).kernel
+  const run = new ScenarioRun(mesosProtocol, scenario)
   run.toEnd()
   const offered = run.kernel
   const words = (action: Document, world = offered) =>
-    objections(action as unknown as ScenarioAction, world).map(({ text }) => text)
+    checkMesosPreconditions(action as unknown as ScenarioAction, world).map(({ text }) => text)
   function onlyObjection(action: Document, world = offered) {
     const texts = words(action, world)
     expect(texts).toHaveLength(1)
@@ -180,7 +180,7 @@ describe('precondition errors for user actions', () => {
       expect(words(action)).toEqual([])
       const frameworks = [{ name: 'Hadoop' }]
       const [read] = mesosScenario({ frameworks }, [action]).actions
-      const done = (one: unknown) => [...mesos.instructions(one as ScenarioAction, offered, scenario)]
+      const done = (one: unknown) => [...mesosProtocol.instructions(one as ScenarioAction, offered, scenario)]
       expect(done(action)).toHaveLength(1)
       expect(done(action)).toEqual(done(read))
     }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { label } from '../../../../src/protocols/mesos/messages.ts'
+import { formatMesosMessage } from '../../../../src/protocols/mesos/messages.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import {
   findStep,
@@ -83,7 +83,7 @@ describe('M7 (CS162 slides 58 and 60): resource offers as messages', () => {
       ['master', 'S1', runTask('task 1')],
       ['S1', 'master', running('task 1')],
     ])
-    expect([...new Set(messages.map(({ message }) => label(message)))]).toMatchInlineSnapshot(`
+    expect([...new Set(messages.map(({ message }) => formatMesosMessage(message)))]).toMatchInlineSnapshot(`
       [
         "offer(S1, S2, S3)",
         "accept(task 1 on S1, task 2 on S2)",

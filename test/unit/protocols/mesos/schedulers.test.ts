@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { lengthOf, shortestOrder } from '../../../../src/protocols/mesos/schedulers/plan.ts'
+import { optimizeTaskOrder, simulateTaskOrder } from '../../../../src/protocols/mesos/schedulers/plan.ts'
 import { mesosScenario, run } from './support.ts'
 
 /** Messages take no time here, so all waiting is caused by the schedulers. */
@@ -54,8 +54,8 @@ describe('global scheduler', () => {
       { cpus: 1, mem_gb: 1 },
       { cpus: 1, mem_gb: 1 },
     ]
-    expect(lengthOf(all, two).makespan_us).toBe(6)
-    expect(shortestOrder(all, two)[0]).toBe('long')
+    expect(simulateTaskOrder(all, two).makespan_us).toBe(6)
+    expect(optimizeTaskOrder(all, two)[0]).toBe('long')
   })
 })
 

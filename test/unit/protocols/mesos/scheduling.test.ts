@@ -1,9 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { allocators, dominantShare } from '../../../../src/protocols/mesos/allocator/modules.ts'
-import { Sorter } from '../../../../src/protocols/mesos/allocator/sorter.ts'
-import { plan } from '../../../../src/protocols/mesos/framework/placement.ts'
-import { fits, minus, plus, sum, words } from '../../../../src/protocols/mesos/resources.ts'
-import { newTask, taskNames } from '../../../../src/protocols/mesos/specs.ts'
+import { ALLOCATION_MODULES, dominantShare } from '../../../../src/protocols/mesos/allocator/modules.ts'
+import { AllocationSorter } from '../../../../src/protocols/mesos/allocator/sorter.ts'
+import { planLaunches } from '../../../../src/protocols/mesos/framework/placement.ts'
+import {
+  addResources,
+  formatResources,
+  resourcesFit,
+  subtractResources,
+  sumResources,
+} from '../../../../src/protocols/mesos/resources.ts'
+import { createFrameworkTask, expandTaskNames } from '../../../../src/protocols/mesos/specs.ts'
 import { mesosScenario, run } from './support.ts'
 
 const claim = (framework: string, cpus: number, mem_gb: number, weight = 1, rank = 0) => ({
@@ -19,25 +25,25 @@ describe('resources', () => {
   test('decimal amounts have no rounding errors: 0.1 + 0.2 is 0.3, and 0.3 - 0.1 is 0.2', () => {
     const tenth = { cpus: 0.1, mem_gb: 0.1 }
     const fifth = { cpus: 0.2, mem_gb: 0.2 }
-    expect(plus(tenth, fifth)).toEqual({ cpus: 0.3, mem_gb: 0.3 })
-    expect(minus(plus(tenth, fifth), tenth)).toEqual(fifth)
-    expect(sum(Array.from({ length: 10 }, () => tenth))).toEqual({ cpus: 1, mem_gb: 1 })
+    expect(addResources(tenth, fifth)).toEqual({ cpus: 0.3, mem_gb: 0.3 })
+    expect(subtractResources(addResources(tenth, fifth), tenth)).toEqual(fifth)
+    expect(sumResources(Array.from({ length: 10 }, () => tenth))).toEqual({ cpus: 1, mem_gb: 1 })
   })
 
   test('a demand fits if none of its resource types exceeds the supply', () => {
-    expect(fits({ cpus: 4, mem_gb: 4 }, { cpus: 4, mem_gb: 4 })).toBe(true)
-    expect(fits({ cpus: 1, mem_gb: 5 }, { cpus: 8, mem_gb: 4 })).toBe(false)
+    expect(resourcesFit({ cpus: 4, mem_gb: 4 }, { cpus: 4, mem_gb: 4 })).toBe(true)
+    expect(resourcesFit({ cpus: 1, mem_gb: 5 }, { cpus: 8, mem_gb: 4 })).toBe(false)
   })
 
   test('are formatted as in the figure', () => {
-    expect(words({ cpus: 0.5, mem_gb: 16 })).toMatchInlineSnapshot(`"<0.5 CPU, 16 GB>"`)
+    expect(formatResources({ cpus: 0.5, mem_gb: 16 })).toMatchInlineSnapshot(`"<0.5 CPU, 16 GB>"`)
   })
 })
 
 describe('allocation modules', () => {
   const total = { cpus: 9, mem_gb: 18 }
-  const order = (name: keyof typeof allocators, claims: ReturnType<typeof claim>[]) => [
-    ...new Sorter(allocators[name], claims, () => 1, total).order(),
+  const order = (name: keyof typeof ALLOCATION_MODULES, claims: ReturnType<typeof claim>[]) => [
+    ...new AllocationSorter(ALLOCATION_MODULES[name], claims, () => 1, total).order(),
   ]
 
   test('the dominant share is the largest share: in <9,18>, <1,4> is 22% of the memory and <3,1> is a third of the CPUs', () => {
@@ -105,7 +111,7 @@ describe('how a scheduler places tasks on an offer', () => {
     more: { tasksPerOffer?: number; hasWaited?: true } = {},
   ) => {
     const names = prefers.map((_, i) => `task ${i + 1}`)
-    const tasks = prefers.map((own) => newTask({ ...spec, prefers: own }))
+    const tasks = prefers.map((own) => createFrameworkTask({ ...spec, prefers: own }))
     return {
       policy,
       tasksPerOffer: more.tasksPerOffer ?? null,
@@ -115,7 +121,8 @@ describe('how a scheduler places tasks on an offer', () => {
     }
   }
   const parts = ['S1', 'S2', 'S3'].map((agent) => ({ agent, cpus: 4, mem_gb: 4 }))
-  const placed = (...arguments_: Parameters<typeof plan>) => plan(...arguments_).launches.map(({ agent }) => agent)
+  const placed = (...arguments_: Parameters<typeof planLaunches>) =>
+    planLaunches(...arguments_).launches.map(({ agent }) => agent)
 
   test('greedy: uses the task’s preferred agent if the task fits there', () => {
     expect(placed(planner('greedy', [['S3'], ['S3'], ['S2']]), parts)).toEqual(['S3', 'S3', 'S2'])
@@ -127,18 +134,20 @@ describe('how a scheduler places tasks on an offer', () => {
   })
 
   test('an agent goes to a task whose input it stores, even if other tasks came first (EuroSys 2010, algorithm 1)', () => {
-    const { launches } = plan(planner('greedy', [['S9'], ['S9'], ['S1']]), [{ agent: 'S1', cpus: 4, mem_gb: 4 }])
+    const { launches } = planLaunches(planner('greedy', [['S9'], ['S9'], ['S1']]), [
+      { agent: 'S1', cpus: 4, mem_gb: 4 },
+    ])
     expect(launches.map(({ task }) => task)).toEqual(['task 3', 'task 1'])
   })
 
   test('delay: a job waits for an agent that has its input, and then takes any agent (EuroSys 2010, algorithm 2)', () => {
-    expect(plan(planner('delay', [['S9']]), parts)).toMatchObject({ launches: [], waiting: ['task 1'] })
+    expect(planLaunches(planner('delay', [['S9']]), parts)).toMatchObject({ launches: [], waiting: ['task 1'] })
     expect(placed(planner('delay', [['S9']], { hasWaited: true }), parts)).toEqual(['S1'])
     expect(placed(planner('delay', [[]]), parts)).toEqual(['S1'])
   })
 
   test('delay: a job restarts its wait after a local launch (algorithm 2: skipcount = 0)', () => {
-    const found = plan(planner('delay', [['S9'], ['S2']], { hasWaited: true }), parts)
+    const found = planLaunches(planner('delay', [['S9'], ['S2']], { hasWaited: true }), parts)
     expect(found).toMatchObject({ launches: [{ task: 'task 2', agent: 'S2' }], waiting: ['task 1'] })
   })
 
@@ -176,8 +185,8 @@ describe('how a scheduler places tasks on an offer', () => {
   })
 
   test('launches at most tasksPerOffer tasks, and reports when it reached that limit', () => {
-    expect(plan(planner('greedy', [[], []], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: true })
-    expect(plan(planner('greedy', [[]], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: false })
+    expect(planLaunches(planner('greedy', [[], []], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: true })
+    expect(planLaunches(planner('greedy', [[]], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: false })
   })
 })
 
@@ -241,9 +250,9 @@ describe('frameworks that decline offers', () => {
 
 describe('task names', () => {
   test('continue from the number at the end of the given name', () => {
-    expect(taskNames('task 4', 3, 0)).toEqual(['task 4', 'task 5', 'task 6'])
-    expect(taskNames('map', 2, 0)).toEqual(['map 1', 'map 2'])
-    expect(taskNames(undefined, 2, 3)).toEqual(['task 4', 'task 5'])
-    expect(taskNames('map', 1, 9)).toEqual(['map'])
+    expect(expandTaskNames('task 4', 3, 0)).toEqual(['task 4', 'task 5', 'task 6'])
+    expect(expandTaskNames('map', 2, 0)).toEqual(['map 1', 'map 2'])
+    expect(expandTaskNames(undefined, 2, 3)).toEqual(['task 4', 'task 5'])
+    expect(expandTaskNames('map', 1, 9)).toEqual(['map'])
   })
 })

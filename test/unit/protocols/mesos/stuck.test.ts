@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
-import { stuck as diagnose } from '../../../../src/protocols/mesos/stuck.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
+import { diagnoseMesosStuck } from '../../../../src/protocols/mesos/stuck.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 
@@ -21,9 +21,9 @@ function helped(scenario: Scenario): Scenario {
 
 /** Returns the first diagnosis at the end of a run: its claim, the actions of its remedy, and its sentence. */
 function diagnosisOf(scenario: Scenario) {
-  const finished = new ScenarioRun(mesos, scenario)
+  const finished = new ScenarioRun(mesosProtocol, scenario)
   finished.toEnd()
-  const [{ claim, remedy, says }] = diagnose(finished.kernel)
+  const [{ claim, remedy, says }] = diagnoseMesosStuck(finished.kernel)
   return { claim, remedy: remedy?.actions ?? [], says: sentenceToText(says) }
 }
 
@@ -34,7 +34,7 @@ const recover = (node: string) => ({ do: 'recover', node })
 
 /** Returns an action that drops the first message of a kind. */
 function without(kind: string): Document {
-  const record = recorded(mesos, mesosScenario(config)).messages.find(
+  const record = recorded(mesosProtocol, mesosScenario(config)).messages.find(
     ({ message }) => (message as { kind: string }).kind === kind,
   )
   return { do: 'drop', message: record?.id, at_step: record?.sentStep }
@@ -68,7 +68,7 @@ test('a run ends if an agent whose registration reply was lost is partitioned wi
     at_ms: 2000,
   }
   const scenario = mesosScenario(config, [without('agentRegistered'), cut])
-  expect(new ScenarioRun(mesos, scenario).toEnd(5000)).toBe(true)
+  expect(new ScenarioRun(mesosProtocol, scenario).toEnd(5000)).toBe(true)
   expect(diagnosisOf(scenario)).toMatchObject({ claim: UNNOTICED, remedy: [{ do: 'heal' }] })
   expect(diagnosisOf(scenario).says).toMatchInlineSnapshot(
     `"Hadoop does not know that task 1 has finished, because Hadoop cannot reach the master"`,

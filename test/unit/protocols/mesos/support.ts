@@ -2,9 +2,9 @@ import { narrateStepAsText } from '../../../../src/engine/record/narrate.ts'
 import { isRoutineStep } from '../../../../src/engine/record/step.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { mesos } from '../../../../src/protocols/mesos/protocol.ts'
+import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import type { Resources } from '../../../../src/protocols/mesos/resources.ts'
-import { MASTER, type MasterState } from '../../../../src/protocols/mesos/state.ts'
+import { FIRST_MESOS_MASTER, type MesosMasterState } from '../../../../src/protocols/mesos/state.ts'
 import { type Document, read, recorded } from '../../../support/scenarios.ts'
 
 /** The agents of CS162 slides 58 and 60. */
@@ -65,7 +65,7 @@ interface Result {
 
 /** Runs a scenario and returns its result, with compact summaries for assertions. */
 export function run(scenario: Scenario) {
-  const result = simulate(mesos, scenario)
+  const result = simulate(mesosProtocol, scenario)
   const lab = result as unknown as Result
   return {
     ...result,
@@ -85,19 +85,20 @@ export function run(scenario: Scenario) {
 
 /** Returns every message of a run with its sender and receiver, except the kinds in `without`. */
 export function messagesOf(scenario: Scenario, without: readonly string[] = []) {
-  return recorded(mesos, scenario).messages.filter(({ message }) => !without.includes(message.kind))
+  return recorded(mesosProtocol, scenario).messages.filter(({ message }) => !without.includes(message.kind))
 }
 
-export const stopsOf = (scenario: Scenario) => recorded(mesos, scenario).steps.filter((step) => !isRoutineStep(step))
+export const stopsOf = (scenario: Scenario) =>
+  recorded(mesosProtocol, scenario).steps.filter((step) => !isRoutineStep(step))
 
-export const narrationOf = (step): string => narrateStepAsText(step, mesos as never)
+export const narrationOf = (step): string => narrateStepAsText(step, mesosProtocol as never)
 
 /** The first step that satisfies `matches`, with its narration and the master's state after it. */
 export function findStep(scenario: Scenario, matches: (step) => boolean) {
-  const recording = recorded(mesos, scenario)
+  const recording = recorded(mesosProtocol, scenario)
   const step = recording.steps.find(matches)
   if (step === undefined) throw new Error(`No step satisfies ${String(matches)}`)
-  const master = recording.frame(step.index).state(MASTER) as MasterState
+  const master = recording.frame(step.index).state(FIRST_MESOS_MASTER) as MesosMasterState
   return { step, narration: narrationOf(step), master }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { formats } from '../../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { chordCases } from './chord.ts'
 import { mapreduceCases } from './mapreduce.ts'
 import { mesosCases } from './mesos.ts'
@@ -21,11 +21,11 @@ const CASES: readonly MutationCase[] = [
   ...tierCases,
 ]
 
-describe.each(Object.keys(formats))('mutations of %s', (lab) => {
+describe.each(Object.keys(scenarioFormats))('mutations of %s', (lab) => {
   const cases = CASES.filter(({ scenario }) => scenario.lab === lab)
 
   test('every line that can be disabled or replaced has a case', () => {
-    const offered = (formats[lab].mutations ?? []).flatMap(({ line, canDisable: canGo, instead = {} }) => [
+    const offered = (scenarioFormats[lab].mutations ?? []).flatMap(({ line, canDisable: canGo, instead = {} }) => [
       ...(canGo ? [line] : []),
       ...Object.keys(instead).map((form) => `${line}=${form}`),
     ])

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { runModelCheck } from '../../../../src/engine/explore/check.ts'
 import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
-import { raft } from '../../../../src/protocols/raft/protocol.ts'
+import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
 import twoAdds from '../../../cases/raft-two-adds.json'
 import { raftScenario } from '../../../support/raft.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
@@ -15,7 +15,9 @@ const retry = publicScenario('raft-retry')
  * property.
  */
 function findCounterexample(scenario) {
-  const { outcome, property, depth, counterexample } = runModelCheck(createModelCheckQuery(raft, scenario, 0, {}))
+  const { outcome, property, depth, counterexample } = runModelCheck(
+    createModelCheckQuery(raftProtocol, scenario, 0, {}),
+  )
   if (counterexample === null) return outcome
   const replay = read(counterexample)
   expect(resultOf(replay).properties[property]).toBe('violated')

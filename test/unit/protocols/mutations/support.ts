@@ -4,7 +4,7 @@ import { createModelCheckQuery, type ModelCheckOptions } from '../../../../src/e
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 
 /** The effect of disabling or replacing one line of a listing. */
@@ -37,7 +37,7 @@ export function mutate(scenario: Scenario, mutation: string): Scenario {
 export const modelCheck =
   (asked: ModelCheckOptions = {}, isStart?: (run: ScenarioRun<unknown, unknown, unknown, unknown>) => boolean) =>
   (scenario: Scenario) => {
-    const protocol = protocolOf(scenario.lab)
+    const protocol = getLoadedProtocol(scenario.lab)
     const run = new ScenarioRun(protocol, scenario)
     while (isStart?.(run) === false) run.step()
     const { outcome, property, depth, counterexample } = runModelCheck(
@@ -48,7 +48,7 @@ export const modelCheck =
     return [property, depth]
   }
 
-export const resultOf = (scenario: Scenario) => simulate(protocolOf(scenario.lab), scenario)
+export const resultOf = (scenario: Scenario) => simulate(getLoadedProtocol(scenario.lab), scenario)
 
 /** A case in which the scenario's own run violates a property only with the mutation. */
 export const violatedInRun = (mutation: string, scenario: Scenario, property: string): MutationCase => ({

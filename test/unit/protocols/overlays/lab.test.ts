@@ -3,10 +3,10 @@ import { runModelCheck } from '../../../../src/engine/explore/check.ts'
 import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { walk } from '../../../../src/protocols/dht/walk.ts'
-import { OVERLAYS } from '../../../../src/protocols/overlays/byName.ts'
+import { simulateDhtLookup } from '../../../../src/protocols/dht/walk.ts'
+import { OVERLAYS_BY_NAME } from '../../../../src/protocols/overlays/byName.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
-import { overlays } from '../../../../src/protocols/overlays/protocol.ts'
+import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { faultPaths } from '../../../support/faultPaths.ts'
 import { overlayDocument, overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { read, refusal } from '../../../support/scenarios.ts'
@@ -40,11 +40,11 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
 
   test('following nextHop directly reaches the same owner as the simulated messages', () => {
     const asked = NODES.flatMap((from) => [0, 20, 47].map((key) => ({ do: 'lookup', from, key })))
-    const { kernel } = new ScenarioRun(overlays, overlayScenario(small(overlay)))
+    const { kernel } = new ScenarioRun(overlayProtocol, overlayScenario(small(overlay)))
     const members = new Map(NODES.map((id) => [id, kernel.state(id)]))
-    expect(asked.map(({ from, key }) => walk(members, from, key, OVERLAYS[overlay].router).owner)).toEqual(
-      overlayResult(small(overlay), asked).operations.map(({ owner }) => owner),
-    )
+    expect(
+      asked.map(({ from, key }) => simulateDhtLookup(members, from, key, OVERLAYS_BY_NAME[overlay].router).owner),
+    ).toEqual(overlayResult(small(overlay), asked).operations.map(({ owner }) => owner))
   })
 
   test('a second join by a member has no effect', () => {
@@ -64,9 +64,11 @@ describe.each(OVERLAY_NAMES)('%s', (overlay) => {
   test('a lookup is correct in every order of events, but with a crash the model checker finds a replayable wrong answer', () => {
     const scenario = overlayScenario(small(overlay), [{ do: 'lookup', from: 36, key: 20 }])
     const explored = (crashes) =>
-      runModelCheck(createModelCheckQuery(overlays, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }))
+      runModelCheck(
+        createModelCheckQuery(overlayProtocol, scenario, 0, { property: 'AnswersRight', bounds: { crashes } }),
+      )
     expect(explored(0).outcome).toBe('holds')
-    expect(simulate(overlays, read(explored(1).counterexample)).properties.AnswersRight).toBe('violated')
+    expect(simulate(overlayProtocol, read(explored(1).counterexample)).properties.AnswersRight).toBe('violated')
   })
 })
 

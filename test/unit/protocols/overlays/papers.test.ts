@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { bucketRange } from '../../../../src/protocols/overlays/kademlia/buckets.ts'
-import { overlays } from '../../../../src/protocols/overlays/protocol.ts'
+import { getBucketRange } from '../../../../src/protocols/overlays/kademlia/buckets.ts'
+import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
@@ -98,7 +98,7 @@ describe('Pastry (Rowstron and Druschel 2001)', () => {
     ['route.rare', '10210000 10233000'],
   ])('table 1: line %s routes the key to the next node (%s)', (line, text) => {
     const [key, next] = ids(text)
-    const { steps, messages } = recorded(overlays, overlayScenario(config, [lookup(self, key)]))
+    const { steps, messages } = recorded(overlayProtocol, overlayScenario(config, [lookup(self, key)]))
     expect(steps[0].notes.map((note) => note.line)).toContain(line)
     expect(messages[0].to).toBe(next)
   })
@@ -154,7 +154,7 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
   const config = { overlay: 'kademlia', bits: 6, k: 2, nodes: [1, 32, 36, 40, 44, 48, 52, 56] }
 
   test('figure 1: the buckets of 0011 are the subtrees 1, 01, 000 and 0010', () => {
-    expect([3, 2, 1, 0].map((i) => bucketRange(0b0011, i))).toEqual([
+    expect([3, 2, 1, 0].map((i) => getBucketRange(0b0011, i))).toEqual([
       { low: 8, size: 8 },
       { low: 4, size: 4 },
       { low: 0, size: 2 },
@@ -176,7 +176,7 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
   })
 
   test.each([1, 2, 3])('section 2.3: a lookup has α = %i requests in flight', (alpha) => {
-    const { steps } = recorded(overlays, overlayScenario({ ...config, k: 5, alpha }, [lookup(1, 57)]))
+    const { steps } = recorded(overlayProtocol, overlayScenario({ ...config, k: 5, alpha }, [lookup(1, 57)]))
     expect(Math.max(...steps.map(({ after }) => after.waiting?.length ?? 0))).toBe(alpha)
   })
 
@@ -203,13 +203,13 @@ describe('Kademlia (Maymounkov and Mazières 2002)', () => {
   })
 
   test('BucketsInRange reports a contact in the wrong bucket', () => {
-    const start = recorded(overlays, overlayScenario(config)).frame(0)
+    const start = recorded(overlayProtocol, overlayScenario(config)).frame(0)
     const state = (id) => ({
       ...start.state(id),
       ...(id === 40 && { buckets: start.state(id).buckets.with(0, [1]) }),
     })
     expect(
-      overlays.suite.checkProperty({ addresses: start.addresses, status: () => 'up', state }, 'BucketsInRange'),
+      overlayProtocol.suite.checkProperty({ addresses: start.addresses, status: () => 'up', state }, 'BucketsInRange'),
     ).toEqual({
       holds: false,
       where: [40],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { ReplicaState } from '../../../../src/protocols/quorum/messages.ts'
-import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
-import { leafOf, merkleTree } from '../../../../src/protocols/quorum/sync/merkle.ts'
+import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
+import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
+import { buildMerkleTree, getMerkleLeaf } from '../../../../src/protocols/quorum/sync/merkle.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { findSteps, linesOf, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
@@ -12,7 +12,7 @@ const copy = (value: string, seq = 1) => ({ value, version: { timestamp_us: seq,
 /** Returns a replica's record of its last comparison at the end of a run. */
 function comparisonOf(scenario: Parameters<typeof recordedQuorum>[0], name: string) {
   const recording = recordedQuorum(scenario)
-  const state = recording.frame(recording.length).state(name) as ReplicaState
+  const state = recording.frame(recording.length).state(name) as QuorumReplicaState
   const last = state.comparisons.at(-1)
   if (last === undefined) throw new Error(`${name} has compared nothing`)
   return last
@@ -22,14 +22,14 @@ describe('a Merkle tree', () => {
   const all = keys.map((key) => [key, copy('v')] as const)
 
   test('does not depend on the order of the entries', () => {
-    expect(merkleTree(all, 3)).toEqual(merkleTree(all.toReversed(), 3))
-    expect(Object.keys(merkleTree(all, 3))).toHaveLength(15)
+    expect(buildMerkleTree(all, 3)).toEqual(buildMerkleTree(all.toReversed(), 3))
+    expect(Object.keys(buildMerkleTree(all, 3))).toHaveLength(15)
   })
 
   test('changes only the hashes from one leaf to the root when one version changes', () => {
     const changed = all.map(([key, one]) => [key, key === 'K7' ? copy('v', 2) : one] as const)
-    const [before, after] = [merkleTree(all, 3), merkleTree(changed, 3)]
-    const leaf = leafOf('K7', 3)
+    const [before, after] = [buildMerkleTree(all, 3), buildMerkleTree(changed, 3)]
+    const leaf = getMerkleLeaf('K7', 3)
     const onTheWay = [0, 1, 2, 3].map((level) => leaf.slice(0, 1 + level))
     expect(Object.keys(before).filter((path) => before[path] !== after[path])).toEqual(expect.arrayContaining(onTheWay))
     expect(Object.keys(before).filter((path) => before[path] !== after[path])).toHaveLength(4)
@@ -68,7 +68,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   test('both replicas record which tree nodes were compared and with what result', () => {
     const once = { ...scenario, actions: scenario.actions.slice(0, -1) }
     const [a, b] = [comparisonOf(once, 'N1'), comparisonOf(once, 'N2')]
-    const leaf = leafOf('ham', 3)
+    const leaf = getMerkleLeaf('ham', 3)
     expect(a.compared).toEqual(b.compared)
     const different = Object.keys(a.compared).filter((path) => a.compared[path] === 'different')
     expect(different.sort()).toEqual([0, 1, 2, 3].map((level) => leaf.slice(0, 1 + level)))
@@ -106,7 +106,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
     const run = quorumResult(quorumScenario([put('V14'), compare('N1', 'N2')]))
     expect(valuesOf(run, 'K14')).toEqual({ N1: 'V14', N3: 'V14', N4: 'V14' })
     const recording = recordedQuorum(quorumScenario([put('V14'), compare('N1', 'N2')]))
-    expect((recording.frame(recording.length).state('N2') as ReplicaState).copies).toEqual({})
+    expect((recording.frame(recording.length).state('N2') as QuorumReplicaState).copies).toEqual({})
   })
 
   test('a replica that lost its disk gets all of its values back', () => {
@@ -217,7 +217,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   })
 
   test('the listing contains every line that runs', () => {
-    const lines = new Set(quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+    const lines = new Set(quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).toContain('sync.merge')
     expect(run.filter((line) => !lines.has(line))).toEqual([])

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { askingFaults } from '../../../../src/protocols/quorum/asking.ts'
+import { validateQuorumRequest } from '../../../../src/protocols/quorum/asking.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { expectErrors } from './rejections.ts'
 
 // There are four nodes, and K14 is stored on N1, N3 and N4.
 const config = publicScenario('quorum-put-k14').config as QuorumConfig
-const errorsOf = (action: { do: string; [field: string]: unknown }) => askingFaults(action, config)
+const errorsOf = (action: { do: string; [field: string]: unknown }) => validateQuorumRequest(action, config)
 const get = { do: 'get', client: 'reader', key: 'K14' }
 
 describe('validation of requests from a form', () => {

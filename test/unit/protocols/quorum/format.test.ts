@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { placementOf } from '../../../../src/protocols/quorum/placement.ts'
+import { createReplicaPlacement } from '../../../../src/protocols/quorum/placement.ts'
 import type { Document } from '../../../support/scenarios.ts'
 import { expectErrors, scenarioErrors } from './rejections.ts'
 import { get, put, quorumDocument } from './support.ts'
@@ -212,8 +212,8 @@ describe('placement by consistent hashing (Dynamo 2007, section 4.3)', () => {
   const keys = Array.from({ length: 200 }, (_, i) => `K${i}`)
 
   test('a key has N distinct replicas and keeps them when another node joins elsewhere on the ring', () => {
-    const ofTen = placementOf({ nodes, n: 3, placement: {} })
-    const ofEleven = placementOf({ nodes: [...nodes, 'N11'], n: 3, placement: {} })
+    const ofTen = createReplicaPlacement({ nodes, n: 3, placement: {} })
+    const ofEleven = createReplicaPlacement({ nodes: [...nodes, 'N11'], n: 3, placement: {} })
     for (const key of keys) {
       expect(new Set(ofTen(key)).size).toBe(3)
       expect(
@@ -226,12 +226,12 @@ describe('placement by consistent hashing (Dynamo 2007, section 4.3)', () => {
   })
 
   test('does not depend on the order of the nodes', () => {
-    const one = placementOf({ nodes, n: 4, placement: {} })
-    const other = placementOf({ nodes: nodes.toReversed(), n: 4, placement: {} })
+    const one = createReplicaPlacement({ nodes, n: 4, placement: {} })
+    const other = createReplicaPlacement({ nodes: nodes.toReversed(), n: 4, placement: {} })
     expect(keys.map(one)).toEqual(keys.map(other))
   })
 
   test('an explicit placement in the scenario takes priority', () => {
-    expect(placementOf({ nodes, n: 2, placement: { K14: ['N9', 'N2'] } })('K14')).toEqual(['N9', 'N2'])
+    expect(createReplicaPlacement({ nodes, n: 2, placement: { K14: ['N9', 'N2'] } })('K14')).toEqual(['N9', 'N2'])
   })
 })

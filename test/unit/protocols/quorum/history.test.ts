@@ -7,13 +7,13 @@ import {
 } from '../../../../src/engine/explore/property.ts'
 import type { UserOperation, World } from '../../../../src/engine/kernel/world.ts'
 import type { QuorumState } from '../../../../src/protocols/quorum/messages.ts'
-import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
-import type { Version } from '../../../../src/protocols/quorum/versions.ts'
+import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
+import type { WriteVersion } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { quorumResult, recordedQuorum } from './support.ts'
 
 describe('the Linearizable verdict during a run', () => {
-  const place = quorum.suite.properties.findIndex(({ name }) => name === 'Linearizable')
+  const place = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
   const outcomeAt = ({ verdicts }) => outcomeOfVerdict(verdicts[place])
 
   test('is violated from the first return that no linearization explains, and names the clients of the minimal witness', () => {
@@ -41,7 +41,7 @@ describe('the Linearizable verdict during a run', () => {
 describe('a history that is too complex to check', () => {
   /** Creates an operation that returned after `invoked` operations had been invoked. */
   const operation = (id: number, verb: 'put' | 'get', value: string, invoked: number): UserOperation => {
-    const version: Version = { timestamp_us: 1, writer: value, seq: 1 }
+    const version: WriteVersion = { timestamp_us: 1, writer: value, seq: 1 }
     const asked = { key: 'x', replicas: [], need: 1 }
     return {
       id,
@@ -64,10 +64,10 @@ describe('a history that is too complex to check', () => {
         operation(50, 'get', 'v2', 50),
       ],
     } as unknown as World<QuorumState>
-    const place = quorum.suite.properties.findIndex(({ name }) => name === 'Linearizable')
-    const verdict = quorum.suite.check(world)[place] as PropertyVerdict
+    const place = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
+    const verdict = quorumProtocol.suite.check(world)[place] as PropertyVerdict
     expect(outcomeOfVerdict(verdict)).toBe('undecided')
-    expect(isPropertyViolated(quorum.suite.properties[place] as Property, verdict, {})).toBe(false)
+    expect(isPropertyViolated(quorumProtocol.suite.properties[place] as Property, verdict, {})).toBe(false)
   })
 })
 

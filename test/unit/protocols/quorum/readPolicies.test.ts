@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import type { ClientState, GetState, ReplicaState } from '../../../../src/protocols/quorum/messages.ts'
-import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
+import type {
+  QuorumClientState,
+  QuorumGetState,
+  QuorumReplicaState,
+} from '../../../../src/protocols/quorum/messages.ts'
+import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import {
   findSteps,
@@ -82,8 +86,8 @@ describe('read repair', () => {
     expect(quorumResult(scenario).operations.at(-1)).toMatchObject({ status: 'ok', value: 'V14' })
     const recording = recordedQuorum(scenario)
     const end = recording.frame(recording.length)
-    const copies = ['N2', 'N5'].map((name) => (end.state(name) as ReplicaState).copies)
-    const answered = (end.state('reader') as ClientState).operations.map((one) => (one as GetState).answers)
+    const copies = ['N2', 'N5'].map((name) => (end.state(name) as QuorumReplicaState).copies)
+    const answered = (end.state('reader') as QuorumClientState).operations.map((one) => (one as QuorumGetState).answers)
     expect(answered.at(-1)).toHaveLength(3)
     expect(copies).toEqual([{}, {}])
   })
@@ -120,8 +124,8 @@ describe('read repair', () => {
   test("the client's state records the targets and acks of a repair", () => {
     const recording = recordedQuorum(withRead('blockingRepair'))
     const waiting = recording.steps.find(({ notes }) => notes.some(({ line }) => line === 'get.repair'))
-    const client = waiting?.after as ClientState
-    const op = client.operations.at(-1) as GetState
+    const client = waiting?.after as QuorumClientState
+    const op = client.operations.at(-1) as QuorumGetState
     expect(op.repair).toMatchObject({ to: ['N3', 'N4'], acks: ['N1'], need: 2 })
   })
 })
@@ -129,11 +133,11 @@ describe('read repair', () => {
 describe('the listing', () => {
   test.each(['none', 'asyncRepair', 'blockingRepair', 'writeBack'])('contains every line that runs with %s', (read) => {
     const scenario = withRead(read, [...MISSED, put('V15'), get()])
-    const lines = new Set(quorum.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
+    const lines = new Set(quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines.map(({ id }) => id)))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).toContain('get.return')
     expect(run.filter((line) => !lines.has(line))).toEqual([])
-    for (const { text } of quorum.listing(scenario).flatMap((procedure) => procedure.lines))
+    for (const { text } of quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines))
       expect(text.length).toBeLessThanOrEqual(38)
   })
 })

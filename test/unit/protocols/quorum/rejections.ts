@@ -3,10 +3,10 @@ import { formatErrorLines, type ValidationError } from '../../../../src/engine/s
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
 import { valuesOf } from '../../../../src/experiments/values.ts'
-import { formats } from '../../../../src/protocols/registry.ts'
+import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 
 export function scenarioErrors(document: unknown): readonly ValidationError[] {
-  const result = parseScenario(JSON.stringify(document), formats)
+  const result = parseScenario(JSON.stringify(document), scenarioFormats)
   return result.ok ? [] : result.faults
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { ReplicaState } from '../../../../src/protocols/quorum/messages.ts'
-import { quorum } from '../../../../src/protocols/quorum/protocol.ts'
+import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
+import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { type Document, publicScenario } from '../../../support/scenarios.ts'
 import { expectErrors, scenarioErrors } from './rejections.ts'
 import {
@@ -117,7 +117,7 @@ describe('a leader', () => {
       network: { latency_ms: { kind: 'uniform', min: 1, max: 40 }, loss: 0, duplication: 1 },
     })
     const recording = recordedQuorum(scenario)
-    const { orders } = recording.frame(recording.length).state('N1') as ReplicaState
+    const { orders } = recording.frame(recording.length).state('N1') as QuorumReplicaState
     expect(orders.K14).toMatchObject({ index: 2, seen: ['writer 1', 'other 1'] })
   })
 
@@ -222,7 +222,7 @@ describe('the listing of a scheme', () => {
     ['quorum-siblings'],
   ])('%s: the listing contains every line that runs, and no line is too long', (name) => {
     const scenario = publicScenario(name)
-    const lines = quorum.listing(scenario).flatMap((procedure) => procedure.lines)
+    const lines = quorumProtocol.listing(scenario).flatMap((procedure) => procedure.lines)
     const ids = new Set(lines.map(({ id }) => id))
     const run = recordedQuorum(scenario).steps.flatMap(({ notes }) => notes.flatMap(({ line }) => line ?? []))
     expect(run).not.toEqual([])

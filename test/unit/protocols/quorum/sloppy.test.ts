@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { PutState, ReplicaState } from '../../../../src/protocols/quorum/messages.ts'
-import { standInsOf } from '../../../../src/protocols/quorum/placement.ts'
+import type { QuorumPutState, QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
+import { createFallbackPlacement } from '../../../../src/protocols/quorum/placement.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { get, narrate, narrationOf, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
@@ -46,11 +46,13 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
     expect(quorumResult(scenario).operations[0]).toMatchObject({ status: 'ok', acks: ['N1', 'N4', 'N2'] })
     const recording = recordedQuorum(scenario)
     const end = recording.frame(recording.length)
-    expect((end.state('writer') as { operations: PutState[] }).operations[0]?.standIns).toEqual([
+    expect((end.state('writer') as { operations: QuorumPutState[] }).operations[0]?.standIns).toEqual([
       { home: 'N3', node: 'N2' },
     ])
-    expect((end.state('N2') as ReplicaState).hints).toMatchObject([{ home: 'N3', key: 'K14', copy: { value: 'V14' } }])
-    expect((end.state('N2') as ReplicaState).copies).toEqual({})
+    expect((end.state('N2') as QuorumReplicaState).hints).toMatchObject([
+      { home: 'N3', key: 'K14', copy: { value: 'V14' } },
+    ])
+    expect((end.state('N2') as QuorumReplicaState).copies).toEqual({})
   })
 
   test('a home replica or fallback node that refuses a write is replaced immediately', () => {
@@ -152,8 +154,8 @@ describe('sloppy quorum (Dynamo 2007, section 4.6)', () => {
 describe('the order of fallback nodes', () => {
   test("follows the ring after the home replicas, or the scenario's node order if the placement is explicit", () => {
     const nodes = ['N1', 'N2', 'N3', 'N4', 'N5']
-    expect(standInsOf({ nodes, n: 2, placement: { K: ['N4', 'N2'] } })('K')).toEqual(['N1', 'N3', 'N5'])
-    const standIns = standInsOf({ nodes, n: 2, placement: {} })
+    expect(createFallbackPlacement({ nodes, n: 2, placement: { K: ['N4', 'N2'] } })('K')).toEqual(['N1', 'N3', 'N5'])
+    const standIns = createFallbackPlacement({ nodes, n: 2, placement: {} })
     expect(new Set(standIns('K')).size).toBe(3)
   })
 })

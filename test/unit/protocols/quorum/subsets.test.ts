@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import {
-  choose,
-  countPairs,
-  meanMissAfterLosses,
-  membersOf,
-  missAfterLosses,
-  missProbability,
-  setMatrix,
-  subsetsOf,
-  survives,
-  withoutLast,
+  binomialCoefficient,
+  clearHighestBits,
+  computeQuorumOverlapMatrix,
+  countQuorumPairs,
+  listSubsetMasks,
+  maskToIndices,
+  meanMissProbability,
+  quorumMissProbability,
+  toleratedFailures,
+  worstMissProbability,
 } from '../../../../src/protocols/quorum/subsets.ts'
 
 const percent = (n: number) =>
   Array.from({ length: n }, (_, w) =>
-    Array.from({ length: n }, (_, r) => Math.round(100 * missProbability(n, w + 1, r + 1))),
+    Array.from({ length: n }, (_, r) => Math.round(100 * quorumMissProbability(n, w + 1, r + 1))),
   )
 
 describe('overlap of write quorums and read quorums', () => {
@@ -24,9 +24,10 @@ describe('overlap of write quorums and read quorums', () => {
       for (let i = 1n; i <= BigInt(k); i++) count = (count * (BigInt(n) - i + 1n)) / i
       return count
     }
-    for (let n = 0; n <= 50; n++) for (let k = 0; k <= n; k++) expect(BigInt(choose(n, k))).toBe(exact(n, k))
+    for (let n = 0; n <= 50; n++)
+      for (let k = 0; k <= n; k++) expect(BigInt(binomialCoefficient(n, k))).toBe(exact(n, k))
     for (let k = 0; k <= 500; k++) {
-      const error = choose(500, k) / Number(exact(500, k)) - 1
+      const error = binomialCoefficient(500, k) / Number(exact(500, k)) - 1
       expect(Math.abs(error)).toBeLessThan(1e-12)
     }
   })
@@ -44,7 +45,8 @@ describe('overlap of write quorums and read quorums', () => {
   test('the probability is symmetric in W and R', () => {
     for (let n = 1; n <= 50; n++) {
       for (let w = 1; w <= n; w++) {
-        for (let r = w; r <= n; r++) expect(missProbability(n, w, r)).toBeCloseTo(missProbability(n, r, w), 12)
+        for (let r = w; r <= n; r++)
+          expect(quorumMissProbability(n, w, r)).toBeCloseTo(quorumMissProbability(n, r, w), 12)
       }
     }
   })
@@ -53,9 +55,9 @@ describe('overlap of write quorums and read quorums', () => {
     for (let n = 1; n <= 7; n++) {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++) {
-          const { pairs, apart } = countPairs(n, w, r)
-          expect([n, w, r, pairs]).toEqual([n, w, r, choose(n, w) * choose(n, r)])
-          expect(apart / pairs).toBeCloseTo(missProbability(n, w, r), 12)
+          const { pairs, apart } = countQuorumPairs(n, w, r)
+          expect([n, w, r, pairs]).toEqual([n, w, r, binomialCoefficient(n, w) * binomialCoefficient(n, r)])
+          expect(apart / pairs).toBeCloseTo(quorumMissProbability(n, w, r), 12)
           expect(apart === 0).toBe(w + r > n)
         }
       }
@@ -63,17 +65,22 @@ describe('overlap of write quorums and read quorums', () => {
   })
 
   test('with N = 5, W = 2 and R = 3, each of the ten write quorums is missed by one of the ten read quorums', () => {
-    expect(missProbability(5, 2, 3)).toBe(0.1)
-    expect(countPairs(5, 2, 3)).toEqual({ pairs: 100, apart: 10 })
+    expect(quorumMissProbability(5, 2, 3)).toBe(0.1)
+    expect(countQuorumPairs(5, 2, 3)).toEqual({ pairs: 100, apart: 10 })
   })
 
   test('an operation tolerates the loss of the replicas that it does not wait for', () => {
-    expect([1, 2, 3, 4, 5].map((w) => survives(5, w))).toEqual([4, 3, 2, 1, 0])
+    expect([1, 2, 3, 4, 5].map((w) => toleratedFailures(5, w))).toEqual([4, 3, 2, 1, 0])
   })
 
   test('binomial coefficients are exact up to the largest supported system', () => {
-    expect(choose(50, 25)).toBe(126_410_606_437_752)
-    expect([choose(5, 0), choose(5, 5), choose(5, 6), choose(5, -1)]).toEqual([1, 1, 0, 0])
+    expect(binomialCoefficient(50, 25)).toBe(126_410_606_437_752)
+    expect([
+      binomialCoefficient(5, 0),
+      binomialCoefficient(5, 5),
+      binomialCoefficient(5, 6),
+      binomialCoefficient(5, -1),
+    ]).toEqual([1, 1, 0, 0])
   })
 })
 
@@ -84,7 +91,7 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
     ['N = 5, W = 4, R = 3, two copies lost: .1', [5, 4, 3, 2], 0.1],
     ['N = 100, W = R = 30, none lost: 1.88e-6', [100, 30, 30, 0], 1.88e-6],
   ] as const)('%s', (_, [n, w, r, lost], chance) => {
-    expect(missAfterLosses(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)
+    expect(worstMissProbability(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)
   })
 
   test('counting all pairs of quorums matches the formula C(N − W + k, R) / C(N, R) for every N ≤ 7', () => {
@@ -92,11 +99,11 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++) {
           for (let lost = 0; lost <= w; lost++) {
-            const { writeSets, readSets, held, stale } = setMatrix(n, w, r, lost)
-            expect(stale).toBe(choose(n, w) * choose(n - w + lost, r))
-            expect([writeSets.length, readSets.length]).toEqual([choose(n, w), choose(n, r)])
+            const { writeSets, readSets, held, stale } = computeQuorumOverlapMatrix(n, w, r, lost)
+            expect(stale).toBe(binomialCoefficient(n, w) * binomialCoefficient(n - w + lost, r))
+            expect([writeSets.length, readSets.length]).toEqual([binomialCoefficient(n, w), binomialCoefficient(n, r)])
             expect(
-              held.every((bits, i) => membersOf(bits).length === w - lost && (bits & ~(writeSets[i] ?? 0)) === 0),
+              held.every((bits, i) => maskToIndices(bits).length === w - lost && (bits & ~(writeSets[i] ?? 0)) === 0),
             ).toBe(true)
           }
         }
@@ -109,11 +116,11 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++) {
           for (let lost = 0; lost <= n; lost++) {
-            const disks = subsetsOf(n, lost)
-            const write = subsetsOf(n, w)[0] ?? 0
-            const reads = subsetsOf(n, r)
+            const disks = listSubsetMasks(n, lost)
+            const write = listSubsetMasks(n, w)[0] ?? 0
+            const reads = listSubsetMasks(n, r)
             const stale = disks.flatMap((gone) => reads.filter((read) => (write & ~gone & read) === 0)).length
-            expect(meanMissAfterLosses(n, w, r, lost)).toBeCloseTo(stale / (disks.length * reads.length), 12)
+            expect(meanMissProbability(n, w, r, lost)).toBeCloseTo(stale / (disks.length * reads.length), 12)
           }
         }
       }
@@ -121,8 +128,8 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
   })
 
   test('lists the members of a bit set and removes its last members', () => {
-    expect(membersOf(0b10110)).toEqual([1, 2, 4])
-    expect(membersOf(0)).toEqual([])
-    expect([0, 1, 2, 3, 4].map((count) => withoutLast(0b10110, count))).toEqual([0b10110, 0b110, 0b10, 0, 0])
+    expect(maskToIndices(0b10110)).toEqual([1, 2, 4])
+    expect(maskToIndices(0)).toEqual([])
+    expect([0, 1, 2, 3, 4].map((count) => clearHighestBits(0b10110, count))).toEqual([0b10110, 0b110, 0b10, 0, 0])
   })
 })

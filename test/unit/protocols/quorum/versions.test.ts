@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest'
 import {
-  type Copy,
-  clockText,
-  covers,
-  isNewer,
-  isSameCopy,
-  newest,
-  type Version,
-  versionsIn,
+  coversVersion,
+  formatVectorClock,
+  hasNewerVersion,
+  haveSameVersions,
+  listVersions,
+  mergeNewestVersions,
+  type ReplicaValue,
+  type WriteVersion,
 } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { findSteps, get, narrate, put, quorumResult, quorumScenario, recordedQuorum, valuesOf } from './support.ts'
 
-const version = (writer: string, timestamp_us: number, clock?: Record<string, number>): Version => ({
+const version = (writer: string, timestamp_us: number, clock?: Record<string, number>): WriteVersion => ({
   timestamp_us,
   writer,
   seq: clock?.[writer] ?? 1,
   clock,
 })
-const copy = (value: string, of: Version): Copy => ({ value, version: of })
+const copy = (value: string, of: WriteVersion): ReplicaValue => ({ value, version: of })
 
 const alice = copy('a', version('alice', 5, { alice: 1 }))
 const bob = copy('b', version('bob', 9, { bob: 1 }))
@@ -26,32 +26,32 @@ const both = copy('ab', version('carol', 2, { alice: 1, bob: 1, carol: 1 }))
 
 describe('vector clocks (Dynamo 2007, section 4.4)', () => {
   test('concurrent versions are kept as siblings, with the latest timestamp first', () => {
-    const found = newest([alice, bob, alice])
-    expect(versionsIn(found).map(({ value }) => value)).toEqual(['b', 'a'])
-    expect(isSameCopy(found, newest([bob, alice]))).toBe(true)
+    const found = mergeNewestVersions([alice, bob, alice])
+    expect(listVersions(found).map(({ value }) => value)).toEqual(['b', 'a'])
+    expect(haveSameVersions(found, mergeNewestVersions([bob, alice]))).toBe(true)
   })
 
   test('a version that descends from both siblings replaces them, regardless of its timestamp', () => {
-    expect(newest([alice, both, bob])).toEqual(both)
-    expect(isNewer(both, newest([alice, bob]))).toBe(true)
-    expect(isNewer(alice, both)).toBe(false)
-    expect(covers(both, alice.version)).toBe(true)
+    expect(mergeNewestVersions([alice, both, bob])).toEqual(both)
+    expect(hasNewerVersion(both, mergeNewestVersions([alice, bob]))).toBe(true)
+    expect(hasNewerVersion(alice, both)).toBe(false)
+    expect(coversVersion(both, alice.version)).toBe(true)
   })
 
   test('any version is newer than NIL, and the newest of several NILs is NIL', () => {
-    expect(isNewer(alice, null)).toBe(true)
-    expect(newest([null, undefined])).toBeNull()
-    expect(isSameCopy(null, undefined)).toBe(true)
+    expect(hasNewerVersion(alice, null)).toBe(true)
+    expect(mergeNewestVersions([null, undefined])).toBeNull()
+    expect(haveSameVersions(null, undefined)).toBe(true)
   })
 
   test('without vector clocks, versions are ordered by timestamp and then by writer', () => {
     const [x, y] = [copy('x', version('x', 7)), copy('y', version('y', 7))]
-    expect(newest([y, x])).toEqual(y)
-    expect(newest([y, copy('late', version('a', 8))])?.value).toBe('late')
+    expect(mergeNewestVersions([y, x])).toEqual(y)
+    expect(mergeNewestVersions([y, copy('late', version('a', 8))])?.value).toBe('late')
   })
 
   test('a vector clock is formatted as in the paper, sorted by writer', () => {
-    expect(clockText({ bob: 2, alice: 1 })).toBe('[alice 1, bob 2]')
+    expect(formatVectorClock({ bob: 2, alice: 1 })).toBe('[alice 1, bob 2]')
   })
 })
 

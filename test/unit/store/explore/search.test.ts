@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, inject, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { protocolOf } from '../../../../src/protocols/registry.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { BranchTree } from '../../../../src/store/branches.ts'
 import { withForm } from '../../../../src/store/explore/bending.ts'
 import { Search } from '../../../../src/store/explore/search.ts'
@@ -9,7 +9,7 @@ import { publicScenario, read } from '../../../support/scenarios.ts'
 
 /** Runs the model checker as the page does. */
 function found(scenario, property, { step = 0, bounds = {} } = {}) {
-  const search = new Search(protocolOf(scenario.lab), { scenario, step, property, bounds })
+  const search = new Search(getLoadedProtocol(scenario.lab), { scenario, step, property, bounds })
   return search.runFor(Number.POSITIVE_INFINITY)
 }
 
@@ -47,7 +47,7 @@ describe('a counterexample', () => {
     ['in the middle of a get', newThenOld, 'Linearizable', 5],
   ])('violates the property at its last step when it is opened as a branch: %s', (_, scenario, property, step) => {
     const { way } = found(scenario, property, { step })
-    const protocol = protocolOf(scenario.lab)
+    const protocol = getLoadedProtocol(scenario.lab)
     const recorder = BranchTree.of(protocol, scenario)
       .addBranch({ parent: 0, ...way.origin })
       .recorder(1)
@@ -75,7 +75,7 @@ test('a search that reached its bounds continues with the states that it has alr
   tags: ['slow'],
 }, () => {
   const asked = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states: 4000 } }
-  const search = new Search(protocolOf('quorum'), asked)
+  const search = new Search(getLoadedProtocol('quorum'), asked)
   expect(search.runFor(Number.POSITIVE_INFINITY).outcome).toBe('bounded')
   search.raiseBounds()
   expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../../engine/record/frame.ts'
-import { label, type MapReduceMessage } from '../../../../protocols/mapreduce/messages.ts'
+import { type MapReduceMessage, mapReduceMessageLabel } from '../../../../protocols/mapreduce/messages.ts'
 import type { Point } from '../../../../scene/geometry.ts'
 import { byImportance, type MessageLook, shownMessages } from '../../../../scene/messages.ts'
 import type { Bends } from '../../../../scene/way.ts'
@@ -40,7 +40,7 @@ export function capsulesOf(
     .sort((a, b) => byImportance(a.look, b.look))
     .map(({ record, look }): Flying => {
       const message = record.message as MapReduceMessage
-      const words = label(message)
+      const words = mapReduceMessageLabel(message)
       return {
         id: record.id,
         look,

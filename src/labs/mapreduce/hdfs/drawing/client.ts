@@ -1,4 +1,4 @@
-import { CLIENT } from '../../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT } from '../../../../protocols/mapreduce/state.ts'
 import { textWidth } from '../../../../scene/fitText.ts'
 import type { Use } from '../picture/use.ts'
 import type { HdfsLayout } from './layout.ts'
@@ -25,12 +25,12 @@ export function clientLines({ client, fontSizes, zoom }: HdfsLayout, use: Use | 
   const inset = (client.width < 150 * zoom || isLine ? 9 : 14) * zoom
   const x = client.x + inset
   const width = client.width - 2 * inset
-  const who = use === undefined || use.user === CLIENT ? '' : `${use.user} `
+  const who = use === undefined || use.user === MAPREDUCE_CLIENT ? '' : `${use.user} `
   const words = use === undefined ? 'no request yet' : `${who}${use.words}`
-  const title = { text: CLIENT, look: 'title', x, size: isLine ? fontSizes.text : fontSizes.title } as const
+  const title = { text: MAPREDUCE_CLIENT, look: 'title', x, size: isLine ? fontSizes.text : fontSizes.title } as const
   if (isLine) {
     const y = client.y + client.height / 2 + fontSizes.text * 0.36
-    const [wordsX, textX] = [x + textWidth(CLIENT, fontSizes.text) + 8, textWidth(words, fontSizes.text) + 8]
+    const [wordsX, textX] = [x + textWidth(MAPREDUCE_CLIENT, fontSizes.text) + 8, textWidth(words, fontSizes.text) + 8]
     const left = Math.floor((width - (wordsX - x) - textX) / (fontSizes.small * 0.6))
     const text = use?.text?.replaceAll('\n', ' ').slice(0, Math.max(0, left)) ?? ''
     return [

@@ -1,5 +1,5 @@
 import type { Frame } from '../../../../engine/record/frame.ts'
-import type { Lacking } from '../../../../protocols/mapreduce/hdfs/state.ts'
+import type { UnderReplicatedBlock } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import type { Bends } from '../../../../scene/way.ts'
 import type { DrawnMessage } from '../../../../ui/MessageLayer.tsx'
 import type { HdfsPicture } from '../picture/picture.ts'
@@ -12,7 +12,7 @@ import { type NamenodeMap, placeFiles, seatFiles } from './map.ts'
 
 /** One row of the re-replication queue. */
 export interface QueueRow {
-  readonly lack: Lacking
+  readonly lack: UnderReplicatedBlock
   readonly y: number
 }
 
@@ -56,7 +56,7 @@ export function drawHdfs(
 }
 
 function placeQueue(
-  lacking: readonly Lacking[],
+  lacking: readonly UnderReplicatedBlock[],
   { queue, fontSizes, zoom, isShort }: HdfsLayout,
 ): HdfsDrawing['queue'] {
   const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom

@@ -1,5 +1,5 @@
 import type { Address } from '../../../../engine/kernel/role.ts'
-import { MASTER, NAMENODE } from '../../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 import type { Point } from '../../../../scene/geometry.ts'
 import type { DatanodeMark } from './disks.ts'
 import type { HdfsLayout } from './layout.ts'
@@ -37,7 +37,7 @@ export function endsOf(
   busy: number[],
 ): Ends {
   // The jobtracker shares the namenode's box.
-  const boxOf = (address: Address) => (address === MASTER ? NAMENODE : address)
+  const boxOf = (address: Address) => (address === MAPREDUCE_MASTER ? NAMENODE : address)
   const [from, to] = [boxOf(ends.from), boxOf(ends.to)]
   const markOf = (address: Address) => datanodes.find(({ name }) => name === address)
   const { namenode, client, zoom } = layout

@@ -1,4 +1,4 @@
-import { CLIENT } from '../../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT } from '../../../../protocols/mapreduce/state.ts'
 import { clientLines } from '../drawing/client.ts'
 import type { HdfsDrawing } from '../drawing/drawing.ts'
 import styles from './figure.module.css'
@@ -7,11 +7,11 @@ import styles from './figure.module.css'
 export function ClientCard({ drawing, isUp }: { drawing: HdfsDrawing; isUp: boolean }) {
   const { layout, viewModel } = drawing
   const { client, zoom } = layout
-  const looks = [styles.card, !isUp && styles.down, viewModel.active.has(CLIENT) && styles.active]
+  const looks = [styles.card, !isUp && styles.down, viewModel.active.has(MAPREDUCE_CLIENT) && styles.active]
   return (
     <g
       className={looks.filter(Boolean).join(' ')}
-      data-node={CLIENT}
+      data-node={MAPREDUCE_CLIENT}
       data-standing={isUp ? 'up' : 'down'}
       data-read={viewModel.lastRequest?.text}
     >

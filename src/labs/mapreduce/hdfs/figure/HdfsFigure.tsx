@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
-import { CLIENT, NAMENODE } from '../../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 import type { Box } from '../../../../scene/geometry.ts'
 import type { HdfsDrawing } from '../drawing/drawing.ts'
 import { rackWords } from '../picture/reasons.ts'
@@ -26,7 +26,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   const { layout, datanodes } = drawing
   const { fontSizes, zoom } = layout
   const boxes = new Map<Address, Box>([
-    [CLIENT, layout.client],
+    [MAPREDUCE_CLIENT, layout.client],
     [NAMENODE, layout.namenode],
     ...layout.cards.map((card): [Address, Box] => [card.name, card]),
   ])
@@ -34,7 +34,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   const chosen = selected === undefined ? undefined : boxes.get(selected)
   return (
     <g data-key-object>
-      <ClientCard drawing={drawing} isUp={!down.includes(CLIENT)} />
+      <ClientCard drawing={drawing} isUp={!down.includes(MAPREDUCE_CLIENT)} />
       <NamenodeBox drawing={drawing} isUp={!down.includes(NAMENODE)} />
       {layout.racks.map(({ name, x, y, width, height }) => (
         <g key={name} data-rack={name}>

@@ -1,4 +1,4 @@
-import type { Lacking } from '../../../../protocols/mapreduce/hdfs/state.ts'
+import type { UnderReplicatedBlock } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import type { HdfsDrawing } from '../drawing/drawing.ts'
 import styles from './figure.module.css'
 import { Sheet } from './Sheet.tsx'
@@ -75,7 +75,7 @@ export function Queue({ drawing }: { drawing: HdfsDrawing }) {
 }
 
 /** Draws a small icon for each live replica and for each missing replica. */
-function Copies({ lack, x, y, zoom }: { lack: Lacking; x: number; y: number; zoom: number }) {
+function Copies({ lack, x, y, zoom }: { lack: UnderReplicatedBlock; x: number; y: number; zoom: number }) {
   return Array.from({ length: Math.min(4, lack.wanted) }, (_, i) => (
     <Sheet
       key={i}

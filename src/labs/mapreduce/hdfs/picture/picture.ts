@@ -2,9 +2,9 @@ import type { Address } from '../../../../engine/kernel/role.ts'
 import type { World } from '../../../../engine/kernel/world.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
-import type { BlockId, Lacking, NamenodeState } from '../../../../protocols/mapreduce/hdfs/state.ts'
+import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../../protocols/mapreduce/state.ts'
-import { type Cluster, clusterOf } from '../../../../protocols/mapreduce/world.ts'
+import { type MapReduceCluster, mapReduceClusterOf } from '../../../../protocols/mapreduce/world.ts'
 import { type Focus, focusOf } from '../../../../scene/focus.ts'
 import { hasEnded } from '../../picture/attempts.ts'
 import { blockInEvent } from './event.ts'
@@ -81,7 +81,7 @@ export interface HdfsPicture {
   readonly targetReplicas: number
   readonly blockBytes: number
   readonly files: readonly FilePicture[]
-  readonly lacking: readonly Lacking[]
+  readonly lacking: readonly UnderReplicatedBlock[]
   readonly racks: readonly RackPicture[]
   /** The current or most recent file system request. */
   readonly lastRequest: Use | undefined
@@ -92,7 +92,7 @@ export interface HdfsPicture {
 }
 
 export function hdfsPictureOf(frame: Frame<unknown>, config: Sizes, focus: Focus = focusOf(frame)): HdfsPicture {
-  const cluster = clusterOf(frame as World<MapReduceState>)
+  const cluster = mapReduceClusterOf(frame as World<MapReduceState>)
   const { namenode } = cluster
   const coming = copiesComing(cluster)
   const racks = new Map<string, DatanodePicture[]>()
@@ -118,7 +118,7 @@ type Coming = ReadonlyMap<BlockId, readonly string[]>
 /**
  * Returns the datanodes that each block is being transferred to, by order of the namenode or in a writer's pipeline.
  */
-function copiesComing({ namenode, client, workers }: Cluster): Coming {
+function copiesComing({ namenode, client, workers }: MapReduceCluster): Coming {
   const coming = new Map<BlockId, readonly string[]>()
   for (const { block, copy } of namenode.lacking ?? []) if (copy !== null) coming.set(block, [copy.to])
   for (const { block, phase, to } of namenode.balancing?.moves ?? []) if (phase === 'copying') coming.set(block, [to])
@@ -130,7 +130,7 @@ function copiesComing({ namenode, client, workers }: Cluster): Coming {
   return coming
 }
 
-function filesOf({ namenode, workers }: Cluster, coming: Coming): FilePicture[] {
+function filesOf({ namenode, workers }: MapReduceCluster, coming: Coming): FilePicture[] {
   const standingOf = (datanode: string) => (namenode.datanodes[datanode]?.alive ? 'live' : 'dead')
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
   const files = Object.entries(namenode.files).map(
@@ -177,7 +177,7 @@ function running(kind: string, attempts: Readonly<Record<string, MapAttempt | Re
 }
 
 function datanodeOf(
-  { name, isUp, state }: Cluster['workers'][number],
+  { name, isUp, state }: MapReduceCluster['workers'][number],
   namenode: NamenodeState,
   coming: Coming,
   { heartbeat_s, block_bytes }: Sizes,

@@ -3,10 +3,15 @@ import { isSameData } from '../../../../engine/record/difference.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
 import type { HdfsMessage } from '../../../../protocols/mapreduce/hdfs/messages.ts'
-import { placesFor, type Wanted } from '../../../../protocols/mapreduce/hdfs/placement.ts'
-import { formatMoveReason, formatPlacementReason } from '../../../../protocols/mapreduce/hdfs/reasonTexts.ts'
-import { liveOf } from '../../../../protocols/mapreduce/hdfs/replicas.ts'
-import type { BlockId, Lacking, NamenodeState, PlacementReason } from '../../../../protocols/mapreduce/hdfs/state.ts'
+import { chooseReplicaTargets, type ReplicaPlacementRequest } from '../../../../protocols/mapreduce/hdfs/placement.ts'
+import { formatBlockMoveReason, formatPlacementReason } from '../../../../protocols/mapreduce/hdfs/reasonTexts.ts'
+import { liveReplicasOf } from '../../../../protocols/mapreduce/hdfs/replicas.ts'
+import type {
+  BlockId,
+  NamenodeState,
+  PlacementReason,
+  UnderReplicatedBlock,
+} from '../../../../protocols/mapreduce/hdfs/state.ts'
 import { NAMENODE } from '../../../../protocols/mapreduce/state.ts'
 
 /** A datanode, with the reason why it is or is not chosen for a new replica. */
@@ -33,11 +38,11 @@ export const formatStatus = ({ status, rack }: Reason): string =>
  * Returns the status of every datanode as a target for the replica that is being created. It runs the namenode's own
  * placement rule once per datanode, with all other datanodes excluded.
  */
-export function reasonsFor(namenode: NamenodeState, { file, index, copy }: Lacking): Reason[] {
+export function reasonsFor(namenode: NamenodeState, { file, index, copy }: UnderReplicatedBlock): Reason[] {
   const info = namenode.files[file]?.[index]
   if (copy === null || info === undefined) return []
   const names = Object.keys(namenode.datanodes)
-  const has = liveOf(namenode, info).filter((name) => name !== copy.to)
+  const has = liveReplicasOf(namenode, info).filter((name) => name !== copy.to)
   const statusOf = (datanode: string): CandidateStatus => {
     if (datanode === copy.to) return 'chosen'
     if (has.includes(datanode)) return 'hasReplica'
@@ -45,7 +50,7 @@ export function reasonsFor(namenode: NamenodeState, { file, index, copy }: Lacki
     const excluded = names.filter((name) => name !== datanode)
     const wish = { source: copy.from, has, count: has.length + 1, bytes: info.bytes, excluded }
     // Pass a copy, because the rule advances the round-robin position and the frame must not change.
-    const [place] = placesFor({ ...namenode }, wish)
+    const [place] = chooseReplicaTargets({ ...namenode }, wish)
     if (place === undefined) return 'full'
     return isSameData(place.reason, copy.reason) || copy.reason.kind === 'fallback' ? 'eligible' : 'wrongRack'
   }
@@ -96,16 +101,16 @@ export function reasonsOfCopies(
       const { lacking = [], balancing } = namenodeAt(sentStep)
       const order = lacking.find((one) => one.block === block)?.copy
       const move = balancing?.moves.findLast((one) => one.block === block && one.to === told.to)
-      const why = told.moves ? move && formatMoveReason(move) : order && formatPlacementReason(order.reason)
+      const why = told.moves ? move && formatBlockMoveReason(move) : order && formatPlacementReason(order.reason)
       if (why) found.set(told.to, why)
     }
     const before = namenodeAt(sentStep - 1)
     const isNew = !Object.values(before.files).some((blocks) => blocks.some(({ id }) => id === block))
     if (isNew && (told.kind === 'allocated' || told.kind === 'primary')) {
       const step = recording.step(sentStep)
-      const { bytes = block_bytes, excluded = [] } = (step?.input ?? {}) as Partial<Wanted>
+      const { bytes = block_bytes, excluded = [] } = (step?.input ?? {}) as Partial<ReplicaPlacementRequest>
       const wish = { source: step?.from as Address, has: [], count: before.replication, bytes, excluded }
-      for (const { datanode, reason } of placesFor({ ...before }, wish))
+      for (const { datanode, reason } of chooseReplicaTargets({ ...before }, wish))
         found.set(datanode, formatPlacementReason(reason))
     }
   }

@@ -1,10 +1,10 @@
 import type { Address } from '../../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../../engine/kernel/world.ts'
 import { formatHdfsFailure } from '../../../../protocols/mapreduce/hdfs/failures.ts'
-import type { NamenodeState, User } from '../../../../protocols/mapreduce/hdfs/state.ts'
-import { CLIENT } from '../../../../protocols/mapreduce/state.ts'
-import { toText } from '../../../../protocols/mapreduce/text.ts'
-import type { Cluster } from '../../../../protocols/mapreduce/world.ts'
+import type { HdfsClientState, NamenodeState } from '../../../../protocols/mapreduce/hdfs/state.ts'
+import { MAPREDUCE_CLIENT } from '../../../../protocols/mapreduce/state.ts'
+import { decodeUtf8 } from '../../../../protocols/mapreduce/text.ts'
+import type { MapReduceCluster } from '../../../../protocols/mapreduce/world.ts'
 import { CLIENT_WORDS } from '../../words.ts'
 
 /** A record starts with its name, such as "rec 2". */
@@ -27,16 +27,19 @@ export interface Use {
  * Returns the most recently started request of any user. Operations are numbered in the order in which they start.
  * Finished requests on files that no longer exist are ignored.
  */
-export function lastUse({ client, workers, namenode }: Cluster, operations: readonly UserOperation[]): Use | undefined {
-  const users: [Address, User][] = [
-    [CLIENT, client],
-    ...workers.map(({ name, state }): [Address, User] => [name, state]),
+export function lastUse(
+  { client, workers, namenode }: MapReduceCluster,
+  operations: readonly UserOperation[],
+): Use | undefined {
+  const users: [Address, HdfsClientState][] = [
+    [MAPREDUCE_CLIENT, client],
+    ...workers.map(({ name, state }): [Address, HdfsClientState] => [name, state]),
   ]
   const uses = users.flatMap(([user, asked]) => usesOf(user, asked, namenode))
   const deletions = operations.flatMap(finishedDeletion)
   if (uses.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing')
     return {
-      user: CLIENT,
+      user: MAPREDUCE_CLIENT,
       words: CLIENT_WORDS[client.phase],
       detail: '',
       file: '',
@@ -44,7 +47,8 @@ export function lastUse({ client, workers, namenode }: Cluster, operations: read
       text: undefined,
     }
   // Writing a job's input is not a numbered operation, so it needs a special case.
-  if (uses.length === 0 && client.write) return usesOf(CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
+  if (uses.length === 0 && client.write)
+    return usesOf(MAPREDUCE_CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
   const isThere = ({ use }: (typeof uses)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
   return [...uses.filter(isThere), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
 }
@@ -66,7 +70,7 @@ function finishedDeletion({
 
 function usesOf(
   user: Address,
-  { reads = {}, writes = {}, deletes = {}, appends = {} }: User,
+  { reads = {}, writes = {}, deletes = {}, appends = {} }: HdfsClientState,
   { revokedLeases, files }: NamenodeState,
 ) {
   const numbered = (operation: string, use: Omit<Use, 'user'>) => ({
@@ -84,7 +88,7 @@ function usesOf(
           detail: why
             ? formatHdfsFailure(why)
             : `${phase === 'done' ? data.length : to - from} bytes at offset ${from}`,
-          text: toText(data),
+          text: decodeUtf8(data),
         }),
       ),
     // The reason for a refusal is out of date once the lease has ended.

@@ -1,4 +1,4 @@
-import type { Id } from '../../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { type Point, pair } from '../../../../scene/geometry.ts'
 import type { Size } from '../../../../ui/useSize.ts'
 import { legsAt, reachedBy, type Trip } from '../race.ts'
@@ -6,23 +6,23 @@ import type { Pill, Word } from './sketch.ts'
 
 export const NO_EXTENT: Size = { width: 0, height: 0 }
 
-export const widthOf = (id: Id): number => 8.2 * String(id).length
+export const widthOf = (id: DhtId): number => 8.2 * String(id).length
 
-export const pillOf = (id: Id, at: Point, height = 24): Pill => ({
+export const pillOf = (id: DhtId, at: Point, height = 24): Pill => ({
   id,
   at,
   height,
   width: Math.max(24, widthOf(id) + 8),
 })
 
-export const nameOf = ({ testbed }: Trip, id: Id, at: Point): Word => ({
+export const nameOf = ({ testbed }: Trip, id: DhtId, at: Point): Word => ({
   kind: testbed.failed.has(id) ? 'failed' : 'plain',
   text: String(id),
   at,
 })
 
 /** Returns the nodes that the lookup has reached so far, and the nodes that it contacts in this step. */
-export function metBy(trip: Trip, step: number): Id[] {
+export function metBy(trip: Trip, step: number): DhtId[] {
   return [...reachedBy(trip, step), ...legsAt(trip, step).map(({ to }) => to)]
 }
 

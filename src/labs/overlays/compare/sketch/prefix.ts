@@ -1,5 +1,5 @@
-import type { Id } from '../../../../protocols/dht/identifiers.ts'
-import { digitCount } from '../../../../protocols/overlays/prefix/digits.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { getIdDigitCount } from '../../../../protocols/overlays/prefix/digits.ts'
 import type { Box, Point } from '../../../../scene/geometry.ts'
 import { boxPath, diamondPath } from '../../drawing/curves.ts'
 import { digitBoxes } from '../../drawing/digitBoxes.ts'
@@ -24,7 +24,7 @@ export const prefixSketch: Sketcher = (trip, step, { width, height }) => {
   const reached = reachedBy(trip, step).length
   const first = Math.max(0, Math.min(reached + 1, way.length) - lines)
   const pitch = Math.min(PITCH.most, room / Math.max(1, lines - 1))
-  const digits = Math.max(0.27 * width, 10.5 * digitCount(trip.workload))
+  const digits = Math.max(0.27 * width, 10.5 * getIdDigitCount(trip.workload))
   const pill = widthOf(2 ** trip.workload.bits) + 18
   const x = 1 + digits + pill / 2
   const parts: Partial<Sketch>[] = [
@@ -57,7 +57,7 @@ export const prefixSketch: Sketcher = (trip, step, { width, height }) => {
   }
 }
 
-function digitsOf({ key, workload }: Trip, id: Id, y: number, width: number): Pick<Sketch, 'shapes' | 'words'> {
+function digitsOf({ key, workload }: Trip, id: DhtId, y: number, width: number): Pick<Sketch, 'shapes' | 'words'> {
   const boxes = digitBoxes(id, key, workload, workload.bits)
   const each = width / boxes.length
   const around = (count: number) =>

@@ -1,4 +1,4 @@
-import { ascending, type Id } from '../../../../protocols/dht/identifiers.ts'
+import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import { distance, lerp, pair, shortOf } from '../../../../scene/geometry.ts'
 import { pointOf, type RingLayout } from '../../../../scene/ring.ts'
 import { diamondPath, trimmed } from '../../drawing/curves.ts'
@@ -24,10 +24,10 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
     size,
     zoom: 1,
   }
-  const on = (id: Id) => pointOf(ring, id)
-  const named = isNamed ? ascending(testbed.tables.keys()) : []
+  const on = (id: DhtId) => pointOf(ring, id)
+  const named = isNamed ? sortIdsAscending(testbed.tables.keys()) : []
   const places = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + OUTSIDE)))
-  const beside = (id: Id) => pointOf(ring, places[named.indexOf(id)] as number, OUTSIDE)
+  const beside = (id: DhtId) => pointOf(ring, places[named.indexOf(id)] as number, OUTSIDE)
   const ids = workload.nodes <= DOTTED ? [...testbed.tables.keys()] : [trip.from, ...queries.map(({ to }) => to)]
   const met = metBy(trip, step)
   return {
@@ -53,7 +53,7 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
 }
 
 /** Pushes ascending positions apart until adjacent positions are about `gap` apart. */
-function spread(ids: readonly Id[], gap: number): number[] {
+function spread(ids: readonly DhtId[], gap: number): number[] {
   const places = [...ids]
   for (let round = 0; round < 2 * ids.length; round++) {
     for (let i = 1; i < places.length; i++) {

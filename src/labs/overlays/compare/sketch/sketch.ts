@@ -1,4 +1,4 @@
-import type { Id } from '../../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { Curve, Point } from '../../../../scene/geometry.ts'
 import type { Size } from '../../../../ui/useSize.ts'
 import type { Leg, Trip } from '../race.ts'
@@ -17,7 +17,7 @@ export interface Word {
 
 /** The pill-shaped label of a node that the lookup has reached. */
 export interface Pill extends Size {
-  readonly id: Id
+  readonly id: DhtId
   readonly at: Point
 }
 

@@ -1,4 +1,4 @@
-import { ascending, type Id } from '../../../../protocols/dht/identifiers.ts'
+import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../scene/geometry.ts'
 import { diamondPath } from '../../drawing/curves.ts'
 import { treeOf } from '../../drawing/tree.ts'
@@ -15,14 +15,14 @@ const ROW = 15
 export const treeSketch: Sketcher = (trip, step, { width, height }, isNamed) => {
   const { workload, testbed, queries, from, owner } = trip
   const asked = queries.toSorted((a, b) => Math.abs(a.step - step) - Math.abs(b.step - step)).map(({ to }) => to)
-  const ids = ascending(
+  const ids = sortIdsAscending(
     isNamed ? testbed.tables.keys() : [...new Set([from, owner ?? from, ...asked])].slice(0, Math.max(2, height / ROW)),
   )
   const label = widthOf(2 ** workload.bits) + 16
   const box = { x: 2, y: 4, width: 0.68 * width - label, height: height - 8 }
   const tree = treeOf(ids, workload.bits, box, trip.key)
   const right = box.x + box.width + label
-  const at = (id: Id, x: number): Point => ({ x, y: (tree.leaves.get(id) as Point).y })
+  const at = (id: DhtId, x: number): Point => ({ x, y: (tree.leaves.get(id) as Point).y })
   const met = [from, ...(step < trip.end ? legsAt(trip, step).map(({ to }) => to) : [owner])]
   return {
     shapes: [

@@ -1,6 +1,6 @@
-import type { Id } from '../../../../protocols/dht/identifiers.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { CanState } from '../../../../protocols/overlays/can/state.ts'
-import { pointOf, type Zone } from '../../../../protocols/overlays/can/zones.ts'
+import { type CanZone, getCanPoint } from '../../../../protocols/overlays/can/zones.ts'
 import { section } from '../../../../scene/geometry.ts'
 import { bowed, boxPath, diamondPath, trimmed } from '../../drawing/curves.ts'
 import { centreOf, roundTorus, spotIn, zoneBox } from '../../drawing/torus.ts'
@@ -19,19 +19,19 @@ export const zonesSketch: Sketcher = (trip, step, { width, height }, isNamed) =>
   const side = Math.min(width, height) - 2
   const square = { x: (width - side) / 2, y: (height - side) / 2, width: side, height: side }
   // No takeover happens on this page, so each node has exactly one zone.
-  const boxOf = (id: Id) => zoneBox(square, (testbed.tables.get(id) as CanState).zones[0] as Zone)
-  const middle = (id: Id) => centreOf(boxOf(id))
-  const outline = (ids: Iterable<Id>) => Array.from(ids, (id) => boxPath(boxOf(id))).join('')
+  const boxOf = (id: DhtId) => zoneBox(square, (testbed.tables.get(id) as CanState).zones[0] as CanZone)
+  const middle = (id: DhtId) => centreOf(boxOf(id))
+  const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => boxPath(boxOf(id))).join('')
   const met = metBy(trip, step)
   const named = isNamed ? [...testbed.tables.keys()] : []
-  const extent = (id: Id) => (met.includes(id) ? { width: 20, height: 20 } : { width: 14, height: 12 })
+  const extent = (id: DhtId) => (met.includes(id) ? { width: 20, height: 20 } : { width: 14, height: 12 })
   return {
     shapes: [
       { kind: 'vacant', path: outline(testbed.failed) },
       { kind: workload.nodes > OUTLINED ? 'mesh' : 'line', path: outline(testbed.tables.keys()) },
       { kind: 'chosen', path: isNamed ? '' : outline([trip.from]) },
       { kind: 'owned', path: outline(responsible === undefined ? [] : [responsible]) },
-      { kind: 'key', path: diamondPath(spotIn(square, pointOf(trip.key, workload)), 6) },
+      { kind: 'key', path: diamondPath(spotIn(square, getCanPoint(trip.key, workload)), 6) },
     ],
     arrows: trip.queries.map((leg) => {
       const from = middle(leg.from)

@@ -14,7 +14,7 @@ import {
 } from '../../../../../src/labs/chord/compare/sentences.ts'
 import { goingOnWords } from '../../../../../src/labs/chord/drawing/bestSuccessors.ts'
 import { ringMembers, ringsWords } from '../../../../../src/labs/chord/picture/rings.ts'
-import { survey } from '../../../../../src/protocols/chord/survey.ts'
+import { surveyRing } from '../../../../../src/protocols/chord/survey.ts'
 import { publicScenario } from '../../../../support/scenarios.ts'
 import { comparisonOf } from './support.ts'
 
@@ -28,7 +28,7 @@ function at(comparison: Comparison, position: number) {
     return {
       variant: column.variant,
       rings: ringsWords(frame),
-      cycles: survey(frame).cycles,
+      cycles: surveyRing(frame).cycles,
       members: ringMembers(frame),
       violated: standings.flatMap(({ property, state }) => (state === 'violated' ? property.name : [])),
       goingOn: goingOnWords(frame),

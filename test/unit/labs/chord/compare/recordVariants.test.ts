@@ -3,7 +3,7 @@ import { parseScenario, serializeScenario } from '../../../../../src/engine/scen
 import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/compare/recordVariants.ts'
 import { underVariant } from '../../../../../src/labs/chord/compare/variants.ts'
 import type { ChordConfig } from '../../../../../src/protocols/chord/config.ts'
-import { formats, protocolOf } from '../../../../../src/protocols/registry.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../../../../src/protocols/registry.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../../../support/scenarios.ts'
 import { runsOf } from './support.ts'
 
@@ -32,7 +32,7 @@ describe('a scenario under the three variants', () => {
     const scenario = { ...publicScenario('chord-join-50'), title: 'a'.repeat(120) }
     for (const variant of ['lecture', 'paper', 'corrected'] as const) {
       const text = serializeScenario(underVariant(scenario, variant).scenario)
-      expect(parseScenario(text, formats)).toMatchObject({ ok: true })
+      expect(parseScenario(text, scenarioFormats)).toMatchObject({ ok: true })
     }
   })
 
@@ -53,7 +53,7 @@ describe('a scenario under the three variants', () => {
   test('nothing is reported after the recording is stopped', async () => {
     const said: string[] = []
     const scenario = chordScenario([{ do: 'maintain', rounds: 1000 }])
-    const stop = recordVariants(protocolOf('chord'), scenario, {
+    const stop = recordVariants(getLoadedProtocol('chord'), scenario, {
       progress: (variant) => said.push(variant),
       done: () => said.push('done'),
       failed: () => said.push('failed'),

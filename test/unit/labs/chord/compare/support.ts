@@ -1,16 +1,16 @@
 import type { Scenario } from '../../../../../src/engine/scenario/scenario.ts'
 import { type Comparison, compare } from '../../../../../src/labs/chord/compare/comparison.ts'
 import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/compare/recordVariants.ts'
-import { loadProtocol, protocolOf } from '../../../../../src/protocols/registry.ts'
+import { getLoadedProtocol, loadProtocol } from '../../../../../src/protocols/registry.ts'
 
 /** Records a scenario under the three variants. */
 export async function runsOf(scenario: Scenario, maxSteps?: number): Promise<readonly VariantRun[]> {
   await loadProtocol('chord')
   return new Promise((done, failed) => {
-    recordVariants(protocolOf('chord'), scenario, { progress() {}, done, failed }, maxSteps)
+    recordVariants(getLoadedProtocol('chord'), scenario, { progress() {}, done, failed }, maxSteps)
   })
 }
 
 export async function comparisonOf(scenario: Scenario): Promise<Comparison> {
-  return compare(protocolOf('chord'), scenario, await runsOf(scenario))
+  return compare(getLoadedProtocol('chord'), scenario, await runsOf(scenario))
 }
