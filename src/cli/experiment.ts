@@ -1,7 +1,7 @@
-import type { Experiment, Values } from '../experiments/experiment.ts'
+import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
-import { faultsOfPoints, pointsOf } from '../experiments/sweeps.ts'
-import { expected, valuesOf } from '../experiments/values.ts'
+import { sweepPoints, validateSweepPoints } from '../experiments/sweeps.ts'
+import { describeAllowedValues, validateCliParameters } from '../experiments/values.ts'
 import { meant, type Option, type Options } from './arguments.ts'
 import { InputError, readInput } from './input.ts'
 import { writeLine } from './output.ts'
@@ -26,7 +26,7 @@ export async function experiment(name: string, options: Options): Promise<number
   }
   const found = await experimentCalled(name)
   const { sweep, ...rest } = options as Readonly<Record<string, string>>
-  const checked = valuesOf(found, rest)
+  const checked = validateCliParameters(found, rest)
   if ('faults' in checked) throw new InputError(checked.faults)
   const points = sweep === undefined ? [checked.values] : sweptPoints(found, sweep, checked.values)
   const whole = new Progress()
@@ -47,7 +47,7 @@ export async function experimentOptions(name: string | undefined): Promise<Reado
     parameter.name,
     {
       default: String(parameter.default),
-      description: `${parameter.meaning.replace(/\.$/, '')} (${expected(parameter)})`,
+      description: `${parameter.meaning.replace(/\.$/, '')} (${describeAllowedValues(parameter)})`,
     },
   ])
   return { ...Object.fromEntries(own), ...SWEEP }
@@ -61,13 +61,13 @@ async function experimentCalled(name: string): Promise<Experiment> {
 }
 
 /** Returns the parameter values for each run of a sweep. `given` is the sweep's number, starting at 1. */
-function sweptPoints(experiment: Experiment, given: string, values: Values): readonly Values[] {
+function sweptPoints(experiment: Experiment, given: string, values: ParameterValues): readonly ParameterValues[] {
   const { name, sweeps = [] } = experiment
   const sweep = /^\d{1,3}$/.test(given) ? sweeps[Number(given) - 1] : undefined
   if (sweep !== undefined) {
-    const faults = faultsOfPoints(experiment, sweep, values)
+    const faults = validateSweepPoints(experiment, sweep, values)
     if (faults.length > 0) throw new InputError(faults)
-    return pointsOf(sweep, values)
+    return sweepPoints(sweep, values)
   }
   const known = sweeps.map(({ title }, i) => `${i + 1} (${title})`)
   const text =
@@ -86,7 +86,7 @@ function described({ name, title, summary, parameters, sweeps = [] }: Experiment
     parameters: Object.fromEntries(
       parameters.map((parameter) => [
         parameter.name,
-        { default: parameter.default, takes: expected(parameter), meaning: parameter.meaning },
+        { default: parameter.default, takes: describeAllowedValues(parameter), meaning: parameter.meaning },
       ]),
     ),
     sweeps: sweeps.map((sweep) => sweep.title),

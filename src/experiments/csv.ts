@@ -1,10 +1,10 @@
-import type { ExperimentResult, Sweep, Value, Values } from './experiment.ts'
-import { curvesOf } from './sweeps.ts'
+import type { ExperimentResult, ParameterSweep, ParameterValue, ParameterValues } from './experiment.ts'
+import { sweepCurves } from './sweeps.ts'
 
 /** A CSV row in long format. It holds one summary metric or one point of a curve. */
 interface Row {
   /** The parameter values. Undefined for published data, to which they do not apply. */
-  readonly values: Values | undefined
+  readonly values: ParameterValues | undefined
   readonly kind: 'figure' | 'series' | 'reference'
   readonly name: string
   readonly source?: string
@@ -13,9 +13,9 @@ interface Row {
 }
 
 /** Formats the metrics, series and references of one run as CSV (RFC 4180), with one row per point. */
-export function csvOfRun(result: ExperimentResult): string {
+export function formatExperimentCsv(result: ExperimentResult): string {
   const values = result.parameters
-  return table(result.name, Object.keys(values), [
+  return formatTable(result.name, Object.keys(values), [
     ...Object.entries(result.summary).map(([name, y]): Row => ({ values, kind: 'figure', name, y })),
     ...result.series.flatMap(({ name, points }) =>
       points.map(([x, y]): Row => ({ values, kind: 'series', name, x, y })),
@@ -27,10 +27,10 @@ export function csvOfRun(result: ExperimentResult): string {
 }
 
 /** Formats the points of a sweep as CSV, together with the published data for the same parameter. */
-export function csvOfSweep(sweep: Sweep, results: readonly ExperimentResult[]): string {
+export function formatSweepCsv(sweep: ParameterSweep, results: readonly ExperimentResult[]): string {
   const [first] = results
   if (first === undefined) return ''
-  const measured = curvesOf(sweep, results).flatMap(({ name }, curve) =>
+  const measured = sweepCurves(sweep, results).flatMap(({ name }, curve) =>
     results.flatMap(({ parameters: values, summary }): Row[] => {
       const y = summary[sweep.figures[curve]?.figure ?? '']
       return y === undefined ? [] : [{ values, kind: 'series', name, x: Number(values[sweep.parameter]), y }]
@@ -39,10 +39,10 @@ export function csvOfSweep(sweep: Sweep, results: readonly ExperimentResult[]): 
   const published = sweep.reference.flatMap(({ name, source, points }) =>
     points.map(([x, y]): Row => ({ values: undefined, kind: 'reference', name, source, x, y })),
   )
-  return table(first.name, Object.keys(first.parameters), [...measured, ...published])
+  return formatTable(first.name, Object.keys(first.parameters), [...measured, ...published])
 }
 
-function table(experiment: string, parameters: readonly string[], rows: readonly Row[]): string {
+function formatTable(experiment: string, parameters: readonly string[], rows: readonly Row[]): string {
   const head = ['experiment', ...parameters, 'kind', 'name', 'source', 'x', 'y']
   const lines = rows.map(({ values, kind, name, source, x, y }) => [
     experiment,
@@ -53,11 +53,11 @@ function table(experiment: string, parameters: readonly string[], rows: readonly
     x,
     y,
   ])
-  return [head, ...lines].map((cells) => `${cells.map(cell).join(',')}\r\n`).join('')
+  return [head, ...lines].map((cells) => `${cells.map(formatCell).join(',')}\r\n`).join('')
 }
 
 /** Strings are quoted and numbers are not. A missing or non-finite value gives an empty cell. */
-function cell(value: Value | undefined): string {
+function formatCell(value: ParameterValue | undefined): string {
   if (value === undefined) return ''
   if (typeof value === 'string') return `"${value.replaceAll('"', '""')}"`
   return typeof value === 'number' && !Number.isFinite(value) ? '' : String(value)

@@ -1,7 +1,7 @@
 import type { ValidationError } from '../engine/scenario/fault.ts'
 
 /** The definition of one input of an experiment. Its name is also its command-line option. */
-export type Parameter =
+export type ExperimentParameter =
   | {
       readonly kind: 'number'
       readonly name: string
@@ -12,7 +12,7 @@ export type Parameter =
       /** Whether only integers are allowed. */
       readonly integer?: boolean
       /** If set, this parameter has an effect only while the other parameter has the given value. */
-      readonly only?: { readonly parameter: string; readonly value: Value }
+      readonly only?: { readonly parameter: string; readonly value: ParameterValue }
     }
   | {
       readonly kind: 'choice'
@@ -31,11 +31,11 @@ export type Parameter =
       readonly options: readonly string[]
     }
 
-export type Value = number | string | boolean
-export type Values = Readonly<Record<string, Value>>
+export type ParameterValue = number | string | boolean
+export type ParameterValues = Readonly<Record<string, ParameterValue>>
 
 /** One curve of a chart, with its points sorted by x. */
-export interface Series {
+export interface ExperimentSeries {
   /** The identifier in JSON and CSV results. Programs depend on it, so a released name never changes. */
   readonly name: string
   /** The text that readers see in place of the name. It may change in any release. */
@@ -44,40 +44,40 @@ export interface Series {
 }
 
 /** Returns the text that readers see for a series or a reference. */
-export function labelOf({ name, label }: Pick<Series, 'name' | 'label'>): string {
+export function seriesLabel({ name, label }: Pick<ExperimentSeries, 'name' | 'label'>): string {
   return label ?? name
 }
 
 /** Published measurements or a theoretical curve, drawn on top of the measured series. */
-export interface Reference extends Series {
+export interface ReferenceSeries extends ExperimentSeries {
   /** The paper with its figure or table number, or the formula. */
   readonly source: string
 }
 
 export interface ExperimentResult {
   readonly name: string
-  readonly parameters: Values
+  readonly parameters: ParameterValues
   readonly summary: Readonly<Record<string, number>>
-  readonly series: readonly Series[]
-  readonly reference: readonly Reference[]
+  readonly series: readonly ExperimentSeries[]
+  readonly reference: readonly ReferenceSeries[]
   /** A sentence that is needed to interpret the numbers, for example that there was nothing to measure. */
   readonly note?: string
 }
 
 /** The value of a summary metric that a paper measured or derived for certain parameter values. */
-export interface PublishedFigure {
+export interface PublishedMetric {
   readonly figure: string
   readonly value: number
   /** The paper with its section or table. */
   readonly source: string
   /** The parameter values that the published value applies to. Parameters that are not listed can have any value. */
-  readonly when: Values
+  readonly when: ParameterValues
   /** An explanation of why even an exact measurement differs from the published value. */
   readonly note?: string
 }
 
 /** The label, scale and range of a chart axis. */
-export interface Axis {
+export interface ExperimentAxis {
   /** The axis label with its unit, such as `Nodes` or `Latency (ms)`. */
   readonly label: string
   readonly scale: 'linear' | 'log2' | 'log10'
@@ -87,10 +87,10 @@ export interface Axis {
 }
 
 /** Describes a chart for the result of one run, including which series and references it shows. */
-export interface Chart {
+export interface ExperimentChartSpec {
   readonly title: string
-  readonly x: Axis
-  readonly y: Axis
+  readonly x: ExperimentAxis
+  readonly y: ExperimentAxis
   /**
    * `bars` is a histogram of integer values. In a bar chart, a reference with two points at the same x is drawn as a
    * vertical line.
@@ -101,11 +101,11 @@ export interface Chart {
 }
 
 /** Runs an experiment for several values of one parameter, and plots summary metrics against that parameter. */
-export interface Sweep {
+export interface ParameterSweep {
   /** For example, `Mean path length vs. number of nodes`. */
   readonly title: string
   readonly parameter: string
-  readonly values: readonly Value[]
+  readonly values: readonly ParameterValue[]
   /** The summary metrics to plot, one curve each. */
   readonly figures: readonly {
     readonly figure: string
@@ -118,12 +118,12 @@ export interface Sweep {
      */
     readonly referenceIndex?: number | undefined
   }[]
-  readonly x: Axis
-  readonly y: Axis
+  readonly x: ExperimentAxis
+  readonly y: ExperimentAxis
   /** Published measurements or theoretical curves over the same parameter. */
-  readonly reference: readonly Reference[]
+  readonly reference: readonly ReferenceSeries[]
   /** Values that the sweep forces for other parameters, such as fewer lookups per point. */
-  readonly fixed?: Values
+  readonly fixed?: ParameterValues
   /**
    * The limit at which measuring stops, and what reaching it means. A metric that reaches the limit is not a real value
    * and gets no point.
@@ -134,7 +134,7 @@ export interface Sweep {
 /**
  * The callbacks that the caller gives to a running experiment, for progress reports, cancellation and reading files.
  */
-export interface Control {
+export interface ExperimentControl {
   /** Reports the fraction of the work that is done, from 0 to 1. */
   progress(share: number): void
   cancelled(): boolean
@@ -149,65 +149,65 @@ export interface Experiment {
   readonly title: string
   /** A short description of what is measured. */
   readonly summary: string
-  readonly parameters: readonly Parameter[]
+  readonly parameters: readonly ExperimentParameter[]
   /** A description of each summary metric, including its unit. */
   readonly figures?: Readonly<Record<string, string>>
   /**
    * Published values for the metrics of a single run. Values that a sweep already has as references are not repeated
    * here.
    */
-  readonly published?: readonly PublishedFigure[]
-  readonly charts: readonly Chart[]
-  readonly sweeps?: readonly Sweep[]
+  readonly published?: readonly PublishedMetric[]
+  readonly charts: readonly ExperimentChartSpec[]
+  readonly sweeps?: readonly ParameterSweep[]
   /** Checks constraints between parameters. It is called only if each value is valid by itself. */
-  validate?(values: Values): readonly ParameterFault[]
+  validate?(values: ParameterValues): readonly ParameterValidationError[]
   /**
    * Runs the experiment. The same values give the same result. Rejects with `ExperimentCanceledError` if `control`
    * reports a cancellation.
    */
-  run(values: Values, control: Control): Promise<ExperimentResult>
+  run(values: ParameterValues, control: ExperimentControl): Promise<ExperimentResult>
 }
 
 /** Thrown when an experiment is canceled before it finishes. */
-export class Cancelled extends Error {
+export class ExperimentCanceledError extends Error {
   constructor() {
     super('The experiment was canceled')
   }
 }
 
 /** Returns a numeric parameter. The values must already be validated. */
-export function numberOf(values: Values, name: string): number {
+export function getNumberParameter(values: ParameterValues, name: string): number {
   return values[name] as number
 }
 
 /** How long an experiment may block its thread before it yields, in milliseconds of real time. */
-const TURN_ms = 40
+const TIME_SLICE_ms = 40
 
 /**
  * Returns a function for a long computation to await regularly with its progress from 0 to 1. Once per time slice, that
  * function reports the progress, yields to the event loop, and throws `ExperimentCanceledError` if the experiment was
  * canceled.
  */
-export function rests({ progress, cancelled }: Control): (share: number) => Promise<void> {
+export function createYieldControl({ progress, cancelled }: ExperimentControl): (share: number) => Promise<void> {
   let last = performance.now()
   return async (share) => {
-    if (performance.now() - last < TURN_ms) return
+    if (performance.now() - last < TIME_SLICE_ms) return
     progress(share)
     await new Promise((resume) => setTimeout(resume, 0))
-    if (cancelled()) throw new Cancelled()
+    if (cancelled()) throw new ExperimentCanceledError()
     last = performance.now()
   }
 }
 
 /** The requirement that a value fails. The page formats it differently from the command line. */
-export type Requirement =
+export type ParameterRequirement =
   /** The value violates the type or the bounds of the parameter itself. */
-  | { readonly kind: 'domain'; readonly parameter: Parameter }
+  | { readonly kind: 'domain'; readonly parameter: ExperimentParameter }
   | { readonly kind: 'maximum'; readonly limit: string }
   | { readonly kind: 'maximumParameter'; readonly max: number; readonly parameter: string }
   | { readonly kind: 'other'; readonly expected: string }
 
 /** A validation error of a parameter. Without a requirement, the page shows its `text`. */
-export interface ParameterFault extends ValidationError {
-  readonly requirement?: Requirement
+export interface ParameterValidationError extends ValidationError {
+  readonly requirement?: ParameterRequirement
 }

@@ -1,16 +1,16 @@
-import type { Experiment, ExperimentResult, Values } from './experiment.ts'
+import type { Experiment, ExperimentResult, ParameterValues } from './experiment.ts'
 
 /** The work for one web worker: a single run of an experiment, or all points of a sweep in sequence. */
-export interface Job {
+export interface ExperimentJob {
   readonly experiment: string
   /** The validated parameter values for each run. */
-  readonly points: readonly Values[]
+  readonly points: readonly ParameterValues[]
   /** The base URL of the built-in texts, for experiments that read a file. */
   readonly folder?: string
 }
 
 /** A message from a running job. `done` or `failed` is always the last report. */
-export type Report =
+export type ExperimentJobReport =
   /** The fraction of the whole job that is done, from 0 to 1. */
   | { readonly kind: 'progress'; readonly share: number }
   /** The result for one point. Results arrive in the order of the points. */
@@ -19,10 +19,10 @@ export type Report =
   | { readonly kind: 'failed'; readonly why: string }
 
 /** Runs a job and reports its progress and results. It never rejects, because errors become `failed` reports. */
-export async function runJob(
-  job: Job,
+export async function runExperimentJob(
+  job: ExperimentJob,
   load: (name: string) => Promise<Experiment | undefined>,
-  report: (report: Report) => void,
+  report: (report: ExperimentJobReport) => void,
 ): Promise<void> {
   try {
     const experiment = await load(job.experiment)
@@ -32,7 +32,7 @@ export async function runJob(
       const result = await experiment.run(values, {
         progress: (share) => report({ kind: 'progress', share: (i + share) / count }),
         cancelled: () => false,
-        read: (file) => textOfPage(file, job.folder),
+        read: (file) => fetchBuiltInText(file, job.folder),
       })
       report({ kind: 'result', result })
       report({ kind: 'progress', share: (i + 1) / count })
@@ -44,7 +44,7 @@ export async function runJob(
 }
 
 /** Fetches a text that ships with the app, such as `texts/declaration.txt`. */
-async function textOfPage(file: string, folder: string | undefined): Promise<string> {
+async function fetchBuiltInText(file: string, folder: string | undefined): Promise<string> {
   const response = /^texts\/[a-z0-9-]+\.txt$/.test(file) ? await fetch(new URL(file, folder)) : undefined
   if (response?.ok !== true) throw new Error(`${file} is not one of the built-in text files`)
   return response.text()

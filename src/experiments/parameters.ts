@@ -1,6 +1,6 @@
-import type { Parameter } from './experiment.ts'
+import type { ExperimentParameter } from './experiment.ts'
 
-export const SEED: Parameter = {
+export const SEED_PARAMETER: ExperimentParameter = {
   kind: 'number',
   name: 'seed',
   meaning: 'Seed of the random number generator. The same seed gives the same result.',
@@ -11,11 +11,23 @@ export const SEED: Parameter = {
 }
 
 /** Defines a parameter that accepts only integers. */
-export function count(name: string, meaning: string, standard: number, max: number, min = 1): Parameter {
-  return { kind: 'number', name, meaning, default: standard, min, max, integer: true }
+export function integerParameter(
+  name: string,
+  meaning: string,
+  defaultValue: number,
+  max: number,
+  min = 1,
+): ExperimentParameter {
+  return { kind: 'number', name, meaning, default: defaultValue, min, max, integer: true }
 }
 
 /** Defines a numeric parameter that also accepts fractions. */
-export function amount(name: string, meaning: string, standard: number, max: number, min = 0): Parameter {
-  return { kind: 'number', name, meaning, default: standard, min, max }
+export function decimalParameter(
+  name: string,
+  meaning: string,
+  defaultValue: number,
+  max: number,
+  min = 0,
+): ExperimentParameter {
+  return { kind: 'number', name, meaning, default: defaultValue, min, max }
 }

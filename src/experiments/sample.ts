@@ -1,11 +1,11 @@
 /** The number of values that are sorted at once, which takes a few milliseconds. */
-const SLICE = 65_536
+const SORT_SLICE_SIZE = 65_536
 
 /**
  * The exact distribution function and percentiles of a large sample. The values are sorted slice by slice and never
  * merged, so no single step takes long, regardless of the sample size.
  */
-export class Sample {
+export class EmpiricalDistribution {
   readonly #slices: readonly Float64Array[]
   readonly size: number
 
@@ -18,13 +18,16 @@ export class Sample {
    * Takes ownership of the array and sorts it in place. `yieldControl` is called between slices with the progress.
    * There must be at least one value, and no value may be negative or NaN.
    */
-  static async of(values: Float64Array, rest: (share: number) => Promise<void>): Promise<Sample> {
+  static async of(
+    values: Float64Array,
+    yieldControl: (share: number) => Promise<void>,
+  ): Promise<EmpiricalDistribution> {
     const slices: Float64Array[] = []
-    for (let from = 0; from < values.length; from += SLICE) {
-      slices.push(sort(values.subarray(from, from + SLICE)))
-      await rest(Math.min(1, (from + SLICE) / values.length))
+    for (let from = 0; from < values.length; from += SORT_SLICE_SIZE) {
+      slices.push(sort(values.subarray(from, from + SORT_SLICE_SIZE)))
+      await yieldControl(Math.min(1, (from + SORT_SLICE_SIZE) / values.length))
     }
-    return new Sample(slices, values.length)
+    return new EmpiricalDistribution(slices, values.length)
   }
 
   /** Returns the fraction of the values that are at most x. */

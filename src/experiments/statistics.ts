@@ -1,5 +1,5 @@
 /** Returns NaN for an empty list. */
-export function mean(values: readonly number[]): number {
+export function arithmeticMean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length
 }
 
@@ -7,18 +7,18 @@ export function mean(values: readonly number[]): number {
  * Estimates the variance of the population from a sample. Returns 0 for a single value, which gives no information
  * about the variance.
  */
-export function variance(values: readonly number[]): number {
-  const middle = mean(values)
-  const squares = values.reduce((sum, value) => sum + (value - middle) ** 2, 0)
+export function sampleVariance(values: readonly number[]): number {
+  const center = arithmeticMean(values)
+  const squares = values.reduce((sum, value) => sum + (value - center) ** 2, 0)
   return squares / Math.max(1, values.length - 1)
 }
 
 /** Returns the percentile by the nearest-rank method. `sorted` must be in ascending order and not empty. */
-export function percentile(sorted: readonly number[], share: number): number {
+export function percentileOfSorted(sorted: readonly number[], share: number): number {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] as number
 }
 
-export function ascending(values: readonly number[]): number[] {
+export function sortSamples(values: readonly number[]): number[] {
   return [...values].sort((a, b) => a - b)
 }
 
@@ -26,13 +26,13 @@ export function ascending(values: readonly number[]): number[] {
  * Returns the empirical distribution function as a curve from 0, with one point per value. The curve continues at 1 up
  * to `to`, so that it reaches the published values.
  */
-export function shareWithin(values: readonly number[], to: number): [number, number][] {
-  const done = ascending(values).map((value, i): [number, number] => [value, (i + 1) / values.length])
+export function cumulativeDistribution(values: readonly number[], to: number): [number, number][] {
+  const done = sortSamples(values).map((value, i): [number, number] => [value, (i + 1) / values.length])
   return [[0, 0], ...done, ...((done.at(-1)?.[0] ?? to) < to ? [[to, 1] as [number, number]] : [])]
 }
 
 /** Returns the fraction of the values that equal each integer, as points sorted by that integer. */
-export function distribution(values: readonly number[]): [number, number][] {
+export function relativeFrequencies(values: readonly number[]): [number, number][] {
   const counts = new Map<number, number>()
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
   return [...counts].sort(([a], [b]) => a - b).map(([value, count]) => [value, count / values.length])
@@ -41,12 +41,15 @@ export function distribution(values: readonly number[]): [number, number][] {
 /**
  * Returns the 95% Wilson confidence interval for the probability of an event that occurred `hits` times in `trials`.
  */
-export function interval95(hits: number, trials: number): readonly [low: number, high: number] {
+export function wilsonInterval95(hits: number, trials: number): readonly [low: number, high: number] {
   const z = 1.959964
   const share = hits / trials
-  const middle = share + (z * z) / (2 * trials)
-  const reach = z * Math.sqrt((share * (1 - share)) / trials + (z * z) / (4 * trials * trials))
-  const whole = 1 + (z * z) / trials
+  const center = share + (z * z) / (2 * trials)
+  const halfWidth = z * Math.sqrt((share * (1 - share)) / trials + (z * z) / (4 * trials * trials))
+  const denominator = 1 + (z * z) / trials
   // Rounding errors could move the bounds slightly away from 0 or 1 when no trial or every trial is a hit.
-  return [hits === 0 ? 0 : (middle - reach) / whole, hits === trials ? 1 : Math.min(1, (middle + reach) / whole)]
+  return [
+    hits === 0 ? 0 : (center - halfWidth) / denominator,
+    hits === trials ? 1 : Math.min(1, (center + halfWidth) / denominator),
+  ]
 }

@@ -1,11 +1,18 @@
-import type { Experiment, ExperimentResult, ParameterFault, Series, Sweep, Values } from './experiment.ts'
-import { checkValues } from './values.ts'
+import type {
+  Experiment,
+  ExperimentResult,
+  ExperimentSeries,
+  ParameterSweep,
+  ParameterValidationError,
+  ParameterValues,
+} from './experiment.ts'
+import { validateParameters } from './values.ts'
 
 /**
  * Returns the parameter values for each run of a sweep: the given values, overridden by the sweep's fixed values and
  * its swept parameter.
  */
-export function pointsOf(sweep: Sweep, values: Values): readonly Values[] {
+export function sweepPoints(sweep: ParameterSweep, values: ParameterValues): readonly ParameterValues[] {
   return sweep.values.map((value) => ({ ...values, ...sweep.fixed, [sweep.parameter]: value }))
 }
 
@@ -13,21 +20,25 @@ export function pointsOf(sweep: Sweep, values: Values): readonly Values[] {
  * Returns the errors of the first invalid point of a sweep. Values that are valid for a single run may conflict with
  * the sweep's own values.
  */
-export function faultsOfPoints(experiment: Experiment, sweep: Sweep, values: Values): readonly ParameterFault[] {
-  for (const point of pointsOf(sweep, values)) {
-    const checked = checkValues(experiment, point)
+export function validateSweepPoints(
+  experiment: Experiment,
+  sweep: ParameterSweep,
+  values: ParameterValues,
+): readonly ParameterValidationError[] {
+  for (const point of sweepPoints(sweep, values)) {
+    const checked = validateParameters(experiment, point)
     if ('faults' in checked) return checked.faults
   }
   return []
 }
 
 /** Whether the sweep uses the given value of a parameter, rather than varying or fixing it. */
-export function isFree({ parameter, fixed = {} }: Sweep, name: string): boolean {
+export function isLeftFreeBySweep({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
   return name !== parameter && !Object.hasOwn(fixed, name)
 }
 
 /** Returns one curve per metric of a sweep, from the runs that have finished so far. */
-export function curvesOf(sweep: Sweep, results: readonly ExperimentResult[]): readonly Series[] {
+export function sweepCurves(sweep: ParameterSweep, results: readonly ExperimentResult[]): readonly ExperimentSeries[] {
   return sweep.figures.map(({ figure, name, label }) => ({
     name,
     label,

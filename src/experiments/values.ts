@@ -1,47 +1,55 @@
 import { type ValidationError, validationError } from '../engine/scenario/fault.ts'
-import type { Experiment, Parameter, ParameterFault, Value, Values } from './experiment.ts'
+import type {
+  Experiment,
+  ExperimentParameter,
+  ParameterValidationError,
+  ParameterValue,
+  ParameterValues,
+} from './experiment.ts'
 
 /**
  * Validates the given values and fills in defaults for the rest. Returns either the complete values or all validation
  * errors.
  */
-export function checkValues(
+export function validateParameters(
   experiment: Experiment,
-  given: Readonly<Record<string, Value>>,
-): { readonly values: Values } | { readonly faults: readonly ParameterFault[] } {
+  given: Readonly<Record<string, ParameterValue>>,
+): { readonly values: ParameterValues } | { readonly faults: readonly ParameterValidationError[] } {
   const known = experiment.parameters.map(({ name }) => name)
-  const faults = Object.keys(given)
+  const errors = Object.keys(given)
     .filter((name) => !known.includes(name))
     .map(
-      (name): ParameterFault => ({
+      (name): ParameterValidationError => ({
         path: name,
         text: `is not a parameter of the experiment ${experiment.name}. Use one of these parameters: ${known.join(', ')}`,
       }),
     )
-  const values: Record<string, Value> = {}
+  const values: Record<string, ParameterValue> = {}
   for (const parameter of experiment.parameters) {
-    const value = Object.hasOwn(given, parameter.name) ? read(parameter, given[parameter.name]) : parameter.default
+    const value = Object.hasOwn(given, parameter.name)
+      ? parseValue(parameter, given[parameter.name])
+      : parameter.default
     if (value === undefined)
-      faults.push({
-        ...validationError(parameter.name, expected(parameter), given[parameter.name]),
+      errors.push({
+        ...validationError(parameter.name, describeAllowedValues(parameter), given[parameter.name]),
         requirement: { kind: 'domain', parameter },
       })
     else values[parameter.name] = value
   }
-  if (faults.length === 0) faults.push(...(experiment.validate?.(values) ?? []))
-  return faults.length > 0 ? { faults } : { values }
+  if (errors.length === 0) errors.push(...(experiment.validate?.(values) ?? []))
+  return errors.length > 0 ? { faults: errors } : { values }
 }
 
 /** Like `validateParameters`, but each error has only a path and a text, as the command line reports it. */
-export function valuesOf(
+export function validateCliParameters(
   experiment: Experiment,
-  given: Readonly<Record<string, Value>>,
-): { readonly values: Values } | { readonly faults: readonly ValidationError[] } {
-  const checked = checkValues(experiment, given)
+  given: Readonly<Record<string, ParameterValue>>,
+): { readonly values: ParameterValues } | { readonly faults: readonly ValidationError[] } {
+  const checked = validateParameters(experiment, given)
   return 'faults' in checked ? { faults: checked.faults.map(({ path, text }) => ({ path, text })) } : checked
 }
 
-export function defaultsOf({ parameters }: Experiment): Values {
+export function defaultParameterValues({ parameters }: Experiment): ParameterValues {
   return Object.fromEntries(parameters.map((one) => [one.name, one.default]))
 }
 
@@ -49,7 +57,7 @@ export function defaultsOf({ parameters }: Experiment): Values {
  * Converts a value, which may be text from the command line, to the parameter's type. Returns undefined if it is
  * invalid.
  */
-function read(parameter: Parameter, given: Value | undefined): Value | undefined {
+function parseValue(parameter: ExperimentParameter, given: ParameterValue | undefined): ParameterValue | undefined {
   switch (parameter.kind) {
     case 'number': {
       const number = typeof given === 'string' && given.trim() !== '' ? Number(given) : given
@@ -67,7 +75,7 @@ function read(parameter: Parameter, given: Value | undefined): Value | undefined
 }
 
 /** Describes the values that a parameter accepts, for an error message. */
-export function expected(parameter: Parameter): string {
+export function describeAllowedValues(parameter: ExperimentParameter): string {
   switch (parameter.kind) {
     case 'number':
       return `${parameter.integer ? 'an integer' : 'a number'} ${parameter.min}..${parameter.max}`

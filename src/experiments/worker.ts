@@ -1,9 +1,10 @@
-import { type Job, type Report, runJob } from './job.ts'
+import { type ExperimentJob, type ExperimentJobReport, runExperimentJob } from './job.ts'
 import { loadExperiment } from './registry.ts'
 
 /** The web worker for one experiment job. The first message is the job, and the worker replies with reports. */
 self.addEventListener(
   'message',
-  ({ data }: MessageEvent<Job>) => void runJob(data, loadExperiment, (report: Report) => self.postMessage(report)),
+  ({ data }: MessageEvent<ExperimentJob>) =>
+    void runExperimentJob(data, loadExperiment, (report: ExperimentJobReport) => self.postMessage(report)),
   { once: true },
 )

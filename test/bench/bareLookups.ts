@@ -1,5 +1,5 @@
 import { RandomStream } from '../../src/engine/kernel/random.ts'
-import type { Ring } from '../../src/experiments/chord/ring.ts'
+import type { ChordTestRing } from '../../src/experiments/chord/ring.ts'
 import { findKeyOwnerIndex } from '../../src/protocols/dht/identifiers.ts'
 import { BATCH, BITS, DELAY_us, type Outcome, type Pairs, PERIOD_ms } from './fingers.ts'
 import { BareHeap } from './yardstick.ts'
@@ -22,7 +22,7 @@ const NOTIFY = 5
  * typed arrays and a circular queue, because every delay is the same. With `periodic`, it also runs the same rounds of
  * stabilize. Their timers have different periods, so they are kept in a minimal heap.
  */
-export function bareLookups({ live, kernel }: Ring, periodic = false): (pairs: Pairs) => Outcome {
+export function bareLookups({ live, kernel }: ChordTestRing, periodic = false): (pairs: Pairs) => Outcome {
   const count = live.length
   const ids = Float64Array.from(live)
   const fingers = new Int32Array(count * BITS)

@@ -1,4 +1,4 @@
-import { buildRing, type Ring } from '../../src/experiments/chord/ring.ts'
+import { buildChordTestRing, type ChordTestRing } from '../../src/experiments/chord/ring.ts'
 import type { DhtLookupResult } from '../../src/protocols/dht/answers.ts'
 
 /** The number of lookups in flight at the same time. */
@@ -21,8 +21,8 @@ export interface Outcome {
 }
 
 /** Builds a ring in the engine. With `periodic`, every node runs stabilize repeatedly. */
-export async function fingerRing(nodes: number, periodic = false): Promise<Ring> {
-  const ring = await buildRing(
+export async function fingerRing(nodes: number, periodic = false): Promise<ChordTestRing> {
+  const ring = await buildChordTestRing(
     {
       bits: BITS,
       variant: 'lecture',
@@ -38,7 +38,7 @@ export async function fingerRing(nodes: number, periodic = false): Promise<Ring>
 }
 
 /** Runs lookups through the engine, with one event per message. */
-export function engineLookups({ kernel }: Ring, pairs: Pairs): Outcome {
+export function engineLookups({ kernel }: ChordTestRing, pairs: Pairs): Outcome {
   let hops = 0
   const before = kernel.steps
   for (let start = 0; start < pairs.length; start += BATCH) {
@@ -52,6 +52,6 @@ export function engineLookups({ kernel }: Ring, pairs: Pairs): Outcome {
   return { hops, events: kernel.steps - before }
 }
 
-export function randomPairs(ring: Ring, count: number): [from: number, key: number][] {
+export function randomPairs(ring: ChordTestRing, count: number): [from: number, key: number][] {
   return Array.from({ length: count }, () => [ring.randomNode(), ring.randomIdentifier(BITS)])
 }

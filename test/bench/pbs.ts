@@ -1,7 +1,7 @@
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
-import type { Values } from '../../src/experiments/experiment.ts'
-import { pbs } from '../../src/experiments/quorum/pbs.ts'
-import { valuesOf } from '../../src/experiments/values.ts'
+import type { ParameterValues } from '../../src/experiments/experiment.ts'
+import { boundedStalenessExperiment } from '../../src/experiments/quorum/pbs.ts'
+import { validateCliParameters } from '../../src/experiments/values.ts'
 import { cpu_ns, median, type Ratio } from './measure.ts'
 
 /** The number of replicas N in both loops. W = R = 1. */
@@ -14,10 +14,16 @@ const MEAN_ms = 10
  * the fraction of fresh gets.
  */
 async function experiment(trials: number): Promise<number> {
-  const checked = valuesOf(pbs, { n: REPLICAS, w: 1, r: 1, fit: 'exponential', trials })
+  const checked = validateCliParameters(boundedStalenessExperiment, {
+    n: REPLICAS,
+    w: 1,
+    r: 1,
+    fit: 'exponential',
+    trials,
+  })
   if ('faults' in checked) throw new Error(JSON.stringify(checked.faults))
-  const values: Values = checked.values
-  const { summary } = await pbs.run(values, { progress: () => {}, cancelled: () => false })
+  const values: ParameterValues = checked.values
+  const { summary } = await boundedStalenessExperiment.run(values, { progress: () => {}, cancelled: () => false })
   return summary.freshAt0 as number
 }
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
-import { csvOfRun } from '../../src/experiments/csv.ts'
+import { formatExperimentCsv } from '../../src/experiments/csv.ts'
 import { loadExperiment } from '../../src/experiments/registry.ts'
 import { askedBy } from '../../src/labs/experiments/address.ts'
 import { runExperiment } from '../support/experiments.ts'
@@ -72,7 +72,7 @@ test('a small experiment runs in a worker and produces numbers, a chart and down
     const { name, text } = await download(page, ui.downloadCsv(page))
     const result = await runExperiment('chord/path-length', SMALL_VALUES)
     expect(name).toBe('chord-path-length-1.csv')
-    expect(text).toBe(csvOfRun(result))
+    expect(text).toBe(formatExperimentCsv(result))
     expect(result.series[0].points.reduce((sum, [, share]) => sum + share, 0)).toBeCloseTo(1, 9)
     expect(text).toContain('"reference"')
   })

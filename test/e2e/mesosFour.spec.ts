@@ -1,11 +1,11 @@
-import { ARCHITECTURES, outcomeOf } from '../../src/experiments/mesos/utilizationRun.ts'
+import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../src/experiments/mesos/utilizationRun.ts'
 import { sentenceAt, whyOf } from '../../src/labs/mesos/four/sentences.ts'
 import { mesos, comparison as ui } from './locators/mesos.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 
-const outcomeFor = (scheduler, load) => outcomeOf(scheduler, { load, nodes: 8, seed: 1 })
-const architecturesOn = (load) => ARCHITECTURES.map((scheduler) => outcomeFor(scheduler, load))
+const outcomeFor = (scheduler, load) => runSchedulerWorkload(scheduler, { load, nodes: 8, seed: 1 })
+const architecturesOn = (load) => SCHEDULER_ARCHITECTURES.map((scheduler) => outcomeFor(scheduler, load))
 
 async function expectResults(row, { figures }) {
   await expect(ui.figure(row, 'utilization')).toHaveText(new RegExp(`^${Math.round(figures.utilization * 100)}\\D`))

@@ -1,4 +1,4 @@
-import type { Experiment, ExperimentResult, Values } from '../../src/experiments/experiment.ts'
+import type { Experiment, ExperimentResult, ParameterValues } from '../../src/experiments/experiment.ts'
 
 /**
  * A small experiment for testing the code that runs and shows experiments. It counts heads in `tosses` tosses of a fair
@@ -58,7 +58,7 @@ export const coin: Experiment = {
   },
 }
 
-export function coinResult(values: Values): ExperimentResult {
+export function coinResult(values: ParameterValues): ExperimentResult {
   const tosses = values.tosses as number
   return {
     name: coin.name,
@@ -86,4 +86,4 @@ export function coinResult(values: Values): ExperimentResult {
   }
 }
 
-export const COIN_VALUES: Values = { tosses: 10, side: 'heads', fairCoin: true, seed: 1 }
+export const COIN_VALUES: ParameterValues = { tosses: 10, side: 'heads', fairCoin: true, seed: 1 }

@@ -1,19 +1,19 @@
 import { readInput } from '../../src/cli/input.ts'
-import type { Control, ExperimentResult, Value } from '../../src/experiments/experiment.ts'
+import type { ExperimentControl, ExperimentResult, ParameterValue } from '../../src/experiments/experiment.ts'
 import { loadExperiment } from '../../src/experiments/registry.ts'
-import { valuesOf } from '../../src/experiments/values.ts'
+import { validateCliParameters } from '../../src/experiments/values.ts'
 
-const UNWATCHED: Control = { progress: () => {}, cancelled: () => false, read: readInput }
+const UNWATCHED: ExperimentControl = { progress: () => {}, cancelled: () => false, read: readInput }
 
 /** Runs an experiment by name, as the command line does. Throws if a parameter value is invalid. */
 export async function runExperiment(
   name: string,
-  given: Readonly<Record<string, Value>> = {},
+  given: Readonly<Record<string, ParameterValue>> = {},
   control = UNWATCHED,
 ): Promise<ExperimentResult> {
   const experiment = await loadExperiment(name)
   if (experiment === undefined) throw new Error(`There is no experiment ${name}`)
-  const checked = valuesOf(experiment, given)
+  const checked = validateCliParameters(experiment, given)
   if ('faults' in checked) throw new Error(JSON.stringify(checked.faults))
   return experiment.run(checked.values, control)
 }
@@ -21,11 +21,11 @@ export async function runExperiment(
 /** Returns the validation errors for the parameter values, one line each. */
 export async function experimentFaults(
   name: string,
-  given: Readonly<Record<string, Value>>,
+  given: Readonly<Record<string, ParameterValue>>,
 ): Promise<readonly string[]> {
   const experiment = await loadExperiment(name)
   if (experiment === undefined) throw new Error(`There is no experiment ${name}`)
-  const checked = valuesOf(experiment, given)
+  const checked = validateCliParameters(experiment, given)
   return 'faults' in checked ? checked.faults.map(({ path, text }) => `${path}: ${text}`) : []
 }
 

@@ -2,12 +2,12 @@ import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_SLICE } from '../../protocols/dht/distinct.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
-import { type Experiment, numberOf, type Reference, rests } from '../experiment.ts'
-import { aboveParameter } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { distribution, mean } from '../statistics.ts'
-import { lookupOf, NONE_ANSWERED, populated, Ring } from './ring.ts'
-import { SERIES } from './seriesNames.ts'
+import { createYieldControl, type Experiment, getNumberParameter, type ReferenceSeries } from '../experiment.ts'
+import { aboveParameterError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
+import { ChordTestRing, createPopulatedChordKernel, NO_LOOKUP_ANSWERED_NOTE, toChordLookupStats } from './ring.ts'
+import { CHORD_SERIES } from './seriesNames.ts'
 
 /** The paper's means for each churn rate (joins per second, with as many leaves). `failed` is per 10,000 lookups. */
 const TABLE_III = [
@@ -21,14 +21,14 @@ const TABLE_III = [
   { rate: 0.4, path: 4.06, timeouts: 0.46, failed: 15 },
 ] as const
 
-const tableIII = (figure: 'path' | 'timeouts' | 'failed'): Reference => ({
+const tableIII = (figure: 'path' | 'timeouts' | 'failed'): ReferenceSeries => ({
   name: 'table III',
   label: 'Chord paper, table III',
   source: 'Stoica et al. 2003, table III: 1,000 nodes, 20 successors per node',
   points: TABLE_III.map((row) => [row.rate, row[figure]]),
 })
 
-const OVER_RATE = {
+const RATE_SWEEP = {
   parameter: 'rate',
   values: TABLE_III.map(({ rate }) => rate),
   x: { label: 'Churn rate (joins and leaves per second)', scale: 'linear', from: 0 },
@@ -38,16 +38,16 @@ const OVER_RATE = {
  * The latency of one hop. In the authors' simulator, a packet travels for 50 ms on average and then waits until the
  * node next processes its queue, which it does every 250 to 750 ms.
  */
-const HOP = { kind: 'uniform', min: 50, max: 600 } as const
+const HOP_LATENCY_ms = { kind: 'uniform', min: 50, max: 600 } as const
 
 /**
  * In the authors' simulator, each round refreshes the successor and one other entry, alternating between a finger and
  * the successor list. A finger is therefore fixed in every second round.
  */
-const ROUNDS_A_FINGER = 2
+const ROUNDS_PER_FINGER_FIX = 2
 
 /** Measures lookups while nodes join and leave (Stoica et al. 2003, table III). */
-export const churn: Experiment = {
+export const chordChurnExperiment: Experiment = {
   name: 'chord/churn',
   title: 'Lookups under churn',
   summary:
@@ -59,8 +59,8 @@ export const churn: Experiment = {
     nodes: 'Number of live nodes at the end.',
   },
   parameters: [
-    count('nodes', 'Number of nodes at the start.', 1000, 100_000, 10),
-    count('successors', 'Length of each successor list.', 20, 64),
+    integerParameter('nodes', 'Number of nodes at the start.', 1000, 100_000, 10),
+    integerParameter('successors', 'Length of each successor list.', 20, 64),
     {
       kind: 'number',
       name: 'rate',
@@ -85,8 +85,8 @@ export const churn: Experiment = {
       min: 0.1,
       max: 3600,
     },
-    count('lookups', 'Number of lookups. On average, one starts every second.', 2000, 100_000),
-    SEED,
+    integerParameter('lookups', 'Number of lookups. On average, one starts every second.', 2000, 100_000),
+    SEED_PARAMETER,
   ],
   charts: [
     {
@@ -94,100 +94,100 @@ export const churn: Experiment = {
       x: { label: 'Hops', scale: 'linear', from: 0 },
       y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
-      shows: [SERIES.pathLength],
+      shows: [CHORD_SERIES.pathLength],
     },
     {
       title: 'Timeouts per lookup',
       x: { label: 'Timeouts', scale: 'linear', from: 0 },
       y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
-      shows: [SERIES.timeouts],
+      shows: [CHORD_SERIES.timeouts],
     },
   ],
   sweeps: [
     {
       title: 'Path length vs. churn rate',
-      ...OVER_RATE,
+      ...RATE_SWEEP,
       figures: [{ figure: 'meanPath', name: 'measured' }],
       y: { label: 'Mean hops', scale: 'linear', from: 0 },
       reference: [tableIII('path')],
     },
     {
       title: 'Timeouts vs. churn rate',
-      ...OVER_RATE,
+      ...RATE_SWEEP,
       figures: [{ figure: 'meanTimeouts', name: 'measured' }],
       y: { label: 'Mean timeouts', scale: 'linear', from: 0 },
       reference: [tableIII('timeouts')],
     },
     {
       title: 'Failed lookups vs. churn rate',
-      ...OVER_RATE,
+      ...RATE_SWEEP,
       figures: [{ figure: 'failedPer10000', name: 'measured' }],
       y: { label: 'Failed lookups per 10,000', scale: 'linear', from: 0 },
       reference: [tableIII('failed')],
     },
   ],
   validate(values) {
-    const [min, max] = [numberOf(values, 'stabilizeMin_s'), numberOf(values, 'stabilizeMax_s')]
-    return min <= max ? [] : [aboveParameter('stabilizeMin_s', max, 'stabilizeMax_s', min)]
+    const [min, max] = [getNumberParameter(values, 'stabilizeMin_s'), getNumberParameter(values, 'stabilizeMax_s')]
+    return min <= max ? [] : [aboveParameterError('stabilizeMin_s', max, 'stabilizeMax_s', min)]
   },
   async run(values, control) {
-    const rest = rests(control)
-    const [min, max] = [numberOf(values, 'stabilizeMin_s'), numberOf(values, 'stabilizeMax_s')]
+    const yieldControl = createYieldControl(control)
+    const [min, max] = [getNumberParameter(values, 'stabilizeMin_s'), getNumberParameter(values, 'stabilizeMax_s')]
     const every = (rounds: number) => ({ min: rounds * min * 1000, max: rounds * max * 1000 })
-    const seed = numberOf(values, 'seed')
-    const kernel = await populated(
+    const seed = getNumberParameter(values, 'seed')
+    const kernel = await createPopulatedChordKernel(
       {
-        nodes: { count: numberOf(values, 'nodes'), placement: 'random' },
-        successors: numberOf(values, 'successors'),
+        nodes: { count: getNumberParameter(values, 'nodes'), placement: 'random' },
+        successors: getNumberParameter(values, 'successors'),
         maintenance: {
           stabilize_ms: every(1),
-          fixFingers_ms: every(ROUNDS_A_FINGER),
+          fixFingers_ms: every(ROUNDS_PER_FINGER_FIX),
           checkPredecessor_ms: every(1),
         },
       },
       seed,
-      () => rest(0),
-      HOP,
+      () => yieldControl(0),
+      HOP_LATENCY_ms,
     )
     const ring = new ChurningRing(kernel, seed)
-    await ring.start(() => rest(0))
-    const lookups = numberOf(values, 'lookups')
-    const rate = numberOf(values, 'rate')
+    await ring.start(() => yieldControl(0))
+    const lookups = getNumberParameter(values, 'lookups')
+    const rate = getNumberParameter(values, 'rate')
     // Three Poisson processes are merged: lookups at one per second, and joins and leaves at `rate` each.
-    const all = 1 + 2 * rate
-    let asked = 0
-    while (asked < lookups) {
-      await ring.advanceTime(-Math.log(1 - ring.random.float()) / all, () => rest(asked / lookups))
-      const what = ring.random.float() * all
-      if (what < 1) {
+    const totalRate = 1 + 2 * rate
+    let started = 0
+    while (started < lookups) {
+      await ring.advanceTime(-Math.log(1 - ring.random.float()) / totalRate, () => yieldControl(started / lookups))
+      const draw = ring.random.float() * totalRate
+      if (draw < 1) {
         ring.lookUp()
-        asked++
-      } else if (what < 1 + rate) ring.join()
+        started++
+      } else if (draw < 1 + rate) ring.join()
       else ring.leave()
     }
-    await ring.advanceTime(60, () => rest(1))
+    await ring.advanceTime(60, () => yieldControl(1))
     const { lengths, timeouts, failed } = ring.outcome(lookups)
     return {
-      name: churn.name,
+      name: chordChurnExperiment.name,
       parameters: values,
       summary: {
-        meanPath: lengths.length === 0 ? 0 : mean(lengths),
-        meanTimeouts: timeouts.length === 0 ? 0 : mean(timeouts),
+        meanPath: lengths.length === 0 ? 0 : arithmeticMean(lengths),
+        meanTimeouts: timeouts.length === 0 ? 0 : arithmeticMean(timeouts),
         failedPer10000: (10_000 * failed) / lookups,
         nodes: ring.live.length,
       },
       series: [
-        { name: SERIES.pathLength, points: distribution(lengths) },
-        { name: SERIES.timeouts, points: distribution(timeouts) },
+        { name: CHORD_SERIES.pathLength, points: relativeFrequencies(lengths) },
+        { name: CHORD_SERIES.timeouts, points: relativeFrequencies(timeouts) },
       ],
       reference: [],
-      ...(lengths.length === 0 ? { note: NONE_ANSWERED } : {}),
+      ...(lengths.length === 0 ? { note: NO_LOOKUP_ANSWERED_NOTE } : {}),
     }
   },
 }
 
-class ChurningRing extends Ring {
+class ChurningRing extends ChordTestRing {
   readonly #lengths: number[] = []
   readonly #timeouts: number[] = []
   #correct = 0
@@ -198,25 +198,25 @@ class ChurningRing extends Ring {
   #leaving: DhtId[] = []
 
   /** Starts periodic maintenance on every node. */
-  async start(rest: () => Promise<void>): Promise<void> {
+  async start(yieldControl: () => Promise<void>): Promise<void> {
     for (const [i, node] of this.live.entries()) {
       this.kernel.execute({ do: 'command', node, command: { do: 'start' } })
-      if (i % ITEMS_PER_SLICE === 0) await rest()
+      if (i % ITEMS_PER_SLICE === 0) await yieldControl()
     }
   }
 
   /** Runs the simulation for the given number of virtual seconds. */
-  async advanceTime(seconds: number, rest: () => Promise<void>): Promise<void> {
+  async advanceTime(seconds: number, yieldControl: () => Promise<void>): Promise<void> {
     const until_us = this.kernel.now_us + fromSeconds(seconds)
     let steps = 0
     while (this.kernel.nextDue_us <= until_us) {
       this.kernel.step()
       if (this.#joining.length > 0 || this.#leaving.length > 0) this.#updateMembers()
       if (this.#pending.length > 0) this.#collectAnswers()
-      if (++steps % ITEMS_PER_SLICE === 0) await rest()
+      if (++steps % ITEMS_PER_SLICE === 0) await yieldControl()
     }
     this.kernel.advanceTo(until_us)
-    await rest()
+    await yieldControl()
   }
 
   lookUp(): void {
@@ -229,7 +229,7 @@ class ChurningRing extends Ring {
   #updateMembers(): void {
     this.#joining = this.#joining.filter((id) => {
       if ((this.kernel.state(id) as ChordState).successor === null) return true
-      this.live.splice(placeOf(id, this.live), 0, id)
+      this.live.splice(insertionIndex(id, this.live), 0, id)
       return false
     })
     this.#leaving = this.#leaving.filter((id) => {
@@ -245,7 +245,7 @@ class ChurningRing extends Ring {
     this.#pending = this.#pending.filter(({ index, key, owners }) => {
       const operation = operations[index]
       if (operation?.returned_us === undefined) return true
-      const { owner, forwardings, timeouts } = lookupOf(operation.result)
+      const { owner, forwardings, timeouts } = toChordLookupStats(operation.result)
       this.#timeouts.push(timeouts)
       if (owner === null) return false
       this.#lengths.push(forwardings)
@@ -264,7 +264,7 @@ class ChurningRing extends Ring {
     const owners = [live[index] as DhtId]
     for (let i = 0; i < 5; i++) {
       const [before, at, after] = [index + i - 1, index + i, index + i + 1].map(
-        (place) => live[(place + live.length) % live.length] as DhtId,
+        (position) => live[(position + live.length) % live.length] as DhtId,
       ) as [DhtId, DhtId, DhtId]
       if ((this.kernel.state(before) as ChordState).successor === at) break
       owners.push(after)
@@ -293,7 +293,7 @@ class ChurningRing extends Ring {
 }
 
 /** Returns the index at which a new identifier belongs in the sorted list. */
-function placeOf(id: DhtId, sorted: readonly DhtId[]): number {
+function insertionIndex(id: DhtId, sorted: readonly DhtId[]): number {
   const index = findKeyOwnerIndex(id, sorted)
   return index === 0 && id > (sorted[sorted.length - 1] as DhtId) ? sorted.length : index
 }

@@ -1,13 +1,19 @@
-import { type Experiment, numberOf, type Reference, rests, type Values } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
-import { ascending, distribution, mean, percentile, variance } from '../statistics.ts'
-import { buildRing, NONE_ANSWERED, ringSeed } from './ring.ts'
-import { LABELS, SERIES } from './seriesNames.ts'
+import {
+  createYieldControl,
+  type Experiment,
+  getNumberParameter,
+  type ParameterValues,
+  type ReferenceSeries,
+} from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean, percentileOfSorted, relativeFrequencies, sampleVariance, sortSamples } from '../statistics.ts'
+import { buildChordTestRing, NO_LOOKUP_ANSWERED_NOTE, seedForRing } from './ring.ts'
+import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
 
 /** Fewer lookups would say too little about a single ring. */
-const LOOKUPS_A_RING = 50
+const MIN_LOOKUPS_PER_RING = 50
 /** The limit for the number of nodes in all rings of a run together. */
-const MOST_NODES = 200_000
+const MAX_TOTAL_NODES = 200_000
 
 const SOURCE = 'Stoica et al. 2003, table II: 1,000 nodes, 20 successors per node'
 
@@ -21,14 +27,14 @@ const TABLE_II = [
   { share: 0.5, path: 5.09, timeouts: 5.1 },
 ] as const
 
-const tableII = (name: string, figure: 'path' | 'timeouts'): Reference => ({
+const tableII = (name: string, figure: 'path' | 'timeouts'): ReferenceSeries => ({
   name,
   label: 'Chord paper, table II',
   source: SOURCE,
   points: TABLE_II.map((row) => [row.share, row[figure]]),
 })
 
-const OVER_FAILED = {
+const FAILED_SWEEP = {
   parameter: 'failed',
   values: TABLE_II.map(({ share }) => share),
   x: { label: 'Fraction of nodes that crashed', scale: 'linear', from: 0 },
@@ -43,7 +49,7 @@ const OVER_FAILED = {
  * mean timeouts of 60 rings ranged from 0.40 to 0.68. The result therefore also includes the means of the individual
  * rings.
  */
-export const failures: Experiment = {
+export const chordFailuresExperiment: Experiment = {
   name: 'chord/failures',
   title: 'Lookups after failures',
   summary:
@@ -60,8 +66,8 @@ export const failures: Experiment = {
     highestRing: 'Mean number of timeouts per lookup in the ring with the most timeouts.',
   },
   parameters: [
-    count('nodes', 'Number of nodes in each ring.', 1000, 100_000, 2),
-    count('successors', 'Length of each successor list.', 20, 64),
+    integerParameter('nodes', 'Number of nodes in each ring.', 1000, 100_000, 2),
+    integerParameter('successors', 'Length of each successor list.', 20, 64),
     {
       kind: 'number',
       name: 'failed',
@@ -70,19 +76,19 @@ export const failures: Experiment = {
       min: 0,
       max: 0.95,
     },
-    count(
+    integerParameter(
       'lookups',
       'Number of lookups. Each starts at a random live node and looks for a random key.',
       30_000,
       1_000_000,
     ),
-    count(
+    integerParameter(
       'rings',
       'Number of separate rings to simulate. The lookups are divided among them. All rings together can have at most 200,000 nodes.',
       60,
       1000,
     ),
-    SEED,
+    SEED_PARAMETER,
   ],
   charts: [
     {
@@ -90,34 +96,34 @@ export const failures: Experiment = {
       x: { label: 'Hops', scale: 'linear', from: 0 },
       y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
-      shows: [SERIES.pathLength, SERIES.publishedPath],
+      shows: [CHORD_SERIES.pathLength, CHORD_SERIES.publishedPath],
     },
     {
       title: 'Timeouts per lookup',
       x: { label: 'Timeouts', scale: 'linear', from: 0 },
       y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
-      shows: [SERIES.timeouts, SERIES.publishedTimeouts],
+      shows: [CHORD_SERIES.timeouts, CHORD_SERIES.publishedTimeouts],
     },
     {
       title: 'Variation in timeouts between rings',
       x: { label: 'Mean timeouts per lookup in one ring', scale: 'linear' },
       y: { label: 'Cumulative fraction of rings', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: [SERIES.singleRings, SERIES.publishedRing],
+      shows: [CHORD_SERIES.singleRings, CHORD_SERIES.publishedRing],
     },
   ],
   sweeps: [
     {
       title: 'Path length vs. crashed nodes',
-      ...OVER_FAILED,
+      ...FAILED_SWEEP,
       figures: [{ figure: 'meanPath', name: 'measured' }],
       y: { label: 'Mean hops', scale: 'linear', from: 0 },
       reference: [tableII('table II', 'path')],
     },
     {
       title: 'Timeouts vs. crashed nodes',
-      ...OVER_FAILED,
+      ...FAILED_SWEEP,
       figures: [
         { figure: 'meanTimeouts', name: 'timeouts', referenceIndex: 0 },
         { figure: 'lowestRing', name: 'lowest ring', label: 'best ring' },
@@ -128,7 +134,7 @@ export const failures: Experiment = {
     },
     {
       title: 'Successful lookups vs. crashed nodes (1,024 nodes, 10 successors each)',
-      ...OVER_FAILED,
+      ...FAILED_SWEEP,
       values: [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9],
       figures: [{ figure: 'correct', name: 'measured' }],
       y: { label: 'Fraction of lookups', scale: 'linear', from: 0, to: 1 },
@@ -137,25 +143,25 @@ export const failures: Experiment = {
     },
   ],
   async run(values, control) {
-    const nodes = numberOf(values, 'nodes')
-    const lookups = numberOf(values, 'lookups')
-    const seed = numberOf(values, 'seed')
-    const rest = rests(control)
-    const most = Math.min(Math.ceil(lookups / LOOKUPS_A_RING), Math.floor(MOST_NODES / nodes))
-    const rings = Math.max(1, Math.min(numberOf(values, 'rings'), most))
+    const nodes = getNumberParameter(values, 'nodes')
+    const lookups = getNumberParameter(values, 'lookups')
+    const seed = getNumberParameter(values, 'seed')
+    const yieldControl = createYieldControl(control)
+    const maxRings = Math.min(Math.ceil(lookups / MIN_LOOKUPS_PER_RING), Math.floor(MAX_TOTAL_NODES / nodes))
+    const rings = Math.max(1, Math.min(getNumberParameter(values, 'rings'), maxRings))
     const lengths: number[] = []
     const timeoutsByRing: number[][] = []
     let asked = 0
     let correct = 0
     for (let i = 0; i < rings; i++) {
-      const restHere = () => rest(asked / lookups)
-      const ring = await buildRing(
-        { nodes: { count: nodes, placement: 'random' }, successors: numberOf(values, 'successors') },
-        ringSeed(seed, i),
-        restHere,
+      const yieldWithProgress = () => yieldControl(asked / lookups)
+      const ring = await buildChordTestRing(
+        { nodes: { count: nodes, placement: 'random' }, successors: getNumberParameter(values, 'successors') },
+        seedForRing(seed, i),
+        yieldWithProgress,
       )
-      const dead = Math.min(nodes - 1, Math.round(nodes * numberOf(values, 'failed')))
-      await ring.crashRandomNodes(dead, restHere)
+      const dead = Math.min(nodes - 1, Math.round(nodes * getNumberParameter(values, 'failed')))
+      await ring.crashRandomNodes(dead, yieldWithProgress)
       const until = Math.round((lookups * (i + 1)) / rings)
       const timeouts: number[] = []
       timeoutsByRing.push(timeouts)
@@ -165,34 +171,34 @@ export const failures: Experiment = {
         timeouts.push(found.timeouts)
         if (found.owner !== null) lengths.push(found.forwardings)
         if (found.owner === ring.ownerOf(key)) correct++
-        await restHere()
+        await yieldWithProgress()
       }
     }
     const noneAnswered = lengths.length === 0
-    const sorted = noneAnswered ? [0] : ascending(lengths)
+    const sorted = noneAnswered ? [0] : sortSamples(lengths)
     const timeouts = timeoutsByRing.flat()
     const means = ringMeans(timeoutsByRing)
     return {
-      name: failures.name,
+      name: chordFailuresExperiment.name,
       parameters: values,
       summary: {
-        meanPath: mean(sorted),
-        meanTimeouts: mean(timeouts),
-        p1Path: percentile(sorted, 0.01),
-        p99Path: percentile(sorted, 0.99),
+        meanPath: arithmeticMean(sorted),
+        meanTimeouts: arithmeticMean(timeouts),
+        p1Path: percentileOfSorted(sorted, 0.01),
+        p99Path: percentileOfSorted(sorted, 0.99),
         correct: correct / lookups,
         answered: lengths.length / lookups,
-        ringDeviation: Math.sqrt(variance(means)),
+        ringDeviation: Math.sqrt(sampleVariance(means)),
         lowestRing: means[0] as number,
         highestRing: means[means.length - 1] as number,
       },
       series: [
-        { name: SERIES.pathLength, points: distribution(lengths) },
-        { name: SERIES.timeouts, points: distribution(timeouts) },
-        { name: SERIES.singleRings, points: means.map((one, i) => [one, (i + 1) / means.length]) },
+        { name: CHORD_SERIES.pathLength, points: relativeFrequencies(lengths) },
+        { name: CHORD_SERIES.timeouts, points: relativeFrequencies(timeouts) },
+        { name: CHORD_SERIES.singleRings, points: means.map((one, i) => [one, (i + 1) / means.length]) },
       ],
-      reference: published(values),
-      ...(noneAnswered ? { note: NONE_ANSWERED } : {}),
+      reference: publishedMeans(values),
+      ...(noneAnswered ? { note: NO_LOOKUP_ANSWERED_NOTE } : {}),
     }
   },
 }
@@ -202,19 +208,19 @@ export const failures: Experiment = {
  * means are therefore shrunk toward their average, to the spread that very many lookups would give.
  */
 function ringMeans(samples: readonly (readonly number[])[]): number[] {
-  const means = ascending(samples.map(mean))
-  const middle = mean(means)
-  const all = variance(means)
-  const byChance = mean(samples.map((sample) => variance(sample) / sample.length))
-  const share = all === 0 ? 0 : Math.sqrt(Math.max(0, 1 - byChance / all))
+  const means = sortSamples(samples.map(arithmeticMean))
+  const middle = arithmeticMean(means)
+  const all = sampleVariance(means)
+  const samplingVariance = arithmeticMean(samples.map((sample) => sampleVariance(sample) / sample.length))
+  const share = all === 0 ? 0 : Math.sqrt(Math.max(0, 1 - samplingVariance / all))
   return means.map((one) => middle + (one - middle) * share)
 }
 
 /** Returns vertical lines at the published means, if the run uses the paper's settings. */
-function published({ nodes, successors, failed }: Values): Reference[] {
+function publishedMeans({ nodes, successors, failed }: ParameterValues): ReferenceSeries[] {
   const row = TABLE_II.find(({ share }) => share === failed)
   if (row === undefined || nodes !== 1000 || successors !== 20) return []
-  const upright = (name: string, label: string, x: number): Reference => ({
+  const verticalLine = (name: string, label: string, x: number): ReferenceSeries => ({
     name,
     label,
     source: SOURCE,
@@ -224,8 +230,8 @@ function published({ nodes, successors, failed }: Values): Reference[] {
     ],
   })
   return [
-    upright(SERIES.publishedPath, LABELS.publishedPath, row.path),
-    upright(SERIES.publishedTimeouts, LABELS.publishedTimeouts, row.timeouts),
-    upright(SERIES.publishedRing, LABELS.publishedRing, row.timeouts),
+    verticalLine(CHORD_SERIES.publishedPath, CHORD_SERIES_LABELS.publishedPath, row.path),
+    verticalLine(CHORD_SERIES.publishedTimeouts, CHORD_SERIES_LABELS.publishedTimeouts, row.timeouts),
+    verticalLine(CHORD_SERIES.publishedRing, CHORD_SERIES_LABELS.publishedRing, row.timeouts),
   ]
 }

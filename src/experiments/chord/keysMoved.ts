@@ -1,17 +1,17 @@
 import { keysMovedByModuloHashing } from '../../protocols/chord/directory.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
-import { mean } from '../statistics.ts'
-import { buildRing, type Ring, ringSeed } from './ring.ts'
-import { SERIES } from './seriesNames.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean } from '../statistics.ts'
+import { buildChordTestRing, type ChordTestRing, seedForRing } from './ring.ts'
+import { CHORD_SERIES } from './seriesNames.ts'
 
 /**
  * The number of random rings to average over. The number of moved keys depends strongly on where the new node lands.
  */
 const RINGS = 40
-const MOST_NODES = 1_000_000
+const MAX_TOTAL_NODES = 1_000_000
 /** The ring sizes in the sweep. */
 const SIZES = [4, 8, 16, 32, 64, 128, 256]
 
@@ -19,7 +19,7 @@ const SIZES = [4, 8, 16, 32, 64, 128, 256]
  * Measures how many keys move when a node is added. It compares modulo hashing (CS162 slide 8) with consistent hashing
  * (slide 9).
  */
-export const keysMoved: Experiment = {
+export const keysMovedExperiment: Experiment = {
   name: 'chord/keys-moved',
   title: 'Keys moved when a node joins',
   summary:
@@ -31,9 +31,9 @@ export const keysMoved: Experiment = {
       'The fraction of keys that the new node should get: 1 / (N + 1), where N is the number of nodes before the join.',
   },
   parameters: [
-    count('nodes', 'Number of nodes before the new node joins.', 100, 100_000),
-    count('keys', 'Number of keys. Their identifiers are random.', 10_000, 100_000),
-    SEED,
+    integerParameter('nodes', 'Number of nodes before the new node joins.', 100, 100_000),
+    integerParameter('keys', 'Number of keys. Their identifiers are random.', 10_000, 100_000),
+    SEED_PARAMETER,
   ],
   charts: [
     {
@@ -41,7 +41,7 @@ export const keysMoved: Experiment = {
       x: { label: 'Trial (one random ring each)', scale: 'linear' },
       y: { label: 'Fraction of keys moved', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: [SERIES.modulo, SERIES.consistent, SERIES.fairShare],
+      shows: [CHORD_SERIES.modulo, CHORD_SERIES.consistent, CHORD_SERIES.fairShare],
     },
   ],
   sweeps: [
@@ -62,7 +62,7 @@ export const keysMoved: Experiment = {
           points: SIZES.map((nodes) => [nodes, nodes / (nodes + 1)]),
         },
         {
-          name: SERIES.fairShare,
+          name: CHORD_SERIES.fairShare,
           source: 'the new node takes an equal share of the keys',
           points: SIZES.map((nodes) => [nodes, 1 / (nodes + 1)]),
         },
@@ -71,37 +71,37 @@ export const keysMoved: Experiment = {
     },
   ],
   async run(values, control) {
-    const [nodes, keys, seed] = ['nodes', 'keys', 'seed'].map((name) => numberOf(values, name)) as [
+    const [nodes, keys, seed] = ['nodes', 'keys', 'seed'].map((name) => getNumberParameter(values, name)) as [
       number,
       number,
       number,
     ]
-    const rest = rests(control)
+    const yieldControl = createYieldControl(control)
     const modulo: number[] = []
     const consistent: number[] = []
-    const rings = Math.min(RINGS, Math.ceil(MOST_NODES / nodes))
+    const rings = Math.min(RINGS, Math.ceil(MAX_TOTAL_NODES / nodes))
     for (let i = 0; i < rings; i++) {
-      const ring = await buildRing(
+      const ring = await buildChordTestRing(
         { variant: 'lecture', nodes: { count: nodes, placement: 'random' }, keys: { count: keys } },
-        ringSeed(seed, i),
-        (share) => rest((i + 0.8 * share) / rings),
+        seedForRing(seed, i),
+        (share) => yieldControl((i + 0.8 * share) / rings),
       )
       const stored = ring.live.flatMap((id) => keysOf(ring, id))
       modulo.push(keysMovedByModuloHashing(stored, nodes, nodes + 1).length / keys)
       consistent.push(addNode(ring) / keys)
-      await rest((i + 1) / rings)
+      await yieldControl((i + 1) / rings)
     }
     return {
-      name: keysMoved.name,
+      name: keysMovedExperiment.name,
       parameters: values,
-      summary: { modulo: mean(modulo), consistent: mean(consistent), theory: 1 / (nodes + 1) },
+      summary: { modulo: arithmeticMean(modulo), consistent: arithmeticMean(consistent), theory: 1 / (nodes + 1) },
       series: [
-        { name: SERIES.modulo, points: modulo.map((share, i) => [i + 1, share]) },
-        { name: SERIES.consistent, points: consistent.map((share, i) => [i + 1, share]) },
+        { name: CHORD_SERIES.modulo, points: modulo.map((share, i) => [i + 1, share]) },
+        { name: CHORD_SERIES.consistent, points: consistent.map((share, i) => [i + 1, share]) },
       ],
       reference: [
         {
-          name: SERIES.fairShare,
+          name: CHORD_SERIES.fairShare,
           source: 'the new node takes an equal share of the keys',
           points: [
             [1, 1 / (nodes + 1)],
@@ -113,10 +113,10 @@ export const keysMoved: Experiment = {
   },
 }
 
-const keysOf = (ring: Ring, id: DhtId) => Object.keys((ring.kernel.state(id) as ChordState).keys).map(Number)
+const keysOf = (ring: ChordTestRing, id: DhtId) => Object.keys((ring.kernel.state(id) as ChordState).keys).map(Number)
 
 /** Lets a new node join and stabilize, and returns the number of keys that it received. */
-function addNode(ring: Ring): number {
+function addNode(ring: ChordTestRing): number {
   const { kernel } = ring
   let id = ring.randomIdentifier()
   while (kernel.status(id) !== undefined) id = ring.randomIdentifier()

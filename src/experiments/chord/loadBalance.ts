@@ -1,11 +1,11 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_SLICE } from '../../protocols/dht/distinct.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { aboveLimit } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { ascending, mean, percentile } from '../statistics.ts'
-import { buildRing, type Ring } from './ring.ts'
-import { SERIES } from './seriesNames.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { aboveLimitError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
+import { buildChordTestRing, type ChordTestRing } from './ring.ts'
+import { CHORD_SERIES } from './seriesNames.ts'
 
 /**
  * A machine owns one exponentially distributed arc per identifier, so their total length is gamma-distributed. These
@@ -18,13 +18,13 @@ const GAMMA = [
   { shape: 10, p1: 0.413, p99: 1.878 },
   { shape: 20, p1: 0.5541, p99: 1.592 },
 ]
-const ARCS = 'gamma distribution (the total size of a machine’s key ranges, if identifiers are random)'
+const GAMMA_SOURCE = 'gamma distribution (the total size of a machine’s key ranges, if identifiers are random)'
 
 /** The limit for the identifiers of all machines together. A larger ring takes too long to build. */
-const MOST_IDENTIFIERS = 1_000_000
+const MAX_IDENTIFIERS = 1_000_000
 
 /** Measures how evenly keys are spread over the nodes (Stoica et al. 2003, section V-B, figures 8 and 9). */
-export const loadBalance: Experiment = {
+export const chordLoadBalanceExperiment: Experiment = {
   name: 'chord/load-balance',
   title: 'Load balance',
   summary: 'Measures how evenly keys are spread over the machines, with one or more virtual nodes per machine.',
@@ -36,10 +36,10 @@ export const loadBalance: Experiment = {
     empty: 'Fraction of machines that store no keys.',
   },
   parameters: [
-    count('nodes', 'Number of machines.', 10_000, 100_000),
-    count('keys', 'Number of keys. Their identifiers are random.', 500_000, 1_000_000),
-    count('virtualNodes', 'Number of virtual nodes per machine.', 1, 100),
-    SEED,
+    integerParameter('nodes', 'Number of machines.', 10_000, 100_000),
+    integerParameter('keys', 'Number of keys. Their identifiers are random.', 500_000, 1_000_000),
+    integerParameter('virtualNodes', 'Number of virtual nodes per machine.', 1, 100),
+    SEED_PARAMETER,
   ],
   charts: [
     {
@@ -47,7 +47,7 @@ export const loadBalance: Experiment = {
       x: { label: 'Cumulative fraction of machines', scale: 'linear', from: 0, to: 1 },
       y: { label: 'Keys, relative to the mean', scale: 'linear', from: 0 },
       kind: 'line',
-      shows: [SERIES.loadByRank, SERIES.exponential],
+      shows: [CHORD_SERIES.loadByRank, CHORD_SERIES.exponential],
     },
   ],
   sweeps: [
@@ -65,13 +65,13 @@ export const loadBalance: Experiment = {
         {
           name: '99th percentile of arcs',
           label: '99th percentile in theory',
-          source: ARCS,
+          source: GAMMA_SOURCE,
           points: GAMMA.map(({ shape, p99 }) => [shape, p99]),
         },
         {
           name: '1st percentile of arcs',
           label: '1st percentile in theory',
-          source: ARCS,
+          source: GAMMA_SOURCE,
           points: GAMMA.map(({ shape, p1 }) => [shape, p1]),
         },
       ],
@@ -79,24 +79,24 @@ export const loadBalance: Experiment = {
     },
   ],
   validate(values) {
-    const [nodes, virtualNodes] = [numberOf(values, 'nodes'), numberOf(values, 'virtualNodes')]
-    const most = Math.floor(MOST_IDENTIFIERS / nodes)
-    if (virtualNodes <= most) return []
-    const bound = `${most} with ${nodes} machines (${MOST_IDENTIFIERS} virtual nodes in total)`
-    return [aboveLimit('virtualNodes', bound, virtualNodes)]
+    const [nodes, virtualNodes] = [getNumberParameter(values, 'nodes'), getNumberParameter(values, 'virtualNodes')]
+    const maxVirtualNodes = Math.floor(MAX_IDENTIFIERS / nodes)
+    if (virtualNodes <= maxVirtualNodes) return []
+    const bound = `${maxVirtualNodes} with ${nodes} machines (${MAX_IDENTIFIERS} virtual nodes in total)`
+    return [aboveLimitError('virtualNodes', bound, virtualNodes)]
   },
   async run(values, control) {
-    const nodes = numberOf(values, 'nodes')
-    const virtualNodes = numberOf(values, 'virtualNodes')
-    const rest = rests(control)
-    const ring = await buildRing(
+    const nodes = getNumberParameter(values, 'nodes')
+    const virtualNodes = getNumberParameter(values, 'virtualNodes')
+    const yieldControl = createYieldControl(control)
+    const ring = await buildChordTestRing(
       {
         nodes: { count: nodes, placement: 'random' },
         virtualNodes,
-        keys: { count: numberOf(values, 'keys') },
+        keys: { count: getNumberParameter(values, 'keys') },
       },
-      numberOf(values, 'seed'),
-      (share) => rest(0.9 * share),
+      getNumberParameter(values, 'seed'),
+      (share) => yieldControl(0.9 * share),
     )
     const loads = Array.from({ length: nodes }, () => 0)
     const ids = shuffled(ring)
@@ -104,26 +104,26 @@ export const loadBalance: Experiment = {
       const { keys } = ring.kernel.state(ids[i] as number) as ChordState
       const machine = i % nodes
       loads[machine] = (loads[machine] as number) + Object.keys(keys).length
-      if (i % ITEMS_PER_SLICE === 0) await rest(0.9 + (0.1 * i) / ids.length)
+      if (i % ITEMS_PER_SLICE === 0) await yieldControl(0.9 + (0.1 * i) / ids.length)
     }
-    const average = mean(loads)
-    const sorted = ascending(loads).map((load) => load / average)
+    const average = arithmeticMean(loads)
+    const sorted = sortSamples(loads).map((load) => load / average)
     return {
-      name: loadBalance.name,
+      name: chordLoadBalanceExperiment.name,
       parameters: values,
       summary: {
         mean: average,
-        p1: percentile(sorted, 0.01),
-        p99: percentile(sorted, 0.99),
+        p1: percentileOfSorted(sorted, 0.01),
+        p99: percentileOfSorted(sorted, 0.99),
         max: sorted[sorted.length - 1] as number,
         empty: sorted.filter((load) => load === 0).length / nodes,
       },
-      series: [{ name: SERIES.loadByRank, points: quantiles(sorted) }],
+      series: [{ name: CHORD_SERIES.loadByRank, points: quantiles(sorted) }],
       reference:
         virtualNodes === 1
           ? [
               {
-                name: SERIES.exponential,
+                name: CHORD_SERIES.exponential,
                 source: 'the distribution of key range sizes, if node identifiers are random',
                 points: exponential(),
               },
@@ -136,13 +136,13 @@ export const loadBalance: Experiment = {
 const SHARES = Array.from({ length: 99 }, (_, i) => (i + 1) / 100)
 
 const quantiles = (sorted: readonly number[]) =>
-  SHARES.map((share): [number, number] => [share, percentile(sorted, share)])
+  SHARES.map((share): [number, number] => [share, percentileOfSorted(sorted, share)])
 
 /** With one identifier per node, the lengths of the nodes' arcs are approximately exponentially distributed. */
 const exponential = () => SHARES.map((share): [number, number] => [share, -Math.log(1 - share)])
 
 /** Returns the identifiers in random order. Assigning them round robin then gives each machine a random set. */
-function shuffled({ live, random }: Ring): number[] {
+function shuffled({ live, random }: ChordTestRing): number[] {
   const ids = [...live]
   for (let i = ids.length - 1; i > 0; i--) {
     const j = random.below(i + 1)

@@ -1,14 +1,14 @@
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { aboveLimit } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { ascending, distribution, mean, percentile } from '../statistics.ts'
-import { buildRing, ringSeed } from './ring.ts'
-import { LABELS, SERIES } from './seriesNames.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { aboveLimitError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortSamples } from '../statistics.ts'
+import { buildChordTestRing, seedForRing } from './ring.ts'
+import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
 
 /** A new random ring is built after this many lookups, because small rings differ a lot from each other. */
-const LOOKUPS_A_RING = 10
+const LOOKUPS_PER_RING = 10
 /** The limit for the nodes of all rings together. Building a large ring takes longer than running lookups on it. */
-const MOST_NODES = 200_000
+const MAX_TOTAL_NODES = 200_000
 /** The ring sizes in the sweep: 2^3 to 2^14. */
 const SIZES = Array.from({ length: 12 }, (_, i) => 2 ** (i + 3))
 
@@ -16,7 +16,7 @@ const SIZES = Array.from({ length: 12 }, (_, i) => 2 ** (i + 3))
  * Measures the path length of lookups with finger tables (Stoica et al. 2003, section V-C). The mean is about ½ log2 N
  * forwardings.
  */
-export const pathLength: Experiment = {
+export const chordPathLengthExperiment: Experiment = {
   name: 'chord/path-length',
   title: 'Path length of lookups',
   summary:
@@ -29,10 +29,15 @@ export const pathLength: Experiment = {
     rings: 'Number of random rings measured.',
   },
   parameters: [
-    count('nodes', 'Number of nodes in the ring.', 1024, 100_000),
-    count('lookups', 'Number of lookups. Each starts at a random node and looks for a random key.', 20_000, 1_000_000),
-    { ...count('bits', 'Number of bits in an identifier.', 32, 32, 3) },
-    SEED,
+    integerParameter('nodes', 'Number of nodes in the ring.', 1024, 100_000),
+    integerParameter(
+      'lookups',
+      'Number of lookups. Each starts at a random node and looks for a random key.',
+      20_000,
+      1_000_000,
+    ),
+    { ...integerParameter('bits', 'Number of bits in an identifier.', 32, 32, 3) },
+    SEED_PARAMETER,
   ],
   charts: [
     {
@@ -40,7 +45,7 @@ export const pathLength: Experiment = {
       x: { label: 'Hops', scale: 'linear', from: 0 },
       y: { label: 'Fraction of lookups', scale: 'linear', from: 0 },
       kind: 'bars',
-      shows: [SERIES.distribution, SERIES.halfLogN],
+      shows: [CHORD_SERIES.distribution, CHORD_SERIES.halfLogN],
     },
   ],
   sweeps: [
@@ -53,8 +58,8 @@ export const pathLength: Experiment = {
       y: { label: 'Mean hops', scale: 'linear', from: 0 },
       reference: [
         {
-          name: SERIES.halfLogN,
-          label: LABELS.halfLogN,
+          name: CHORD_SERIES.halfLogN,
+          label: CHORD_SERIES_LABELS.halfLogN,
           source: 'Stoica et al. 2003, section V-C',
           points: SIZES.map((nodes) => [nodes, Math.log2(nodes) / 2]),
         },
@@ -63,46 +68,47 @@ export const pathLength: Experiment = {
     },
   ],
   validate(values) {
-    const [nodes, bits] = [numberOf(values, 'nodes'), numberOf(values, 'bits')]
+    const [nodes, bits] = [getNumberParameter(values, 'nodes'), getNumberParameter(values, 'bits')]
     if (nodes <= 2 ** bits) return []
-    return [aboveLimit('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
+    return [aboveLimitError('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
   },
   async run(values, control) {
-    const [nodes, lookups, bits, seed] = ['nodes', 'lookups', 'bits', 'seed'].map((name) => numberOf(values, name)) as [
-      number,
-      number,
-      number,
-      number,
-    ]
-    const rest = rests(control)
-    const rings = Math.max(1, Math.min(Math.ceil(lookups / LOOKUPS_A_RING), Math.floor(MOST_NODES / nodes)))
+    const [nodes, lookups, bits, seed] = ['nodes', 'lookups', 'bits', 'seed'].map((name) =>
+      getNumberParameter(values, name),
+    ) as [number, number, number, number]
+    const yieldControl = createYieldControl(control)
+    const rings = Math.max(1, Math.min(Math.ceil(lookups / LOOKUPS_PER_RING), Math.floor(MAX_TOTAL_NODES / nodes)))
     const lengths: number[] = []
     for (let i = 0; i < rings; i++) {
-      const restHere = () => rest(lengths.length / lookups)
-      const ring = await buildRing({ bits, nodes: { count: nodes, placement: 'random' } }, ringSeed(seed, i), restHere)
+      const yieldWithProgress = () => yieldControl(lengths.length / lookups)
+      const ring = await buildChordTestRing(
+        { bits, nodes: { count: nodes, placement: 'random' } },
+        seedForRing(seed, i),
+        yieldWithProgress,
+      )
       const until = Math.round((lookups * (i + 1)) / rings)
       while (lengths.length < until) {
         lengths.push(ring.lookup(ring.randomNode(), ring.randomIdentifier(bits)).forwardings)
-        await restHere()
+        await yieldWithProgress()
       }
     }
-    const sorted = ascending(lengths)
+    const sorted = sortSamples(lengths)
     const theory = Math.log2(nodes) / 2
     return {
-      name: pathLength.name,
+      name: chordPathLengthExperiment.name,
       parameters: values,
       summary: {
-        mean: mean(lengths),
+        mean: arithmeticMean(lengths),
         theory,
-        p1: percentile(sorted, 0.01),
-        p99: percentile(sorted, 0.99),
+        p1: percentileOfSorted(sorted, 0.01),
+        p99: percentileOfSorted(sorted, 0.99),
         rings,
       },
-      series: [{ name: SERIES.distribution, points: distribution(lengths) }],
+      series: [{ name: CHORD_SERIES.distribution, points: relativeFrequencies(lengths) }],
       reference: [
         {
-          name: SERIES.halfLogN,
-          label: LABELS.halfLogN,
+          name: CHORD_SERIES.halfLogN,
+          label: CHORD_SERIES_LABELS.halfLogN,
           source: 'Stoica et al. 2003, section V-C',
           points: [
             [theory, 0],

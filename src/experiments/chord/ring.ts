@@ -13,20 +13,20 @@ import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.t
 export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
 /** The ring settings that an experiment specifies. The rest come from `DEFAULT_TEST_RING_CONFIG`. */
-export type RingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
+export type ChordTestRingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
 type ChordNodes = Extract<ChordConfig['nodes'], { readonly count: number }>
 
 /** Yields to the event loop during a long computation. `share` is the progress from 0 to 1. */
-export type Rest = (share: number) => Promise<void>
+export type YieldControl = (share: number) => Promise<void>
 
-export const NO_REST: Rest = async () => {}
+export const NEVER_YIELD: YieldControl = async () => {}
 
 /** Returns the seed for ring number `index` of an experiment. Different experiment seeds give different rings. */
-export function ringSeed(seed: number, index: number): number {
+export function seedForRing(seed: number, index: number): number {
   return seed * 100_003 + index
 }
 
-export const RING_DEFAULTS: Omit<ChordConfig, 'nodes'> = {
+export const DEFAULT_TEST_RING_CONFIG: Omit<ChordConfig, 'nodes'> = {
   bits: 32,
   keys: {},
   successors: 1,
@@ -39,10 +39,11 @@ export const RING_DEFAULTS: Omit<ChordConfig, 'nodes'> = {
 }
 
 /** The note for a result whose path length metrics are 0 because no lookup was answered. */
-export const NONE_ANSWERED = 'No lookup was answered, so the path length could not be measured and is shown as 0.'
+export const NO_LOOKUP_ANSWERED_NOTE =
+  'No lookup was answered, so the path length could not be measured and is shown as 0.'
 
 /** The result of one lookup. */
-export interface Lookup {
+export interface ChordLookupStats {
   readonly owner: DhtId | null
   /** The number of forwardings on the path to the key's predecessor. The last hop, to the owner, is not counted. */
   readonly forwardings: number
@@ -54,13 +55,13 @@ export interface Lookup {
  * Creates a kernel with all nodes of a ring, in the state in which a scenario would start. It checks no invariants,
  * because the experiments compare the answers with the live nodes themselves.
  */
-export async function populated(
-  config: RingConfig,
+export async function createPopulatedChordKernel(
+  config: ChordTestRingConfig,
   seed: number,
-  rest: Rest = NO_REST,
+  yieldControl: YieldControl = NEVER_YIELD,
   latency_ms: LatencyDistribution = 10,
 ): Promise<ChordKernel> {
-  const whole: ChordConfig = { ...RING_DEFAULTS, ...config }
+  const fullConfig: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, ...config }
   const scenario: Scenario = {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'chord',
@@ -68,16 +69,16 @@ export async function populated(
     summary: '',
     seed,
     network: { latency_ms, loss: 0, duplication: 0 },
-    config: whole,
+    config: fullConfig,
     actions: [],
     expect: [],
   }
   const kernel: ChordKernel = new Kernel(chordProtocol.behavior(scenario), scenario.network, seed)
-  const slices = slicesOf(whole)
+  const slices = countBuildSlices(fullConfig)
   let done = 0
-  for (const member of chordInitialNodesInSlices(whole, new RandomStream(seed, 'workload'))) {
+  for (const member of chordInitialNodesInSlices(fullConfig, new RandomStream(seed, 'workload'))) {
     if (member !== undefined) kernel.addNode(...member)
-    if (member === undefined || kernel.addresses.length % ITEMS_PER_SLICE === 0) await rest(++done / slices)
+    if (member === undefined || kernel.addresses.length % ITEMS_PER_SLICE === 0) await yieldControl(++done / slices)
   }
   return kernel
 }
@@ -86,18 +87,22 @@ export async function populated(
  * Returns the number of work slices needed to build a ring. Every node and every key is processed twice: generated,
  * then added.
  */
-function slicesOf({ nodes, virtualNodes, keys }: ChordConfig): number {
+function countBuildSlices({ nodes, virtualNodes, keys }: ChordConfig): number {
   const ids = (nodes as ChordNodes).count * virtualNodes
   return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_PER_SLICE)
 }
 
 /** Builds a ring for an experiment to run on. */
-export async function buildRing(config: RingConfig, seed: number, rest: Rest = NO_REST): Promise<Ring> {
-  return new Ring(await populated(config, seed, rest), seed)
+export async function buildChordTestRing(
+  config: ChordTestRingConfig,
+  seed: number,
+  yieldControl: YieldControl = NEVER_YIELD,
+): Promise<ChordTestRing> {
+  return new ChordTestRing(await createPopulatedChordKernel(config, seed, yieldControl), seed)
 }
 
 /** A simulated Chord ring for experiments, with the list of its live nodes. */
-export class Ring {
+export class ChordTestRing {
   readonly kernel: ChordKernel
   readonly random: RandomStream
   /** The live nodes in ascending order. */
@@ -114,7 +119,7 @@ export class Ring {
     return this.live[this.random.below(this.live.length)] as DhtId
   }
 
-  randomIdentifier(bits = RING_DEFAULTS.bits): DhtId {
+  randomIdentifier(bits = DEFAULT_TEST_RING_CONFIG.bits): DhtId {
     return this.random.below(2 ** bits)
   }
 
@@ -129,22 +134,22 @@ export class Ring {
   }
 
   /** Crashes `count` randomly chosen nodes. */
-  async crashRandomNodes(count: number, rest: Rest): Promise<void> {
-    const places = drawDistinctIntegers(count, this.live.length, this.random)
+  async crashRandomNodes(count: number, yieldControl: YieldControl): Promise<void> {
+    const indexes = drawDistinctIntegers(count, this.live.length, this.random)
     let crashed = 0
-    for (const place of places) {
-      this.kernel.execute({ do: 'crash', node: this.live[place] as DhtId })
-      if (++crashed % ITEMS_PER_SLICE === 0) await rest(crashed / count)
+    for (const index of indexes) {
+      this.kernel.execute({ do: 'crash', node: this.live[index] as DhtId })
+      if (++crashed % ITEMS_PER_SLICE === 0) await yieldControl(crashed / count)
     }
-    this.live = this.live.filter((_, place) => !places.has(place))
+    this.live = this.live.filter((_, index) => !indexes.has(index))
   }
 
   /** Runs one lookup to completion. No other lookup may be in progress. */
-  lookup(from: DhtId, key: DhtId): Lookup {
+  lookup(from: DhtId, key: DhtId): ChordLookupStats {
     this.startLookup(from, key)
     const { kernel } = this
     while (!kernel.settled) kernel.step()
-    const found = lookupOf(kernel.operations[kernel.operations.length - 1]?.result)
+    const found = toChordLookupStats(kernel.operations[kernel.operations.length - 1]?.result)
     kernel.forgetOperations()
     return found
   }
@@ -156,7 +161,7 @@ export class Ring {
 }
 
 /** Converts the result of a lookup operation. An unanswered lookup has no owner. */
-export function lookupOf(result: unknown): Lookup {
+export function toChordLookupStats(result: unknown): ChordLookupStats {
   const answer = result as DhtLookupResult | undefined
   if (answer === undefined || answer.owner === null) {
     return { owner: null, forwardings: 0, timeouts: answer?.timeouts ?? 0 }

@@ -1,5 +1,5 @@
 /** Charts and other programs select series by these names. To reword a legend, change `CHORD_SERIES_LABELS` instead. */
-export const SERIES = {
+export const CHORD_SERIES = {
   pathLength: 'path length',
   timeouts: 'timeouts',
   distribution: 'distribution',
@@ -16,7 +16,7 @@ export const SERIES = {
 } as const
 
 /** The text that readers see in place of a name. */
-export const LABELS = {
+export const CHORD_SERIES_LABELS = {
   halfLogN: '½ log₂ N',
   publishedPath: 'mean hops in the Chord paper',
   publishedTimeouts: 'mean timeouts in the Chord paper',

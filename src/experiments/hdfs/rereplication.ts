@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
-import { shareWithin } from '../statistics.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { cumulativeDistribution } from '../statistics.ts'
 
 /** The replication factor. One replica of each block was lost. */
 const REPLICAS = 3
@@ -15,13 +15,13 @@ const ALL_COPIED = { name: 'all copied, the paper', label: 'Finish time in the G
  * model instead of the protocol: every transfer runs at the full rate, a node sends and receives one block at a time,
  * and the cluster limits the number of concurrent transfers.
  */
-export const rereplication: Experiment = {
+export const rereplicationExperiment: Experiment = {
   name: 'hdfs/rereplication',
   title: 'Re-replication',
   summary: 'How long it takes to restore every block of a crashed datanode to full replication.',
   parameters: [
-    count('nodes', 'Number of surviving datanodes.', 226, 10_000, REPLICAS),
-    count('blocks', 'Number of blocks on the crashed datanode.', 15_000, 100_000),
+    integerParameter('nodes', 'Number of surviving datanodes.', 226, 10_000, REPLICAS),
+    integerParameter('blocks', 'Number of blocks on the crashed datanode.', 15_000, 100_000),
     {
       kind: 'number',
       name: 'block_mb',
@@ -38,8 +38,8 @@ export const rereplication: Experiment = {
       min: 0.01,
       max: 10_000,
     },
-    count('concurrent', 'Maximum number of concurrent transfers in the cluster.', 91, 1000),
-    SEED,
+    integerParameter('concurrent', 'Maximum number of concurrent transfers in the cluster.', 91, 1000),
+    SEED_PARAMETER,
   ],
   figures: { seconds: 'Time from the start of the first transfer to the end of the last, in seconds.' },
   published: [
@@ -72,39 +72,37 @@ export const rereplication: Experiment = {
     },
   ],
   async run(values, control) {
-    const rest = rests(control)
+    const yieldControl = createYieldControl(control)
     const [nodes, blocks, block_mb, rate, concurrent] = (
       ['nodes', 'blocks', 'block_mb', 'clone_mb_s', 'concurrent'] as const
-    ).map((name) => numberOf(values, name)) as [number, number, number, number, number]
-    const dice = new RandomStream(numberOf(values, 'seed'), 'workload')
+    ).map((name) => getNumberParameter(values, name)) as [number, number, number, number, number]
+    const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
     // The times at which each node can next send, each node can next receive, and each of the cluster's transfer slots
     // is free.
-    const [sends, takes, places] = [nodes, nodes, concurrent].map((length) => new Float64Array(length)) as [
-      Float64Array,
-      Float64Array,
-      Float64Array,
-    ]
-    const someNodes = () => Array.from({ length: REPLICAS - 1 }, () => dice.below(nodes))
+    const [sendFreeAt, receiveFreeAt, slotFreeAt] = [nodes, nodes, concurrent].map(
+      (length) => new Float64Array(length),
+    ) as [Float64Array, Float64Array, Float64Array]
+    const someNodes = () => Array.from({ length: REPLICAS - 1 }, () => random.below(nodes))
     const ends: number[] = []
     for (let block = 0; block < blocks; block++) {
-      const [place, source, target] = [
-        earliest(places.keys(), places),
-        earliest(someNodes(), sends),
-        earliest(someNodes(), takes),
+      const [slot, source, target] = [
+        earliest(slotFreeAt.keys(), slotFreeAt),
+        earliest(someNodes(), sendFreeAt),
+        earliest(someNodes(), receiveFreeAt),
       ]
-      const start = Math.max(places[place] as number, sends[source] as number, takes[target] as number)
-      const end = start + (block_mb * (0.5 + dice.float())) / rate
-      places[place] = sends[source] = takes[target] = end
+      const start = Math.max(slotFreeAt[slot] as number, sendFreeAt[source] as number, receiveFreeAt[target] as number)
+      const end = start + (block_mb * (0.5 + random.float())) / rate
+      slotFreeAt[slot] = sendFreeAt[source] = receiveFreeAt[target] = end
       ends.push(end)
-      await rest(block / blocks)
+      await yieldControl(block / blocks)
     }
     const seconds = Math.max(...ends)
-    const share = shareWithin(ends, PUBLISHED_s)
+    const share = cumulativeDistribution(ends, PUBLISHED_s)
     // A curve needs no more points than it has pixels.
     const stride = Math.ceil(share.length / 500)
     const points = share.filter((_, i) => i % stride === 0 || i >= share.length - 2)
     return {
-      name: rereplication.name,
+      name: rereplicationExperiment.name,
       parameters: values,
       summary: { seconds },
       series: [{ ...COPIED, points }],
@@ -123,8 +121,9 @@ export const rereplication: Experiment = {
 }
 
 /** Returns the candidate that becomes free first. */
-function earliest(some: Iterable<number>, free: Float64Array): number {
+function earliest(candidates: Iterable<number>, freeAt: Float64Array): number {
   let first = -1
-  for (const one of some) if (first < 0 || (free[one] as number) < (free[first] as number)) first = one
+  for (const candidate of candidates)
+    if (first < 0 || (freeAt[candidate] as number) < (freeAt[first] as number)) first = candidate
   return first
 }

@@ -3,8 +3,8 @@ import type { ByteString } from '../../protocols/mapreduce/state.ts'
 import { encodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
 import { executeMapTask } from '../../protocols/mapreduce/wordCount.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { count } from '../parameters.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter } from '../parameters.ts'
 
 const WITH = { name: 'with combiner', label: 'With a combiner' }
 const WITHOUT = { name: 'without', label: 'Without a combiner' }
@@ -15,7 +15,7 @@ const POINTS = 12
  * Measures how many bytes a combiner saves by summing each map task's counts before the shuffle (OSDI 2004, section
  * 4.3; R2). It uses the lab's own map and combine functions, and counts bytes like Hadoop's REDUCE_SHUFFLE_BYTES.
  */
-export const combiner: Experiment = {
+export const combinerExperiment: Experiment = {
   name: 'mapreduce/combiner',
   title: 'How much a combiner saves',
   summary: 'The number of bytes shuffled in a word count, with and without a combiner.',
@@ -27,8 +27,8 @@ export const combiner: Experiment = {
       default: 'texts/declaration.txt',
       options: ['texts/declaration.txt', 'texts/sonnets.txt'],
     },
-    count('splits', 'Number of input splits. One map task processes each split.', 4, 1000),
-    count('reducers', 'Number of reducers. Each reducer fetches data from every map task.', 3, 100),
+    integerParameter('splits', 'Number of input splits. One map task processes each split.', 4, 1000),
+    integerParameter('reducers', 'Number of reducers. Each reducer fetches data from every map task.', 3, 100),
   ],
   figures: {
     bytesWith: 'Bytes shuffled with a combiner.',
@@ -59,8 +59,8 @@ export const combiner: Experiment = {
   ],
   async run(values, control) {
     const text = encodeUtf8((await control.read?.(values.file as string)) ?? '')
-    const [splits, reducers] = [numberOf(values, 'splits'), numberOf(values, 'reducers')]
-    const rest = rests(control)
+    const [splits, reducers] = [getNumberParameter(values, 'splits'), getNumberParameter(values, 'reducers')]
+    const yieldControl = createYieldControl(control)
     const curves = [true, false].map((combines) => ({
       ...(combines ? WITH : WITHOUT),
       points: [[0, 0]] as [number, number][],
@@ -69,12 +69,12 @@ export const combiner: Experiment = {
       const part = text.slice(0, Math.round((text.length * point) / POINTS))
       for (const [i, { points }] of curves.entries()) {
         const shape: JobPipeline = { map: 'words', combiner: i === 0, partitioner: 'hash', reducers }
-        points.push([part.length, await fetchedBytes(part, splits, shape, rest, point / POINTS)])
+        points.push([part.length, await fetchedBytes(part, splits, shape, yieldControl, point / POINTS)])
       }
     }
     const [bytesWith, bytesWithout] = curves.map(({ points }) => points.at(-1)?.[1] ?? 0) as [number, number]
     return {
-      name: combiner.name,
+      name: combinerExperiment.name,
       parameters: values,
       summary: { bytesWith, bytesWithout },
       series: curves,
@@ -88,7 +88,7 @@ async function fetchedBytes(
   text: ByteString,
   splits: number,
   shape: JobPipeline,
-  rest: (share: number) => Promise<void>,
+  yieldControl: (share: number) => Promise<void>,
   share: number,
 ): Promise<number> {
   const start = (split: number) => Math.floor((text.length * split) / splits)
@@ -97,7 +97,7 @@ async function fetchedBytes(
     const [offset, end] = [start(i), start(i + 1)]
     const records = readSplitRecords({ offset, length: end - offset, fileBytes: text.length }, text.slice(offset))
     for (const { fileBytes } of executeMapTask(records, shape).report.partitions) bytes += fileBytes
-    await rest(share)
+    await yieldControl(share)
   }
   return bytes
 }

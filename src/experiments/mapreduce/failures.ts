@@ -1,10 +1,10 @@
-import { KILLED, SOURCE, sortExperiment } from './sort.ts'
+import { createSortExperiment, SCALED_KILLED_WORKERS, SORT_BENCHMARK_SOURCE } from './sort.ts'
 
 /**
  * Shows that crashed workers delay a job only slightly, because only their work is re-executed (OSDI 2004, sections 3.3
  * and 5.5).
  */
-export const failures = sortExperiment(
+export const workerFailuresExperiment = createSortExperiment(
   {
     name: 'mapreduce/failures',
     title: 'Worker crashes',
@@ -13,7 +13,7 @@ export const failures = sortExperiment(
       {
         title: 'Job time vs. crashed workers',
         parameter: 'killed',
-        values: [0, KILLED, 10, 20, 40],
+        values: [0, SCALED_KILLED_WORKERS, 10, 20, 40],
         figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
         x: { label: 'Crashed workers (out of 44)', scale: 'linear' },
         y: { label: 'Job time (s)', scale: 'linear', from: 0 },
@@ -21,15 +21,15 @@ export const failures = sortExperiment(
           {
             name: 'the paper',
             label: 'MapReduce paper',
-            source: SOURCE,
+            source: SORT_BENCHMARK_SOURCE,
             points: [
               [0, 891],
-              [KILLED, 933],
+              [SCALED_KILLED_WORKERS, 933],
             ],
           },
         ],
       },
     ],
   },
-  { killed: KILLED },
+  { killed: SCALED_KILLED_WORKERS },
 )

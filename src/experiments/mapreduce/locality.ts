@@ -7,10 +7,10 @@ import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
 import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
 import type { DataLocality } from '../../protocols/mapreduce/state.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/world.ts'
-import { type Experiment, numberOf, rests, type Values } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
+import { createYieldControl, type Experiment, getNumberParameter, type ParameterValues } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 
-const PLACES: readonly {
+const LOCALITY_LEVELS: readonly {
   readonly figure: string
   readonly locality: DataLocality
   readonly name: string
@@ -31,9 +31,9 @@ const PLACES: readonly {
   { figure: 'remote', locality: 'remote', name: 'elsewhere', label: 'Block in another rack' },
 ]
 /** The chart shows only these levels. All other map tasks ran on a node that stores their block. */
-const AWAY = PLACES.slice(1)
+const NON_LOCAL_LEVELS = LOCALITY_LEVELS.slice(1)
 const Y = { label: 'Fraction of map tasks', scale: 'linear', from: 0, to: 1 } as const
-const SLICE = 2000
+const STEPS_PER_YIELD = 2000
 /** Every split and every block consists of exactly this line. */
 const LINE = 'a b\n'
 
@@ -41,16 +41,16 @@ const LINE = 'a b\n'
  * Measures how often the master schedules map tasks near their input (R4, "moves processes to data"; OSDI 2004, section
  * 3.4). Workers differ in speed, so a worker that finishes early takes the remaining tasks, wherever their input is.
  */
-export const locality: Experiment = {
+export const dataLocalityExperiment: Experiment = {
   name: 'mapreduce/locality',
   title: 'Data locality',
   summary: 'How many map tasks read their block from the same node, from the same rack, or from another rack.',
   parameters: [
-    count('workers', 'Number of workers. Each is also a datanode.', 40, 200),
-    count('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
-    count('replicas', 'Number of replicas of each block.', 3, 10),
-    count('maps', 'Number of map tasks. Each reads a different block.', 1000, 2000),
-    count('slots', 'Number of map tasks that a worker can run at once.', 2, 16),
+    integerParameter('workers', 'Number of workers. Each is also a datanode.', 40, 200),
+    integerParameter('racks', 'Number of racks. The workers are spread evenly over them.', 4, 50),
+    integerParameter('replicas', 'Number of replicas of each block.', 3, 10),
+    integerParameter('maps', 'Number of map tasks. Each reads a different block.', 1000, 2000),
+    integerParameter('slots', 'Number of map tasks that a worker can run at once.', 2, 16),
     {
       kind: 'number',
       name: 'spread',
@@ -59,7 +59,7 @@ export const locality: Experiment = {
       min: 0,
       max: 0.9,
     },
-    SEED,
+    SEED_PARAMETER,
   ],
   figures: {
     dataLocal: 'Fraction of map tasks that ran on a node with a replica of their block.',
@@ -72,7 +72,7 @@ export const locality: Experiment = {
       x: { label: 'Map tasks started', scale: 'linear', from: 0 },
       y: { label: 'Non-local map tasks', scale: 'linear', from: 0 },
       kind: 'line',
-      shows: AWAY.map(({ name }) => name),
+      shows: NON_LOCAL_LEVELS.map(({ name }) => name),
     },
   ],
   sweeps: [
@@ -80,7 +80,7 @@ export const locality: Experiment = {
       title: 'Data locality vs. replication factor',
       parameter: 'replicas',
       values: [1, 2, 3, 4, 5],
-      figures: PLACES,
+      figures: LOCALITY_LEVELS,
       x: { label: 'Replicas per block', scale: 'linear' },
       y: Y,
       reference: [],
@@ -89,7 +89,7 @@ export const locality: Experiment = {
       title: 'Data locality vs. cluster size',
       parameter: 'workers',
       values: [5, 10, 20, 50, 100, 200],
-      figures: PLACES,
+      figures: LOCALITY_LEVELS,
       x: { label: 'Workers', scale: 'log10' },
       y: Y,
       reference: [],
@@ -97,26 +97,26 @@ export const locality: Experiment = {
   ],
   async run(values, control) {
     const run = new ScenarioRun(mapReduceProtocol, scenarioOf(values))
-    const rest = rests(control)
-    const maps = numberOf(values, 'maps')
-    while (!run.toEnd(run.kernel.steps + SLICE)) {
-      await rest((mapReduceClusterOf(run.kernel).master.job?.mapsDone ?? 0) / maps)
+    const yieldControl = createYieldControl(control)
+    const maps = getNumberParameter(values, 'maps')
+    while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD)) {
+      await yieldControl((mapReduceClusterOf(run.kernel).master.job?.mapsDone ?? 0) / maps)
     }
     const { job } = mapReduceClusterOf(run.kernel).master
     if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
     // Operations are numbered in the order in which the attempts start.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
     const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)
-    const series = AWAY.map(({ name, label, locality: place }) => {
+    const series = NON_LOCAL_LEVELS.map(({ name, label, locality: level }) => {
       let soFar = 0
-      const points = started.map((one, i) => [i + 1, one === place ? ++soFar : soFar] as const)
+      const points = started.map((one, i) => [i + 1, one === level ? ++soFar : soFar] as const)
       return { name, label, points: [[0, 0] as const, ...points] }
     })
     return {
-      name: locality.name,
+      name: dataLocalityExperiment.name,
       parameters: values,
       summary: Object.fromEntries(
-        PLACES.map((place) => [place.figure, started.filter((one) => one === place.locality).length / maps]),
+        LOCALITY_LEVELS.map((level) => [level.figure, started.filter((one) => one === level.locality).length / maps]),
       ),
       series,
       reference: [],
@@ -124,11 +124,11 @@ export const locality: Experiment = {
   },
 }
 
-function scenarioOf(values: Values): Scenario {
+function scenarioOf(values: ParameterValues): Scenario {
   const [workers, racks, replicas, maps, slots, spread, seed] = (
     ['workers', 'racks', 'replicas', 'maps', 'slots', 'spread', 'seed'] as const
-  ).map((name) => numberOf(values, name)) as [number, number, number, number, number, number, number]
-  const dice = new RandomStream(seed, 'workload')
+  ).map((name) => getNumberParameter(values, name)) as [number, number, number, number, number, number, number]
+  const random = new RandomStream(seed, 'workload')
   const config = {
     input: { text: LINE.repeat(maps) },
     block_bytes: LINE.length,
@@ -137,7 +137,7 @@ function scenarioOf(values: Values): Scenario {
       name: `w${i + 1}`,
       rack: `r${(i % racks) + 1}`,
       slots,
-      speed: 1 + spread * (2 * dice.float() - 1),
+      speed: 1 + spread * (2 * random.float() - 1),
     })),
     costs: { task_start_s: 20 },
   }

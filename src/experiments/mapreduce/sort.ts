@@ -7,40 +7,47 @@ import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
 import { reducerForKey } from '../../protocols/mapreduce/partition.ts'
 import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/world.ts'
-import { type Control, type Experiment, numberOf, type Parameter, rests, type Values } from '../experiment.ts'
-import { aboveLimit, unmetRequirement } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { shareWithin } from '../statistics.ts'
+import {
+  createYieldControl,
+  type Experiment,
+  type ExperimentControl,
+  type ExperimentParameter,
+  getNumberParameter,
+  type ParameterValues,
+} from '../experiment.ts'
+import { aboveLimitError, unmetRequirementError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { cumulativeDistribution } from '../statistics.ts'
 
-export const SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
+export const SORT_BENCHMARK_SOURCE = 'Dean and Ghemawat 2004, sections 5.3 to 5.5'
 /** The defaults are one fortieth of the paper's 1,746 workers, 15,000 map tasks and 4,000 reduce tasks. */
-const PARAMETERS: readonly Parameter[] = [
-  count('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
-  count('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
-  count('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
-  count('slow', 'Number of stragglers: workers that take 4.7 times as long as the others.', 1, 200, 0),
-  count(
+const PARAMETERS: readonly ExperimentParameter[] = [
+  integerParameter('maps', 'Number of map tasks. Each takes 22 s.', 375, 1000),
+  integerParameter('reducers', 'Number of reducers. Each takes 230 s after the map phase.', 100, 100),
+  integerParameter('workers', 'Number of workers. Each runs one map task and one reducer at a time.', 44, 200, 2),
+  integerParameter('slow', 'Number of stragglers: workers that take 4.7 times as long as the others.', 1, 200, 0),
+  integerParameter(
     'killed',
     'Number of workers that crash. A crashed worker loses its tasks and restarts immediately.',
     0,
     200,
     0,
   ),
-  count('killedAt_s', 'Time of the crashes, in seconds after the job starts.', 180, 10_000),
+  integerParameter('killedAt_s', 'Time of the crashes, in seconds after the job starts.', 180, 10_000),
   {
     kind: 'switch',
     name: 'speculative',
     meaning: 'Whether the master starts backup tasks for stragglers.',
     default: true,
   },
-  SEED,
+  SEED_PARAMETER,
 ]
 const DONE = { name: 'reduces done', label: 'Reducers finished' }
 /** The number of killed workers that corresponds to the paper's 200 at this scale. */
-export const KILLED = 5
+export const SCALED_KILLED_WORKERS = 5
 
 /** The job times in the paper, each with the equivalent parameter values at this scale. */
-const MEASURED = [
+const PAPER_RESULTS = [
   {
     name: 'as usual',
     label: 'Paper: normal run',
@@ -57,31 +64,33 @@ const MEASURED = [
     name: '200 of 1,746 workers killed',
     label: 'Paper: 200 of 1,746 workers crash',
     value: 933,
-    when: { speculative: true, slow: 1, killed: KILLED },
+    when: { speculative: true, slow: 1, killed: SCALED_KILLED_WORKERS },
   },
 ] as const
-const LATEST_s = Math.max(...MEASURED.map(({ value }) => value))
+const LATEST_s = Math.max(...PAPER_RESULTS.map(({ value }) => value))
 
 /**
  * Creates an experiment that runs a scaled-down version of the paper's sort job. `defaults` overrides the default
  * parameter values.
  */
-export function sortExperiment(
+export function createSortExperiment(
   own: Pick<Experiment, 'name' | 'title' | 'summary' | 'sweeps'>,
-  standard: Values = {},
+  defaults: ParameterValues = {},
 ): Experiment {
   return {
     ...own,
-    parameters: PARAMETERS.map((one) => ({ ...one, default: standard[one.name] ?? one.default }) as Parameter),
+    parameters: PARAMETERS.map(
+      (one) => ({ ...one, default: defaults[one.name] ?? one.default }) as ExperimentParameter,
+    ),
     figures: {
       makespan_s: 'Job time: seconds from submission until the last reducer finishes.',
       backups: 'Number of backup tasks started.',
       rerunMaps: 'Number of map tasks re-executed because their output was lost.',
     },
-    published: MEASURED.map(({ value, when }) => ({
+    published: PAPER_RESULTS.map(({ value, when }) => ({
       figure: 'makespan_s',
       value,
-      source: SOURCE,
+      source: SORT_BENCHMARK_SOURCE,
       when: { maps: 375, reducers: 100, workers: 44, ...when },
       note: 'The simulated job is 40 times smaller than the job in the paper. The task durations come from figure 3 of the paper.',
     })),
@@ -91,30 +100,36 @@ export function sortExperiment(
         x: { label: 'Time since submission (s)', scale: 'linear', from: 0 },
         y: { label: 'Fraction of reducers finished', scale: 'linear', from: 0, to: 1 },
         kind: 'line',
-        shows: [DONE.name, ...MEASURED.map(({ name }) => name)],
+        shows: [DONE.name, ...PAPER_RESULTS.map(({ name }) => name)],
       },
     ],
     validate(values) {
-      if (numberOf(values, 'maps') < MIN_MAPS) {
+      if (getNumberParameter(values, 'maps') < MIN_MAPS) {
         const expected = `at least ${MIN_MAPS}, because fewer map tasks produce too little data to keep a reducer busy for ${REDUCE_s} s`
-        return [unmetRequirement('maps', expected, values.maps)]
+        return [unmetRequirementError('maps', expected, values.maps)]
       }
-      const most = numberOf(values, 'workers') - numberOf(values, 'slow') - 1
-      return numberOf(values, 'killed') > Math.max(0, most)
-        ? [aboveLimit('killed', `${Math.max(0, most)} with these numbers of workers and stragglers`, values.killed)]
+      const maxKilled = getNumberParameter(values, 'workers') - getNumberParameter(values, 'slow') - 1
+      return getNumberParameter(values, 'killed') > Math.max(0, maxKilled)
+        ? [
+            aboveLimitError(
+              'killed',
+              `${Math.max(0, maxKilled)} with these numbers of workers and stragglers`,
+              values.killed,
+            ),
+          ]
         : []
     },
     async run(values, control) {
-      const { summary, reduces_s } = await sortRun(values, control)
+      const { summary, reduces_s } = await runSortJob(values, control)
       return {
         name: own.name,
         parameters: values,
         summary,
-        series: [{ ...DONE, points: shareWithin(reduces_s, LATEST_s) }],
-        reference: MEASURED.map(({ name, label, value }) => ({
+        series: [{ ...DONE, points: cumulativeDistribution(reduces_s, LATEST_s) }],
+        reference: PAPER_RESULTS.map(({ name, label, value }) => ({
           name,
           label,
-          source: SOURCE,
+          source: SORT_BENCHMARK_SOURCE,
           points: [
             [value, 0],
             [value, 1],
@@ -127,10 +142,10 @@ export function sortExperiment(
 
 const [MAP_s, REDUCE_s, SLOWNESS] = [22, 230, 4.7] as const
 /** The time that all tasks would take in sequence, with the default parameters. */
-export const WORK_s = 375 * MAP_s + 100 * REDUCE_s
+export const SORT_TOTAL_WORK_s = 375 * MAP_s + 100 * REDUCE_s
 /** Workers that are not stragglers are faster or slower by up to this fraction. */
-const SPREAD = 0.05
-const SLICE = 2000
+const SPEED_VARIATION = 0.05
+const STEPS_PER_YIELD = 2000
 
 interface SortOutcome {
   readonly summary: Readonly<Record<string, number>>
@@ -139,13 +154,13 @@ interface SortOutcome {
 }
 
 /** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
-async function sortRun(values: Values, control: Control): Promise<SortOutcome> {
+async function runSortJob(values: ParameterValues, control: ExperimentControl): Promise<SortOutcome> {
   const run = new ScenarioRun(mapReduceProtocol, sortScenario(values))
-  const rest = rests(control)
-  const tasks = numberOf(values, 'maps') + numberOf(values, 'reducers')
-  while (!run.toEnd(run.kernel.steps + SLICE)) {
+  const yieldControl = createYieldControl(control)
+  const tasks = getNumberParameter(values, 'maps') + getNumberParameter(values, 'reducers')
+  while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD)) {
     const { job } = mapReduceClusterOf(run.kernel).master
-    await rest(job === null ? 0 : Math.min(1, (job.mapsDone + job.reducesDone) / tasks))
+    await yieldControl(job === null ? 0 : Math.min(1, (job.mapsDone + job.reducesDone) / tasks))
   }
   const { job } = mapReduceClusterOf(run.kernel).master
   if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
@@ -163,13 +178,13 @@ async function sortRun(values: Values, control: Control): Promise<SortOutcome> {
   }
 }
 
-function sortScenario(values: Values): Scenario {
+function sortScenario(values: ParameterValues): Scenario {
   const [maps, reducers, workers, slow, killed, killedAt_s, seed] = (
     ['maps', 'reducers', 'workers', 'slow', 'killed', 'killedAt_s', 'seed'] as const
-  ).map((name) => numberOf(values, name)) as [number, number, number, number, number, number, number]
-  const dice = new RandomStream(seed, 'workload')
+  ).map((name) => getNumberParameter(values, name)) as [number, number, number, number, number, number, number]
+  const random = new RandomStream(seed, 'workload')
   const names = Array.from({ length: workers }, (_, i) => `w${i + 1}`)
-  const line = `${keysOf(reducers).join(' ')}\n`
+  const line = `${oneKeyPerReducer(reducers).join(' ')}\n`
   // The bytes that each reducer fetches: one key with its count from every map task.
   const fetched = maps * (KEY_LETTERS + 4)
   const config = {
@@ -183,7 +198,7 @@ function sortScenario(values: Values): Scenario {
     workers: names.map((name, i) => ({
       name,
       slots: 1,
-      speed: i < slow ? 1 / SLOWNESS : 1 + SPREAD * (2 * dice.float() - 1),
+      speed: i < slow ? 1 / SLOWNESS : 1 + SPEED_VARIATION * (2 * random.float() - 1),
     })),
     speculative: values.speculative,
     slowstart: 0.05,
@@ -211,7 +226,7 @@ const KEY_LETTERS = 5
 const MIN_MAPS = Math.ceil((REDUCE_s - MAP_s) / (KEY_LETTERS + 4))
 
 /** Finds one key for each reducer, so that all reducers have the same amount of work. */
-function keysOf(reducers: number): readonly string[] {
+function oneKeyPerReducer(reducers: number): readonly string[] {
   const keys = new Map<number, string>()
   for (let i = 10 ** (KEY_LETTERS - 1); keys.size < reducers; i++) {
     const reducer = reducerForKey(String(i), 'hash', reducers)

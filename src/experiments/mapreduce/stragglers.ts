@@ -1,4 +1,4 @@
-import { SOURCE, sortExperiment } from './sort.ts'
+import { createSortExperiment, SORT_BENCHMARK_SOURCE } from './sort.ts'
 
 const SLOW = [0, 1, 2, 4, 8]
 
@@ -6,7 +6,7 @@ const SLOW = [0, 1, 2, 4, 8]
  * Shows that one slow machine delays a whole job, unless other workers run backups of its last tasks (OSDI 2004,
  * sections 3.6 and 5.4).
  */
-export const stragglers = sortExperiment({
+export const stragglersExperiment = createSortExperiment({
   name: 'mapreduce/stragglers',
   title: 'Stragglers',
   summary: 'How much slow workers (stragglers) delay a job, with and without backup tasks.',
@@ -21,7 +21,7 @@ export const stragglers = sortExperiment({
       {
         name: 'the paper',
         label: 'MapReduce paper',
-        source: SOURCE,
+        source: SORT_BENCHMARK_SOURCE,
         points: [[1, speculative ? 891 : 1283]],
       },
     ],

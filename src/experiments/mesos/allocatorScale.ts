@@ -3,35 +3,35 @@ import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { runAllocationRound } from '../../protocols/mesos/allocator/round.ts'
 import { AllocationSorter, type SorterEntry } from '../../protocols/mesos/allocator/sorter.ts'
 import { type AgentResources, NO_RESOURCES, sumResources } from '../../protocols/mesos/resources.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 
 /** The numbers of frameworks on the comparisons curve. */
-const FRAMEWORKS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
+const FRAMEWORK_COUNTS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
 
 /** The numbers of agents on the timing curve (CS162 slide 53: up to tens of thousands). */
-const AGENTS = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000]
+const AGENT_COUNTS = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000]
 /** The number of frameworks that share the agents on the timing curve. */
-const SHARING = 20
+const TIMED_FRAMEWORKS = 20
 /** A measurement lasts at least this long, because the clock's resolution may be as coarse as 0.1 ms. */
-const MEASURED_ms = 2
+const MIN_MEASUREMENT_ms = 2
 /** Measurements are repeated for this long. */
-const TIMED_ms = 40
+const TIMING_BUDGET_ms = 40
 
-const ROUND = `${SHARING} frameworks`
+const ROUND = `${TIMED_FRAMEWORKS} frameworks`
 const SORTED = { name: 'frameworks kept in order', label: 'sorted list of frameworks' }
 const SCANNED = { name: 'every framework looked at', label: 'scan of all frameworks' }
 
 /** Measures the master's cost for one allocation round as the cluster grows (NSDI 2011, section 6.4: scalability). */
-export const allocatorScale: Experiment = {
+export const allocatorScaleExperiment: Experiment = {
   name: 'mesos/allocator-scale',
   title: 'Scalability of the allocator',
   summary:
     'Measures how long the master takes to offer all agents to frameworks. Also counts how often the master compares two frameworks to decide which one gets an agent.',
   parameters: [
-    count('agents', 'Number of agents to allocate in one round.', 2000, 50_000),
-    count('frameworks', 'Number of frameworks that share the agents.', 200, 1000),
-    { ...SEED, meaning: 'Random seed that determines the sizes of the agents.' },
+    integerParameter('agents', 'Number of agents to allocate in one round.', 2000, 50_000),
+    integerParameter('frameworks', 'Number of frameworks that share the agents.', 200, 1000),
+    { ...SEED_PARAMETER, meaning: 'Random seed that determines the sizes of the agents.' },
   ],
   figures: {
     round_ms: 'Time for one allocation round on this computer, in milliseconds. It varies from run to run.',
@@ -58,28 +58,28 @@ export const allocatorScale: Experiment = {
     },
   ],
   async run(values, control) {
-    const rest = rests(control)
-    const [agents, frameworks] = [numberOf(values, 'agents'), numberOf(values, 'frameworks')]
-    const seed = numberOf(values, 'seed')
-    const points = AGENTS.length + FRAMEWORKS.length + 1
+    const yieldControl = createYieldControl(control)
+    const [agents, frameworks] = [getNumberParameter(values, 'agents'), getNumberParameter(values, 'frameworks')]
+    const seed = getNumberParameter(values, 'seed')
+    const points = AGENT_COUNTS.length + FRAMEWORK_COUNTS.length + 1
     const sorted: [number, number][] = []
-    for (const [i, size] of FRAMEWORKS.entries()) {
+    for (const [i, size] of FRAMEWORK_COUNTS.entries()) {
       // A single framework needs no comparisons, and a logarithmic axis cannot show zero.
-      if (size > 1) sorted.push([size, allocateAll(equalAgents(agents), size).comparisons / agents])
-      await rest((i + 1) / points)
+      if (size > 1) sorted.push([size, allocateAllAgents(createEqualAgents(agents), size).comparisons / agents])
+      await yieldControl((i + 1) / points)
     }
     const timed: [number, number][] = []
     // Time the largest size first. Code gets faster as it warms up, so small allocations would otherwise seem slow.
-    for (const [i, size] of AGENTS.toReversed().entries()) {
-      timed.unshift([size, timeOf(drawnAgents(size, seed), SHARING)])
-      await rest((FRAMEWORKS.length + i + 1) / points)
+    for (const [i, size] of AGENT_COUNTS.toReversed().entries()) {
+      timed.unshift([size, timeAllocation(createRandomAgents(size, seed), TIMED_FRAMEWORKS)])
+      await yieldControl((FRAMEWORK_COUNTS.length + i + 1) / points)
     }
-    const { comparisons, shares } = allocateAll(equalAgents(agents), frameworks)
+    const { comparisons, shares } = allocateAllAgents(createEqualAgents(agents), frameworks)
     return {
-      name: allocatorScale.name,
+      name: allocatorScaleExperiment.name,
       parameters: values,
       summary: {
-        round_ms: timeOf(drawnAgents(agents, seed), frameworks),
+        round_ms: timeAllocation(createRandomAgents(agents, seed), frameworks),
         comparisons: comparisons / agents,
         scan: frameworks - 1,
         fewest: shares.length < frameworks ? 0 : Math.min(...shares),
@@ -95,15 +95,15 @@ export const allocatorScale: Experiment = {
   },
 }
 
-export const equalAgents = (count: number): AgentResources[] =>
+export const createEqualAgents = (count: number): AgentResources[] =>
   Array.from({ length: count }, (_, i) => ({ agent: `S${i + 1}`, cpus: 8, mem_gb: 16 }))
 
-function drawnAgents(count: number, seed: number): AgentResources[] {
-  const dice = new RandomStream(seed, 'workload')
-  return equalAgents(count).map(({ agent }) => ({
+function createRandomAgents(count: number, seed: number): AgentResources[] {
+  const random = new RandomStream(seed, 'workload')
+  return createEqualAgents(count).map(({ agent }) => ({
     agent,
-    cpus: 4 + dice.below(29),
-    mem_gb: 8 + dice.below(57),
+    cpus: 4 + random.below(29),
+    mem_gb: 8 + random.below(57),
   }))
 }
 
@@ -111,14 +111,14 @@ function drawnAgents(count: number, seed: number): AgentResources[] {
  * Returns the time of one allocation round in milliseconds. It takes the fastest of several measurements to exclude
  * noise.
  */
-function timeOf(agents: readonly AgentResources[], frameworks: number): number {
-  const end_ms = performance.now() + TIMED_ms
+function timeAllocation(agents: readonly AgentResources[], frameworks: number): number {
+  const end_ms = performance.now() + TIMING_BUDGET_ms
   let fastest = Number.POSITIVE_INFINITY
   do {
     const start_ms = performance.now()
     let [rounds, elapsed_ms] = [0, 0]
-    while (elapsed_ms < MEASURED_ms) {
-      allocateAll(agents, frameworks)
+    while (elapsed_ms < MIN_MEASUREMENT_ms) {
+      allocateAllAgents(agents, frameworks)
       rounds++
       elapsed_ms = performance.now() - start_ms
     }
@@ -128,7 +128,7 @@ function timeOf(agents: readonly AgentResources[], frameworks: number): number {
 }
 
 /** Runs one DRF allocation round for frameworks that hold no resources yet. */
-export function allocateAll(
+export function allocateAllAgents(
   parts: readonly AgentResources[],
   frameworks: number,
 ): { comparisons: number; shares: readonly number[] } {

@@ -9,19 +9,23 @@ import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 
 /** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
-export type ClusterConfig = v.InferInput<typeof mesosConfigSchema>
-export type ActionInput = v.InferInput<typeof mesosActionSchema>
+export type MesosConfigInput = v.InferInput<typeof mesosConfigSchema>
+export type MesosActionInput = v.InferInput<typeof mesosActionSchema>
 
 /**
  * Builds a scenario that is validated only against the schema, because an experiment may have more tasks than the page
  * can show.
  */
-export function clusterScenario(config: ClusterConfig, actions: readonly ActionInput[], seed: number): Scenario {
+export function mesosExperimentScenario(
+  config: MesosConfigInput,
+  actions: readonly MesosActionInput[],
+  seed: number,
+): Scenario {
   const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mesos', title: 'An experiment', seed, config, actions }
   return v.parse(mesosFormat.schema, document) as Scenario
 }
 
-export interface Attempt {
+export interface TimedTaskAttempt {
   readonly framework: string
   readonly task: string
   readonly agent: string
@@ -30,24 +34,25 @@ export interface Attempt {
   readonly ended_s: number
 }
 
-const SLICE = 500
+const STEPS_PER_YIELD = 500
 
 /** Runs a scenario with `tasks` tasks to the end, and returns their attempts in the order in which they started. */
-export async function attemptsOf(
+export async function runAndCollectAttempts(
   scenario: Scenario,
   tasks: number,
-  rest: (share: number) => Promise<void>,
-): Promise<readonly Attempt[]> {
+  yieldControl: (share: number) => Promise<void>,
+): Promise<readonly TimedTaskAttempt[]> {
   const run = new ScenarioRun(mesosProtocol, scenario)
-  while (!run.toEnd(run.kernel.steps + SLICE)) await rest(Math.min(1, attempts(run.kernel).length / tasks))
-  return attempts(run.kernel)
+  while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))
+    await yieldControl(Math.min(1, collectAttempts(run.kernel).length / tasks))
+  return collectAttempts(run.kernel)
 }
 
-function attempts({ operations }: World<MesosState>): Attempt[] {
+function collectAttempts({ operations }: World<MesosState>): TimedTaskAttempt[] {
   return operations.flatMap(({ description, invoked_us, returned_us }) => {
-    const told = description as MesosOperationDescription
-    if (told.of !== 'task') return []
-    const { framework, task, agent } = told
+    const operation = description as MesosOperationDescription
+    if (operation.of !== 'task') return []
+    const { framework, task, agent } = operation
     const ended_s = returned_us === undefined ? Number.POSITIVE_INFINITY : returned_us / 1e6
     return [{ framework, task, agent, started_s: invoked_us / 1e6, ended_s }]
   })

@@ -1,12 +1,12 @@
 import { group } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
-import { type Experiment, numberOf, rests, type Values } from '../experiment.ts'
-import { aboveLimit } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { mean } from '../statistics.ts'
-import { type Attempt, attemptsOf, clusterScenario } from './cluster.ts'
-import { JOB_TIMES, jobTimes } from './jobTimes.ts'
+import { createYieldControl, type Experiment, getNumberParameter, type ParameterValues } from '../experiment.ts'
+import { aboveLimitError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean } from '../statistics.ts'
+import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './cluster.ts'
+import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
 
 /** The number of replicas of each block, as in HDFS. */
 const REPLICAS = 3
@@ -22,7 +22,7 @@ const WAITS_s = [0, 0.25, 0.5, 1, 2, 5]
  * agent that stores its input (Zaharia et al., EuroSys 2010). The cluster, the frameworks and the waiting times follow
  * the Mesos paper.
  */
-export const delayScheduling: Experiment = {
+export const delaySchedulingExperiment: Experiment = {
   name: 'mesos/delay-scheduling',
   title: 'Delay scheduling',
   summary:
@@ -44,10 +44,15 @@ export const delayScheduling: Experiment = {
       min: 0,
       max: 600,
     },
-    count('nodes', 'Number of agents. Each agent runs four tasks at a time.', 93, 500, REPLICAS),
-    count('frameworks', 'Number of frameworks that share the agents.', 16, 20),
-    count('jobs', 'Total number of jobs.', 200, 1000),
-    count('tasks', 'Number of tasks per job. Each task reads one block, which has three replicas.', 10, 1000),
+    integerParameter('nodes', 'Number of agents. Each agent runs four tasks at a time.', 93, 500, REPLICAS),
+    integerParameter('frameworks', 'Number of frameworks that share the agents.', 16, 20),
+    integerParameter('jobs', 'Total number of jobs.', 200, 1000),
+    integerParameter(
+      'tasks',
+      'Number of tasks per job. Each task reads one block, which has three replicas.',
+      10,
+      1000,
+    ),
     {
       kind: 'number',
       name: 'task_s',
@@ -64,7 +69,7 @@ export const delayScheduling: Experiment = {
       min: 0.05,
       max: 2,
     },
-    SEED,
+    SEED_PARAMETER,
   ],
   figures: {
     local: 'Fraction of tasks that ran on an agent that stores their input.',
@@ -72,7 +77,7 @@ export const delayScheduling: Experiment = {
       'Average time from a job’s arrival to its completion, in seconds. In this simulation, reading input over the network takes no extra time, so the result shows only the cost of waiting.',
   },
   published: [{ figure: 'local', value: 0.18, source: SOURCE, when: { scheduler: 'static' } }],
-  charts: [JOB_TIMES],
+  charts: [JOB_COMPLETION_CHART],
   sweeps: [
     {
       title: 'Data locality vs. waiting time',
@@ -97,65 +102,67 @@ export const delayScheduling: Experiment = {
     },
   ],
   validate(values) {
-    const most = Math.floor(SCENARIO_LIMITS.actions / numberOf(values, 'jobs'))
-    return numberOf(values, 'tasks') > most
-      ? [aboveLimit('tasks', `${most} tasks per job with this number of jobs`, values.tasks)]
+    const maxTasks = Math.floor(SCENARIO_LIMITS.actions / getNumberParameter(values, 'jobs'))
+    return getNumberParameter(values, 'tasks') > maxTasks
+      ? [aboveLimitError('tasks', `${maxTasks} tasks per job with this number of jobs`, values.tasks)]
       : []
   },
   async run(values, control) {
     const tasks = workload(values)
-    const scenario = clusterScenario(clusterOf(values), tasks, numberOf(values, 'seed'))
-    const ran = new Map<string, Attempt>()
-    for (const attempt of await attemptsOf(scenario, tasks.length, rests(control))) ran.set(attempt.task, attempt)
-    const runOf = ({ task }: (typeof tasks)[number]) => ran.get(task.name) as Attempt
+    const scenario = mesosExperimentScenario(clusterOf(values), tasks, getNumberParameter(values, 'seed'))
+    const attemptByTask = new Map<string, TimedTaskAttempt>()
+    for (const attempt of await runAndCollectAttempts(scenario, tasks.length, createYieldControl(control)))
+      attemptByTask.set(attempt.task, attempt)
+    const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(
       (all) => Math.max(...all.map((one) => runOf(one).ended_s)) - (all[0]?.at_ms ?? 0) / 1000,
     )
     return {
-      name: delayScheduling.name,
+      name: delaySchedulingExperiment.name,
       parameters: values,
       summary: {
-        local: mean(tasks.map((one) => (one.task.prefers.includes(runOf(one).agent) ? 1 : 0))),
-        meanJob_s: mean(jobs_s),
+        local: arithmeticMean(tasks.map((one) => (one.task.prefers.includes(runOf(one).agent) ? 1 : 0))),
+        meanJob_s: arithmeticMean(jobs_s),
       },
-      series: [jobTimes(jobs_s)],
+      series: [jobCompletionSeries(jobs_s)],
       reference: [],
     }
   },
 }
 
-const namesOf = (values: Values) => Array.from({ length: numberOf(values, 'frameworks') }, (_, i) => `Hadoop ${i + 1}`)
+const frameworkNames = (values: ParameterValues) =>
+  Array.from({ length: getNumberParameter(values, 'frameworks') }, (_, i) => `Hadoop ${i + 1}`)
 
-function clusterOf(values: Values) {
-  const wait_s = numberOf(values, 'wait_s')
+function clusterOf(values: ParameterValues) {
+  const wait_s = getNumberParameter(values, 'wait_s')
   const policy = wait_s === 0 ? ('greedy' as const) : ('delay' as const)
   return {
-    agents: { count: numberOf(values, 'nodes'), cpus: SLOTS, mem_gb: 15 },
+    agents: { count: getNumberParameter(values, 'nodes'), cpus: SLOTS, mem_gb: 15 },
     // Refused resources skip the next allocation round. They must be offered again within the waiting times under test,
     // because an agent that lacks one job's input may have the next job's.
     allocation_interval_s: REFUSAL_s,
-    frameworks: namesOf(values).map((name) => ({ name, policy, wait_s, refuse_s: REFUSAL_s })),
+    frameworks: frameworkNames(values).map((name) => ({ name, policy, wait_s, refuse_s: REFUSAL_s })),
     scheduler: values.scheduler as 'static' | 'mesos',
   }
 }
 
 /** Generates the tasks of jobs that arrive at regular intervals. Each job goes to a random framework. */
-function workload(values: Values) {
-  const dice = new RandomStream(numberOf(values, 'seed'), 'workload')
-  const [nodes, tasks, task_s] = ['nodes', 'tasks', 'task_s'].map((name) => numberOf(values, name)) as [
+function workload(values: ParameterValues) {
+  const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
+  const [nodes, tasks, task_s] = ['nodes', 'tasks', 'task_s'].map((name) => getNumberParameter(values, name)) as [
     number,
     number,
     number,
   ]
-  const between_s = (tasks * task_s) / (numberOf(values, 'load') * nodes * SLOTS)
-  const names = namesOf(values)
+  const between_s = (tasks * task_s) / (getNumberParameter(values, 'load') * nodes * SLOTS)
+  const names = frameworkNames(values)
   const holders = () => {
     const agents = new Set<string>()
-    while (agents.size < REPLICAS) agents.add(`S${dice.below(nodes) + 1}`)
+    while (agents.size < REPLICAS) agents.add(`S${random.below(nodes) + 1}`)
     return [...agents]
   }
-  return Array.from({ length: numberOf(values, 'jobs') }, (_, j) => {
-    const framework = names[dice.below(names.length)] as string
+  return Array.from({ length: getNumberParameter(values, 'jobs') }, (_, j) => {
+    const framework = names[random.below(names.length)] as string
     return Array.from({ length: tasks }, (_, t) => ({
       do: 'submit' as const,
       at_ms: Math.round(1000 * (1 + j * between_s)),
@@ -166,7 +173,7 @@ function workload(values: Values) {
         cpus: 1,
         mem_gb: 1,
         // Between 0.5 and 1.5 times the mean duration.
-        duration_s: Math.round(task_s * (500 + dice.float() * 1000)) / 1000,
+        duration_s: Math.round(task_s * (500 + random.float() * 1000)) / 1000,
         prefers: holders(),
       },
     }))

@@ -1,19 +1,27 @@
 import { group } from 'd3-array'
 import { MESOS_LIMITS } from '../../protocols/mesos/config.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { unmetRequirement } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { mean } from '../statistics.ts'
-import { type Attempt, attemptsOf, clusterScenario } from './cluster.ts'
-import { actionsOf, grainLoad, type Job, LARGE, lostWork, SLOTS, SMALL } from './grainLoad.ts'
-import { JOB_TIMES, jobTimes } from './jobTimes.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { unmetRequirementError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean } from '../statistics.ts'
+import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './cluster.ts'
+import {
+  cpuSecondsLostInCrashes,
+  createGranularityWorkload,
+  type GranularityJob,
+  granularityActions,
+  LARGE_JOB_FRAMEWORK,
+  SMALL_JOB_FRAMEWORK,
+  TASK_SLOTS_PER_AGENT,
+} from './grainLoad.ts'
+import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
 
-const GRAINS_s = [10, 20, 50, 100, 200]
+const TASK_DURATIONS_s = [10, 20, 50, 100, 200]
 /**
  * Compares coarse-grained with fine-grained sharing. The same jobs are divided into a few long tasks or many short
  * tasks (CS162 slide 52).
  */
-export const grain: Experiment = {
+export const taskGranularityExperiment: Experiment = {
   name: 'mesos/grain',
   title: 'Coarse-grained vs. fine-grained sharing',
   summary:
@@ -35,16 +43,16 @@ export const grain: Experiment = {
       min: 10,
       max: 10_000,
     },
-    count('jobs', 'Number of large jobs. A small job arrives every 15 s.', 5, 50),
-    count('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
-    count(
+    integerParameter('jobs', 'Number of large jobs. A small job arrives every 15 s.', 5, 50),
+    integerParameter('agents', 'Number of agents. Each agent runs four tasks at a time.', 20, 500),
+    integerParameter(
       'crashes',
       'Number of times that an agent crashes during the run. Each crashed agent recovers after one minute.',
       10,
       100,
       0,
     ),
-    SEED,
+    SEED_PARAMETER,
   ],
   figures: {
     meanWait_s: 'Average time from a small job’s arrival to the start of its first task, in seconds.',
@@ -52,12 +60,12 @@ export const grain: Experiment = {
     meanLarge_s: 'Average time from a large job’s arrival to its completion, in seconds.',
     lost_s: 'Work lost in crashes, in CPU-seconds.',
   },
-  charts: [{ ...JOB_TIMES, title: 'Completion times of small jobs (CDF)' }],
+  charts: [{ ...JOB_COMPLETION_CHART, title: 'Completion times of small jobs (CDF)' }],
   sweeps: [
     {
       title: 'Delay of small jobs vs. task granularity',
       parameter: 'task_s',
-      values: GRAINS_s,
+      values: TASK_DURATIONS_s,
       figures: [
         { figure: 'meanSmall_s', name: 'until it is done', label: 'until the job finishes' },
         { figure: 'meanWait_s', name: 'until its first task starts', label: 'until the first task starts' },
@@ -69,7 +77,7 @@ export const grain: Experiment = {
     {
       title: 'Work lost in crashes vs. task granularity',
       parameter: 'task_s',
-      values: GRAINS_s,
+      values: TASK_DURATIONS_s,
       figures: [{ figure: 'lost_s', name: 'measured' }],
       x: { label: 'Task duration in large jobs (s)', scale: 'log10' },
       y: { label: 'Lost work (CPU-seconds)', scale: 'linear', from: 0 },
@@ -77,38 +85,38 @@ export const grain: Experiment = {
     },
   ],
   validate(values) {
-    const work_s = numberOf(values, 'agents') * SLOTS * numberOf(values, 'job_s')
-    const least = Math.ceil(work_s / MESOS_LIMITS.tasks)
-    return numberOf(values, 'task_s') < least
-      ? [unmetRequirement('task_s', `at least ${least} for jobs of this size`, values.task_s)]
+    const work_s = getNumberParameter(values, 'agents') * TASK_SLOTS_PER_AGENT * getNumberParameter(values, 'job_s')
+    const minTask_s = Math.ceil(work_s / MESOS_LIMITS.tasks)
+    return getNumberParameter(values, 'task_s') < minTask_s
+      ? [unmetRequirementError('task_s', `at least ${minTask_s} for jobs of this size`, values.task_s)]
       : []
   },
   async run(values, control) {
-    const load = grainLoad(values)
+    const load = createGranularityWorkload(values)
     const { large, small, crashes } = load
     const cluster = {
-      agents: { count: numberOf(values, 'agents'), cpus: SLOTS, mem_gb: SLOTS },
-      frameworks: [{ name: LARGE }, { name: SMALL }],
+      agents: { count: getNumberParameter(values, 'agents'), cpus: TASK_SLOTS_PER_AGENT, mem_gb: TASK_SLOTS_PER_AGENT },
+      frameworks: [{ name: LARGE_JOB_FRAMEWORK }, { name: SMALL_JOB_FRAMEWORK }],
     }
-    const scenario = clusterScenario(cluster, actionsOf(load), numberOf(values, 'seed'))
+    const scenario = mesosExperimentScenario(cluster, granularityActions(load), getNumberParameter(values, 'seed'))
     const tasks = [...large, ...small].reduce((sum, job) => sum + job.tasks, 0)
-    const attempts = await attemptsOf(scenario, tasks, rests(control))
+    const attempts = await runAndCollectAttempts(scenario, tasks, createYieldControl(control))
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
-    const timesOf = (jobs: readonly Job[], at: (all: readonly Attempt[]) => number) =>
+    const timesOf = (jobs: readonly GranularityJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
       jobs.map(({ name, at_s }) => at(byJob.get(name) ?? []) - at_s)
-    const firstStart = (all: readonly Attempt[]) => Math.min(...all.map(({ started_s }) => started_s))
-    const lastEnd = (all: readonly Attempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))
+    const firstStart = (all: readonly TimedTaskAttempt[]) => Math.min(...all.map(({ started_s }) => started_s))
+    const lastEnd = (all: readonly TimedTaskAttempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))
     const small_s = timesOf(small, lastEnd)
     return {
-      name: grain.name,
+      name: taskGranularityExperiment.name,
       parameters: values,
       summary: {
-        meanWait_s: mean(timesOf(small, firstStart)),
-        meanSmall_s: mean(small_s),
-        meanLarge_s: mean(timesOf(large, lastEnd)),
-        lost_s: lostWork(attempts, crashes),
+        meanWait_s: arithmeticMean(timesOf(small, firstStart)),
+        meanSmall_s: arithmeticMean(small_s),
+        meanLarge_s: arithmeticMean(timesOf(large, lastEnd)),
+        lost_s: cpuSecondsLostInCrashes(attempts, crashes),
       },
-      series: [jobTimes(small_s)],
+      series: [jobCompletionSeries(small_s)],
       reference: [],
     }
   },

@@ -1,27 +1,27 @@
 import type { SchedulerArchitecture } from '../../protocols/mesos/config.ts'
-import { type Experiment, numberOf, rests, type Series } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
-import { LOAD_NAMES, type LoadName } from './utilizationLoads.ts'
-import { ARCHITECTURES, type Outcome, outcomeOf } from './utilizationRun.ts'
+import { createYieldControl, type Experiment, type ExperimentSeries, getNumberParameter } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from './utilizationLoads.ts'
+import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES, type SchedulerRunResult } from './utilizationRun.ts'
 
 /**
  * Compares static partitioning, a global scheduler, resource offers and shared state on the same workload (CS162 slides
  * 48 to 57).
  */
-export const utilization: Experiment = {
+export const utilizationExperiment: Experiment = {
   name: 'mesos/utilization',
   title: 'Utilization of four scheduler architectures',
   summary:
     'Runs the same workload under four scheduler architectures and compares cluster utilization and task waiting time.',
   parameters: [
-    count('nodes', 'Number of machines. A larger cluster gets proportionally more tasks.', 8, 100, 4),
+    integerParameter('nodes', 'Number of machines. A larger cluster gets proportionally more tasks.', 8, 100, 4),
     {
       kind: 'choice',
       name: 'scheduler',
       meaning:
         'The scheduler architecture that the summary numbers describe. The chart always shows all four architectures.',
       default: 'mesos',
-      options: ARCHITECTURES,
+      options: SCHEDULER_ARCHITECTURES,
     },
     {
       kind: 'choice',
@@ -29,9 +29,9 @@ export const utilization: Experiment = {
       meaning:
         'bursts: the two frameworks are busy at different times. even: both have the same load all the time. slow: like bursts, but MPI needs 8 s per scheduling decision instead of 2 s.',
       default: 'bursts',
-      options: LOAD_NAMES,
+      options: SCHEDULER_LOAD_NAMES,
     },
-    SEED,
+    SEED_PARAMETER,
   ],
   figures: {
     utilization: 'Fraction of the time that the machines are busy, measured until the last task finishes.',
@@ -47,34 +47,34 @@ export const utilization: Experiment = {
       x: { label: 'Time since the first tasks arrived (s)', scale: 'linear', from: 0 },
       y: { label: 'Fraction of machines that are busy', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: ARCHITECTURES,
+      shows: SCHEDULER_ARCHITECTURES,
     },
   ],
   async run(values, control) {
-    const rest = rests(control)
+    const yieldControl = createYieldControl(control)
     const workload = {
-      load: values.load as LoadName,
-      nodes: numberOf(values, 'nodes'),
-      seed: numberOf(values, 'seed'),
+      load: values.load as SchedulerLoadName,
+      nodes: getNumberParameter(values, 'nodes'),
+      seed: getNumberParameter(values, 'seed'),
     }
-    const outcomes = new Map<SchedulerArchitecture, Outcome>()
-    for (const scheduler of ARCHITECTURES) {
-      outcomes.set(scheduler, outcomeOf(scheduler, workload))
-      await rest(outcomes.size / ARCHITECTURES.length)
+    const outcomes = new Map<SchedulerArchitecture, SchedulerRunResult>()
+    for (const scheduler of SCHEDULER_ARCHITECTURES) {
+      outcomes.set(scheduler, runSchedulerWorkload(scheduler, workload))
+      await yieldControl(outcomes.size / SCHEDULER_ARCHITECTURES.length)
     }
-    const { figures } = outcomes.get(values.scheduler as SchedulerArchitecture) as Outcome
+    const { figures } = outcomes.get(values.scheduler as SchedulerArchitecture) as SchedulerRunResult
     return {
-      name: utilization.name,
+      name: utilizationExperiment.name,
       parameters: values,
       summary: { ...figures },
-      series: [...outcomes].map(([name, outcome]) => ({ name, points: busyOver(outcome) })),
+      series: [...outcomes].map(([name, outcome]) => ({ name, points: utilizationOverTime(outcome) })),
       reference: [],
     }
   },
 }
 
 /** Returns the fraction of machines that are running a task, at each time when it changes. */
-function busyOver({ tasks, machines }: Outcome): Series['points'] {
+function utilizationOverTime({ tasks, machines }: SchedulerRunResult): ExperimentSeries['points'] {
   const changes = new Map<number, number>([[0, 0]])
   const add = (at_us: number, by: number) => changes.set(at_us, (changes.get(at_us) ?? 0) + by)
   for (const { from_us, to_us } of tasks) {

@@ -5,18 +5,18 @@ import type { SchedulerArchitecture } from '../../protocols/mesos/config.ts'
 import { mesosFormat } from '../../protocols/mesos/format.ts'
 
 /** The frameworks that share the cluster. */
-export const FRAMEWORKS = ['Hadoop', 'MPI'] as const
-export type Framework = (typeof FRAMEWORKS)[number]
+export const WORKLOAD_FRAMEWORKS = ['Hadoop', 'MPI'] as const
+export type WorkloadFramework = (typeof WORKLOAD_FRAMEWORKS)[number]
 
-type ForEach<T> = Readonly<Record<Framework, T>>
+type PerFramework<T> = Readonly<Record<WorkloadFramework, T>>
 
 /** Tasks that arrive at the same time, as one job per framework. */
 interface Burst {
   readonly at_s: number
   /** The number of tasks per eight machines. */
-  readonly tasks: ForEach<number>
+  readonly tasks: PerFramework<number>
   /** The shortest task duration in seconds. */
-  readonly least_s: ForEach<number>
+  readonly least_s: PerFramework<number>
 }
 
 interface Load {
@@ -24,10 +24,10 @@ interface Load {
    * A framework whose work can be divided into any number of tasks. The waiting times of its tasks are therefore
    * meaningless and are not counted.
    */
-  readonly batch?: Framework
+  readonly batch?: WorkloadFramework
   /** Each task duration is extended by a random whole number of seconds below this value. */
   readonly varies_s: number
-  readonly thinks_s: ForEach<number>
+  readonly thinks_s: PerFramework<number>
   readonly bursts: readonly Burst[]
 }
 
@@ -40,7 +40,7 @@ const burst = (at_s: number, tasks: readonly [number, number], least_s: readonly
 const BURSTS = [burst(0, [5, 3], [5, 4]), burst(8, [11, 2], [3, 7]), burst(17, [2, 6], [2, 6])]
 
 /** The workloads on which the four scheduler architectures are compared. */
-export const LOADS = {
+export const SCHEDULER_LOADS = {
   /** The two frameworks are busy at different times. */
   bursts: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 2 }, bursts: BURSTS },
   /** Each framework always has enough work for half of the cluster. */
@@ -53,29 +53,30 @@ export const LOADS = {
   slow: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 8 }, bursts: BURSTS },
 } as const satisfies Readonly<Record<string, Load>>
 
-export type LoadName = keyof typeof LOADS
-export const LOAD_NAMES = Object.keys(LOADS) as LoadName[]
+export type SchedulerLoadName = keyof typeof SCHEDULER_LOADS
+export const SCHEDULER_LOAD_NAMES = Object.keys(SCHEDULER_LOADS) as SchedulerLoadName[]
 
 /** A fixed amount of Hadoop work divided into `tasks` equal tasks, plus occasional small MPI jobs (CS162 slide 52). */
-const inTasks = (tasks: number): Load => ({
+const loadWithTaskCount = (tasks: number): Load => ({
   batch: 'Hadoop',
   varies_s: 1,
   thinks_s: { Hadoop: 0, MPI: 0 },
   bursts: [burst(0, [tasks, 0], [1000 / tasks, 0]), ...[45, 75, 105].map((at_s) => burst(at_s, [0, 2], [0, 10]))],
 })
-export const GRAINS = { coarse: inTasks(10), fine: inTasks(100) }
-export type Grain = keyof typeof GRAINS
+export const GRANULARITY_LOADS = { coarse: loadWithTaskCount(10), fine: loadWithTaskCount(100) }
+export type TaskGranularity = keyof typeof GRANULARITY_LOADS
 
 /** A load, with the size of the cluster and the random seed. */
-export interface Workload {
-  readonly load: LoadName | Grain
+export interface SchedulerWorkload {
+  readonly load: SchedulerLoadName | TaskGranularity
   readonly nodes: number
   readonly seed: number
 }
 
-export const loadOf = (load: Workload['load']): Load => ({ ...LOADS, ...GRAINS })[load]
+export const getSchedulerLoad = (load: SchedulerWorkload['load']): Load =>
+  ({ ...SCHEDULER_LOADS, ...GRANULARITY_LOADS })[load]
 
-const LOAD_TITLES: Readonly<Record<Workload['load'], string>> = {
+const LOAD_TITLES: Readonly<Record<SchedulerWorkload['load'], string>> = {
   coarse: 'A few long tasks',
   fine: 'Many short tasks',
   bursts: 'Bursty load',
@@ -89,29 +90,32 @@ const SCHEDULER_TITLES: Readonly<Record<SchedulerArchitecture, string>> = {
   sharedState: 'shared state',
 }
 
-const jobOf = (burst: number) => `job ${burst + 1}`
+const jobName = (burst: number) => `job ${burst + 1}`
 
 /** Returns the arrival time of each job, in microseconds. */
-export const arrivalsOf = ({ load }: Workload): ReadonlyMap<string, number> =>
-  new Map(loadOf(load).bursts.map(({ at_s }, i) => [jobOf(i), at_s * 1e6]))
+export const jobArrivalTimes = ({ load }: SchedulerWorkload): ReadonlyMap<string, number> =>
+  new Map(getSchedulerLoad(load).bursts.map(({ at_s }, i) => [jobName(i), at_s * 1e6]))
 
 /**
  * Returns the workload as a scenario. Only the scheduler differs between the architectures. Each task occupies a whole
  * machine.
  */
-export function workloadUnder(scheduler: SchedulerArchitecture, { load, nodes, seed }: Workload): Scenario {
-  const { thinks_s, bursts, varies_s } = loadOf(load)
-  const dice = new RandomStream(seed, 'workload')
+export function schedulerWorkloadScenario(
+  scheduler: SchedulerArchitecture,
+  { load, nodes, seed }: SchedulerWorkload,
+): Scenario {
+  const { thinks_s, bursts, varies_s } = getSchedulerLoad(load)
+  const random = new RandomStream(seed, 'workload')
   const jobs = bursts.flatMap(({ at_s, tasks, least_s }, i) =>
-    FRAMEWORKS.filter((framework) => tasks[framework] > 0).map((framework) => ({
+    WORKLOAD_FRAMEWORKS.filter((framework) => tasks[framework] > 0).map((framework) => ({
       at_s,
       framework,
       task: {
-        job: jobOf(i),
+        job: jobName(i),
         cpus: 1,
         mem_gb: 1,
         count: Math.max(1, Math.round((tasks[framework] * nodes) / 8)),
-        duration_s: least_s[framework] + dice.below(varies_s),
+        duration_s: least_s[framework] + random.below(varies_s),
       },
     })),
   )
@@ -124,7 +128,7 @@ export function workloadUnder(scheduler: SchedulerArchitecture, { load, nodes, s
     network: { latency_ms: 0 },
     config: {
       agents: { count: nodes, cpus: 1, mem_gb: 1 },
-      frameworks: FRAMEWORKS.map((name) => ({
+      frameworks: WORKLOAD_FRAMEWORKS.map((name) => ({
         name,
         decision_s: thinks_s[name],
         tasks: jobs.filter(({ at_s, framework }) => at_s === 0 && framework === name).map(({ task }) => task),

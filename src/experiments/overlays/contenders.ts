@@ -18,21 +18,22 @@ import type { OverlayCommand } from '../../protocols/overlays/messages.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { createOverlayBehavior } from '../../protocols/overlays/role.ts'
 import { getOverlaySettings } from '../../protocols/overlays/rules.ts'
-import { RING_DEFAULTS } from '../chord/ring.ts'
-import type { Workload } from './workload.ts'
+import { DEFAULT_TEST_RING_CONFIG } from '../chord/ring.ts'
+import type { DhtWorkload } from './workload.ts'
 
-export const FIVE = ['chord', ...OVERLAY_NAMES] as const
-export type Name = (typeof FIVE)[number]
+export const COMPARED_DHTS = ['chord', ...OVERLAY_NAMES] as const
+export type ComparedDhtName = (typeof COMPARED_DHTS)[number]
 
-export const titleOf = (name: Name): string => (name === 'chord' ? 'Chord' : OVERLAYS_BY_NAME[name].title)
+export const comparedDhtTitle = (name: ComparedDhtName): string =>
+  name === 'chord' ? 'Chord' : OVERLAYS_BY_NAME[name].title
 
 type Command = ChordCommand | OverlayCommand
-export type Order = readonly [node: DhtId, command: Command]
-export type AnyKernel = Kernel<object, unknown, unknown, Command>
+export type DhtNodeCommand = readonly [node: DhtId, command: Command]
+export type AnyDhtKernel = Kernel<object, unknown, unknown, Command>
 
 /** A common interface to one of the five DHTs, configured for a workload. `S` is the state of a node. */
-export interface Contender<S extends object = object> {
-  readonly name: Name
+export interface DhtAdapter<S extends object = object> {
+  readonly name: ComparedDhtName
   /** A scenario without actions that has the same nodes and tables as a run in the DHT's lab. */
   readonly scenario: Scenario
   readonly behavior: Behavior<S, unknown, unknown, Command>
@@ -40,17 +41,17 @@ export interface Contender<S extends object = object> {
   readonly router?: OverlayRouter<S>
   computeTables(ids: readonly DhtId[]): Iterable<readonly [DhtId, S]>
   /** Returns the commands, in order, that make a node join. */
-  join(id: DhtId, via: DhtId, members: readonly DhtId[]): Iterable<Order>
+  join(id: DhtId, via: DhtId, members: readonly DhtId[]): Iterable<DhtNodeCommand>
   /** Returns the periodic maintenance commands, for a DHT in which a join does not update all members. */
-  maintenance(ids: readonly DhtId[]): Iterable<Order>
+  maintenance(ids: readonly DhtId[]): Iterable<DhtNodeCommand>
   /** Returns the number of distinct other nodes in a node's routing tables. */
   countEntries(n: S, self: DhtId): number
   /** Computes the owner of each key directly from the live nodes. */
   groundTruth(members: ReadonlyMap<DhtId, S>): { ownerOf(key: DhtId): DhtId | undefined }
 }
 
-export const contenderOf = (name: Name, workload: Workload): Contender =>
-  name === 'chord' ? ringOf(workload) : overlayOf(name, workload)
+export const createDhtAdapter = (name: ComparedDhtName, workload: DhtWorkload): DhtAdapter =>
+  name === 'chord' ? chordAdapter(workload) : overlayAdapter(name, workload)
 
 function scenarioOf(lab: string, config: ChordConfig | OverlayConfig, seed: number): Scenario {
   return {
@@ -66,8 +67,8 @@ function scenarioOf(lab: string, config: ChordConfig | OverlayConfig, seed: numb
   }
 }
 
-function ringOf({ nodes: count, placement, bits, successors, seed }: Workload): Contender<ChordState> {
-  const config: ChordConfig = { ...RING_DEFAULTS, bits, successors, nodes: { count, placement } }
+function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWorkload): DhtAdapter<ChordState> {
+  const config: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, bits, successors, nodes: { count, placement } }
   const scenario = scenarioOf('chord', config, seed)
   return {
     name: 'chord',
@@ -97,7 +98,7 @@ function ringOf({ nodes: count, placement, bits, successors, seed }: Workload): 
   }
 }
 
-function overlayOf(name: OverlayName, workload: Workload): Contender<OverlayPeer> {
+function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<OverlayPeer> {
   const { nodes: count, placement, seed, successors: _successors, ...settings } = workload
   const scenario = scenarioOf('overlays', { ...settings, overlay: name, nodes: { count, placement }, keys: {} }, seed)
   const rules = getOverlaySettings(scenario)

@@ -1,61 +1,61 @@
-import type { Axis, Chart, Sweep } from '../experiment.ts'
-import { FIVE, type Name, titleOf } from './contenders.ts'
+import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
+import { COMPARED_DHTS, type ComparedDhtName, comparedDhtTitle } from './contenders.ts'
 
 const SIZES = Array.from({ length: 9 }, (_, i) => 2 ** (i + 4))
 
 /** A formula from a paper, as a function of the swept parameter. */
-export interface Formula {
+export interface TheoreticalCurve {
   readonly name: string
   readonly label?: string
   /** The overlays whose measured metric is compared with this formula. */
-  readonly overlays?: readonly Name[]
+  readonly overlays?: readonly ComparedDhtName[]
   readonly source: string
   at(x: number): number
 }
 
 /** Repeats the descriptions of shared metrics for all five DHTs, with the DHT's name as a prefix of each key. */
-export const ofEach = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
+export const describeMetricsPerDht = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(
-    FIVE.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
+    COMPARED_DHTS.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),
   )
 
-export const chartOfFive = (title: string, x: Axis, share: string): Chart => ({
+export const dhtComparisonChart = (title: string, x: ExperimentAxis, share: string): ExperimentChartSpec => ({
   title,
   x,
   y: { label: share, scale: 'linear', from: 0 },
   kind: 'line',
-  shows: FIVE.map(titleOf),
+  shows: COMPARED_DHTS.map(comparedDhtTitle),
 })
 
-export type Against = Pick<Sweep, 'parameter' | 'x'> & { readonly values: readonly number[] }
+export type SweptParameter = Pick<ParameterSweep, 'parameter' | 'x'> & { readonly values: readonly number[] }
 
-export const AGAINST_NODES: Against = {
+export const NODE_COUNT_SWEEP: SweptParameter = {
   parameter: 'nodes',
   values: SIZES,
   x: { label: 'Number of nodes', scale: 'log2' },
 }
 
 /** Defines a sweep that plots one metric for all five DHTs. */
-export function sweepOfFive(
+export function dhtComparisonSweep(
   title: string,
   figure: string,
-  y: Axis,
-  against: Against,
-  formulas: readonly Formula[] = [],
-): Sweep {
+  y: ExperimentAxis,
+  swept: SweptParameter,
+  formulas: readonly TheoreticalCurve[] = [],
+): ParameterSweep {
   return {
-    ...against,
+    ...swept,
     title,
     y,
-    figures: FIVE.map((name) => {
+    figures: COMPARED_DHTS.map((name) => {
       const index = formulas.findIndex(({ overlays }) => overlays?.includes(name))
-      return { figure: name + figure, name: titleOf(name), referenceIndex: index < 0 ? undefined : index }
+      return { figure: name + figure, name: comparedDhtTitle(name), referenceIndex: index < 0 ? undefined : index }
     }),
     reference: formulas.map(({ name, label, source, at }) => ({
       name,
       label,
       source,
-      points: against.values.map((x) => [x, at(x)]),
+      points: swept.values.map((x) => [x, at(x)]),
     })),
   }
 }

@@ -1,21 +1,28 @@
-import { type Axis, type Experiment, numberOf } from '../experiment.ts'
-import { count } from '../parameters.ts'
-import { AGAINST_NODES, type Against, chartOfFive, type Formula, ofEach, sweepOfFive } from './curves.ts'
-import { measureEach } from './measure.ts'
-import { parametersWith, workloadFaults } from './parameters.ts'
-import { survey } from './survey.ts'
+import { type Experiment, type ExperimentAxis, getNumberParameter } from '../experiment.ts'
+import { integerParameter } from '../parameters.ts'
+import {
+  describeMetricsPerDht,
+  dhtComparisonChart,
+  dhtComparisonSweep,
+  NODE_COUNT_SWEEP,
+  type SweptParameter,
+  type TheoreticalCurve,
+} from './curves.ts'
+import { measureEachDht } from './measure.ts'
+import { dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
+import { collectLookupStats } from './survey.ts'
 
 /** Equal to the size of Pastry's leaf set. */
 const SUCCESSORS = 8
 /** Every curve extends to at least this many hops, because readers compare the curves' final values. */
-const SHOWN_HOPS = 40
-const RIGHT: Axis = { label: 'Fraction of lookups that are correct', scale: 'linear', from: 0, to: 1 }
-const AGAINST_FAILED: Against = {
+const MIN_SHOWN_HOPS = 40
+const CORRECT_AXIS: ExperimentAxis = { label: 'Fraction of lookups that are correct', scale: 'linear', from: 0, to: 1 }
+const FAILED_SWEEP: SweptParameter = {
   parameter: 'failed',
   values: [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7],
   x: { label: 'Fraction of nodes that crash, p', scale: 'linear' },
 }
-const FORMULAS: readonly Formula[] = [
+const FORMULAS: readonly TheoreticalCurve[] = [
   {
     name: 'a successor lives',
     label: 'at least one successor is alive',
@@ -32,13 +39,13 @@ const FORMULAS: readonly Formula[] = [
 ]
 
 /** Measures lookups after the same nodes have crashed in all five DHTs, without any repair. */
-export const failures: Experiment = {
+export const dhtFailuresExperiment: Experiment = {
   name: 'overlays/failures',
   title: 'Lookups after many nodes crash',
   summary:
     'The same nodes crash at the same time in all five DHTs. Lookups then run on routing tables that have not been repaired.',
   figures: {
-    ...ofEach({
+    ...describeMetricsPerDht({
       Right: 'Fraction of lookups that return the live node responsible for the key.',
       Hops: 'Mean number of hops per completed lookup, including the last hop. The value is 0 if no lookup completed.',
       Timeouts: 'Mean number of messages per lookup that go to crashed nodes.',
@@ -47,7 +54,7 @@ export const failures: Experiment = {
     canRight:
       'Fraction of lookups that reach the owner of the key’s zone. The zone of a crashed node has no owner until a takeover.',
   },
-  parameters: parametersWith(
+  parameters: dhtExperimentParameters(
     [
       {
         kind: 'number',
@@ -57,7 +64,7 @@ export const failures: Experiment = {
         min: 0,
         max: 0.9,
       },
-      count(
+      integerParameter(
         'lookups',
         'Number of lookups. Each one starts at a random live node and looks for a random key.',
         500,
@@ -67,35 +74,38 @@ export const failures: Experiment = {
     SUCCESSORS,
   ),
   charts: [
-    chartOfFive(
+    dhtComparisonChart(
       'Lookups that are correct within x hops',
       { label: 'Hops', scale: 'linear', from: 0 },
       'Fraction of all lookups',
     ),
   ],
   sweeps: [
-    sweepOfFive('Correct lookups vs. fraction of crashed nodes', 'Right', RIGHT, AGAINST_FAILED, FORMULAS),
-    sweepOfFive(
+    dhtComparisonSweep('Correct lookups vs. fraction of crashed nodes', 'Right', CORRECT_AXIS, FAILED_SWEEP, FORMULAS),
+    dhtComparisonSweep(
       'Timeouts vs. fraction of crashed nodes',
       'Timeouts',
       { label: 'Mean timeouts per lookup', scale: 'linear', from: 0 },
-      AGAINST_FAILED,
+      FAILED_SWEEP,
     ),
-    sweepOfFive('Correct lookups vs. number of nodes', 'Right', RIGHT, AGAINST_NODES),
+    dhtComparisonSweep('Correct lookups vs. number of nodes', 'Right', CORRECT_AXIS, NODE_COUNT_SWEEP),
   ],
-  validate: workloadFaults,
+  validate: validateDhtWorkload,
   async run(values, control) {
-    const work = { lookups: numberOf(values, 'lookups'), failedPercent: 100 * numberOf(values, 'failed') }
-    const measured = await measureEach(values, work, control, async (testbed, lookups, rest) => {
-      const { right, hops, timeouts, messages, rightPaths } = await survey(testbed, lookups, rest)
+    const work = {
+      lookups: getNumberParameter(values, 'lookups'),
+      failedPercent: 100 * getNumberParameter(values, 'failed'),
+    }
+    const measured = await measureEachDht(values, work, control, async (testbed, lookups, yieldControl) => {
+      const { right, hops, timeouts, messages, rightPaths } = await collectLookupStats(testbed, lookups, yieldControl)
       return {
         figures: { Right: right, Hops: hops, Timeouts: timeouts, Messages: messages },
-        points: Array.from({ length: 1 + rightPaths.reduce((a, b) => Math.max(a, b), SHOWN_HOPS) }, (_, most) => [
-          most,
-          rightPaths.filter((one) => one <= most).length / lookups.length,
-        ]),
+        points: Array.from(
+          { length: 1 + rightPaths.reduce((a, b) => Math.max(a, b), MIN_SHOWN_HOPS) },
+          (_, maxHops) => [maxHops, rightPaths.filter((one) => one <= maxHops).length / lookups.length],
+        ),
       }
     })
-    return { name: failures.name, ...measured }
+    return { name: dhtFailuresExperiment.name, ...measured }
   },
 }

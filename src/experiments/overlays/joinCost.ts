@@ -1,11 +1,17 @@
-import { type Experiment, numberOf } from '../experiment.ts'
-import { count } from '../parameters.ts'
-import { mean, shareWithin } from '../statistics.ts'
-import { AGAINST_NODES, chartOfFive, type Formula, ofEach, sweepOfFive } from './curves.ts'
-import { measureEach } from './measure.ts'
-import { parametersWith, workloadFaults, workloadOf } from './parameters.ts'
+import { type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter } from '../parameters.ts'
+import { arithmeticMean, cumulativeDistribution } from '../statistics.ts'
+import {
+  describeMetricsPerDht,
+  dhtComparisonChart,
+  dhtComparisonSweep,
+  NODE_COUNT_SWEEP,
+  type TheoreticalCurve,
+} from './curves.ts'
+import { measureEachDht } from './measure.ts'
+import { dhtExperimentParameters, toDhtWorkload, validateDhtWorkload } from './parameters.ts'
 
-const FORMULAS: readonly Formula[] = [
+const FORMULAS: readonly TheoreticalCurve[] = [
   {
     name: 'Chord: (log2 N)²',
     overlays: ['chord'],
@@ -21,13 +27,13 @@ const FORMULAS: readonly Formula[] = [
 ]
 
 /** Measures how many messages it takes to add one node. */
-export const joinCost: Experiment = {
+export const dhtJoinCostExperiment: Experiment = {
   name: 'overlays/join-cost',
   title: 'Messages per join',
   summary:
     'Counts all messages that one join causes, including acknowledgments. No keys are stored, so none are transferred.',
   figures: {
-    ...ofEach({ Nodes: 'Mean number of existing nodes that receive a message.' }),
+    ...describeMetricsPerDht({ Nodes: 'Mean number of existing nodes that receive a message.' }),
     chordMessages:
       'Mean number of messages per join, including stabilization and filling the new node’s finger table. Updates to the finger tables of other nodes are not counted.',
     canMessages:
@@ -38,8 +44,8 @@ export const joinCost: Experiment = {
       'Mean number of messages per join. These messages travel to the new node’s ID, announce the new node and fill its table. Tapestry’s search for physically close nodes is not simulated.',
     kademliaMessages: 'Mean number of messages per join. The new node looks up its own ID and then fills its buckets.',
   },
-  parameters: parametersWith([
-    count(
+  parameters: dhtExperimentParameters([
+    integerParameter(
       'joins',
       'Number of joins to measure. Each join starts from the same network of N nodes and contacts a random member.',
       20,
@@ -47,22 +53,26 @@ export const joinCost: Experiment = {
     ),
   ]),
   charts: [
-    chartOfFive('Messages per join', { label: 'Messages', scale: 'log2' }, 'Fraction of joins with at most x messages'),
+    dhtComparisonChart(
+      'Messages per join',
+      { label: 'Messages', scale: 'log2' },
+      'Fraction of joins with at most x messages',
+    ),
   ],
   sweeps: [
-    sweepOfFive(
+    dhtComparisonSweep(
       'Messages per join vs. number of nodes',
       'Messages',
       { label: 'Mean messages per join', scale: 'log2' },
-      AGAINST_NODES,
+      NODE_COUNT_SWEEP,
       FORMULAS,
     ),
   ],
-  validate: workloadFaults,
+  validate: validateDhtWorkload,
   async run(values, control) {
-    const size = 2 ** workloadOf(values).bits
-    const work = { lookups: numberOf(values, 'joins') }
-    const measured = await measureEach(values, work, control, async (testbed, newcomers, rest) => {
+    const size = 2 ** toDhtWorkload(values).bits
+    const work = { lookups: getNumberParameter(values, 'joins') }
+    const measured = await measureEachDht(values, work, control, async (testbed, newcomers, yieldControl) => {
       const messages: number[] = []
       const nodes: number[] = []
       for (const { from: via, key: hash } of newcomers) {
@@ -71,12 +81,12 @@ export const joinCost: Experiment = {
         const sent = testbed.join(id, via)
         messages.push(sent.length)
         nodes.push(new Set(sent.map(({ to }) => to).filter((to) => to !== id)).size)
-        await rest(messages.length / newcomers.length)
+        await yieldControl(messages.length / newcomers.length)
       }
       // Keep one point per message count, and drop the point at 0, which a logarithmic axis cannot show.
-      const points = [...new Map(shareWithin(messages, 0).slice(1))]
-      return { figures: { Messages: mean(messages), Nodes: mean(nodes) }, points }
+      const points = [...new Map(cumulativeDistribution(messages, 0).slice(1))]
+      return { figures: { Messages: arithmeticMean(messages), Nodes: arithmeticMean(nodes) }, points }
     })
-    return { name: joinCost.name, ...measured }
+    return { name: dhtJoinCostExperiment.name, ...measured }
   },
 }

@@ -1,27 +1,27 @@
 import type { ValidationError } from '../../engine/scenario/fault.ts'
-import type { Parameter, Values } from '../experiment.ts'
-import { unmetRequirement } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { FIVE } from './contenders.ts'
-import type { Workload } from './workload.ts'
+import type { ExperimentParameter, ParameterValues } from '../experiment.ts'
+import { unmetRequirementError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { COMPARED_DHTS } from './contenders.ts'
+import type { DhtWorkload } from './workload.ts'
 
 const MAX_BITS = 32
 const DEFAULT_DIGIT_BITS = 2
 
 /** The length of an identifier in digits, which is the logarithm of the namespace size. Tapestry's bounds depend on it. */
-export const DEFAULT_DIGIT_COUNT = MAX_BITS / DEFAULT_DIGIT_BITS
+export const DEFAULT_ID_DIGIT_COUNT = MAX_BITS / DEFAULT_DIGIT_BITS
 
 /** Returns the shared workload parameters together with an experiment's own parameters. */
-export function parametersWith(own: readonly Parameter[], successors = 1): Parameter[] {
+export function dhtExperimentParameters(own: readonly ExperimentParameter[], successors = 1): ExperimentParameter[] {
   return [
-    count('nodes', 'Number of nodes. All DHTs use the same nodes.', 1024, 4096, 8),
+    integerParameter('nodes', 'Number of nodes. All DHTs use the same nodes.', 1024, 4096, 8),
     ...own,
     {
       kind: 'choice',
       name: 'overlay',
       meaning: 'The DHT to measure.',
       default: 'all',
-      options: ['all', ...FIVE],
+      options: ['all', ...COMPARED_DHTS],
     },
     {
       kind: 'choice',
@@ -39,21 +39,21 @@ export function parametersWith(own: readonly Parameter[], successors = 1): Param
       default: 'computed',
       options: ['computed', 'joined'],
     },
-    count('successors', 'Chord: r, the length of a successor list.', successors, 64),
-    count('dimensions', 'CAN: d, the number of dimensions.', 2, 4),
-    count('digitBits', 'Pastry and Tapestry: b, the number of bits per digit.', DEFAULT_DIGIT_BITS, 4),
-    count('leaves', 'Pastry: L, the size of a leaf set.', 8, 32, 2),
-    count('backups', 'Tapestry: backup nodes per routing table entry.', 2, 4, 0),
-    count('k', 'Kademlia: the size of a k-bucket.', 20, 20, 2),
-    count('alpha', 'Kademlia: the number of nodes queried in parallel.', 3, 8),
-    SEED,
+    integerParameter('successors', 'Chord: r, the length of a successor list.', successors, 64),
+    integerParameter('dimensions', 'CAN: d, the number of dimensions.', 2, 4),
+    integerParameter('digitBits', 'Pastry and Tapestry: b, the number of bits per digit.', DEFAULT_DIGIT_BITS, 4),
+    integerParameter('leaves', 'Pastry: L, the size of a leaf set.', 8, 32, 2),
+    integerParameter('backups', 'Tapestry: backup nodes per routing table entry.', 2, 4, 0),
+    integerParameter('k', 'Kademlia: the size of a k-bucket.', 20, 20, 2),
+    integerParameter('alpha', 'Kademlia: the number of nodes queried in parallel.', 3, 8),
+    SEED_PARAMETER,
   ]
 }
 
 /** Converts parameter values into a workload. Identifiers get as many whole digits as fit into 32 bits. */
-export function workloadOf(values: Values): Workload {
+export function toDhtWorkload(values: ParameterValues): DhtWorkload {
   const { nodes, placement, tables, successors, dimensions, digitBits, leaves, backups, k, alpha, seed } =
-    values as Omit<Workload, 'bits'>
+    values as Omit<DhtWorkload, 'bits'>
   const bits = MAX_BITS - (MAX_BITS % digitBits)
   return {
     nodes,
@@ -71,7 +71,7 @@ export function workloadOf(values: Values): Workload {
   }
 }
 
-export function workloadFaults(values: Values): ValidationError[] {
-  const { leaves } = workloadOf(values)
-  return leaves % 2 === 0 ? [] : [unmetRequirement('leaves', 'an even number', leaves)]
+export function validateDhtWorkload(values: ParameterValues): ValidationError[] {
+  const { leaves } = toDhtWorkload(values)
+  return leaves % 2 === 0 ? [] : [unmetRequirementError('leaves', 'an even number', leaves)]
 }

@@ -1,14 +1,20 @@
 import { simulateDhtLookup } from '../../protocols/dht/walk.ts'
-import { type Experiment, numberOf } from '../experiment.ts'
-import { count } from '../parameters.ts'
-import { distribution, mean } from '../statistics.ts'
-import { AGAINST_NODES, chartOfFive, type Formula, ofEach, sweepOfFive } from './curves.ts'
-import { measureEach } from './measure.ts'
-import { DEFAULT_DIGIT_COUNT, parametersWith, workloadFaults } from './parameters.ts'
-import type { Testbed } from './testbed.ts'
-import type { Lookup } from './workload.ts'
+import { type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter } from '../parameters.ts'
+import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
+import {
+  describeMetricsPerDht,
+  dhtComparisonChart,
+  dhtComparisonSweep,
+  NODE_COUNT_SWEEP,
+  type TheoreticalCurve,
+} from './curves.ts'
+import { measureEachDht } from './measure.ts'
+import { DEFAULT_ID_DIGIT_COUNT, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
+import type { DhtTestbed } from './testbed.ts'
+import type { DhtLookupRequest } from './workload.ts'
 
-const FORMULAS: readonly Formula[] = [
+const FORMULAS: readonly TheoreticalCurve[] = [
   {
     name: 'Chord: ½ log2 N + 1',
     overlays: ['chord'],
@@ -29,11 +35,11 @@ const FORMULAS: readonly Formula[] = [
     at: (n) => Math.log2(n) / 2,
   },
   {
-    name: `Tapestry: at most ${DEFAULT_DIGIT_COUNT}`,
+    name: `Tapestry: at most ${DEFAULT_ID_DIGIT_COUNT}`,
     overlays: ['tapestry'],
     source:
       'Zhao et al. 2004, section III: a route takes at most one hop per digit, for any number of nodes. A 32-bit ID has 16 digits in base 4',
-    at: () => DEFAULT_DIGIT_COUNT,
+    at: () => DEFAULT_ID_DIGIT_COUNT,
   },
   {
     name: 'Kademlia: log2 N',
@@ -44,47 +50,52 @@ const FORMULAS: readonly Formula[] = [
 ]
 
 /** Measures the path length of the same lookups in all five DHTs. */
-export const pathLength: Experiment = {
+export const dhtPathLengthExperiment: Experiment = {
   name: 'overlays/path-length',
   title: 'Path length in five DHTs',
   summary:
     'Runs the same lookups on the same nodes in each DHT and counts the hops to the responsible node, including the last hop.',
   figures: {
-    ...ofEach({ Hops: 'Mean number of hops to the responsible node.' }),
+    ...describeMetricsPerDht({ Hops: 'Mean number of hops to the responsible node.' }),
     chordForwardings:
       'Mean number of hops, not counting the last hop. The experiment chord/path-length counts hops in this way.',
     kademliaHops: 'Mean number of hops to the closest node. In Kademlia, one hop is a query and its reply.',
   },
-  parameters: parametersWith([
-    count('lookups', 'Number of lookups. Each one starts at a random node and looks for a random key.', 1000, 100_000),
+  parameters: dhtExperimentParameters([
+    integerParameter(
+      'lookups',
+      'Number of lookups. Each one starts at a random node and looks for a random key.',
+      1000,
+      100_000,
+    ),
   ]),
-  charts: [chartOfFive('Hops per lookup', { label: 'Hops', scale: 'linear', from: 0 }, 'Fraction of lookups')],
+  charts: [dhtComparisonChart('Hops per lookup', { label: 'Hops', scale: 'linear', from: 0 }, 'Fraction of lookups')],
   sweeps: [
-    sweepOfFive(
+    dhtComparisonSweep(
       'Mean path length vs. number of nodes',
       'Hops',
       { label: 'Mean hops', scale: 'log2' },
-      AGAINST_NODES,
+      NODE_COUNT_SWEEP,
       FORMULAS,
     ),
   ],
-  validate: workloadFaults,
+  validate: validateDhtWorkload,
   async run(values, control) {
-    const work = { lookups: numberOf(values, 'lookups') }
-    const measured = await measureEach(values, work, control, async (testbed, lookups, rest) => {
+    const work = { lookups: getNumberParameter(values, 'lookups') }
+    const measured = await measureEachDht(values, work, control, async (testbed, lookups, yieldControl) => {
       const paths: number[] = []
-      for (const lookup of lookups) await rest(paths.push(hopsOf(testbed, lookup)) / lookups.length)
-      const Hops = mean(paths)
+      for (const lookup of lookups) await yieldControl(paths.push(hopsOf(testbed, lookup)) / lookups.length)
+      const Hops = arithmeticMean(paths)
       return {
         figures: { Hops, ...(testbed.adapter.name === 'chord' && { Forwardings: Hops - 1 }) },
-        points: distribution(paths),
+        points: relativeFrequencies(paths),
       }
     })
-    return { name: pathLength.name, ...measured }
+    return { name: dhtPathLengthExperiment.name, ...measured }
   },
 }
 
-function hopsOf(testbed: Testbed, lookup: Lookup): number {
+function hopsOf(testbed: DhtTestbed, lookup: DhtLookupRequest): number {
   const { router, name } = testbed.adapter
   const hops = (router ? simulateDhtLookup(testbed.tables, lookup.from, lookup.key, router) : testbed.lookup(lookup))
     ?.hops

@@ -1,10 +1,16 @@
 import type { Experiment } from '../experiment.ts'
-import { distribution, mean } from '../statistics.ts'
-import { AGAINST_NODES, chartOfFive, type Formula, ofEach, sweepOfFive } from './curves.ts'
-import { measureEach } from './measure.ts'
-import { DEFAULT_DIGIT_COUNT, parametersWith, workloadFaults } from './parameters.ts'
+import { arithmeticMean, relativeFrequencies } from '../statistics.ts'
+import {
+  describeMetricsPerDht,
+  dhtComparisonChart,
+  dhtComparisonSweep,
+  NODE_COUNT_SWEEP,
+  type TheoreticalCurve,
+} from './curves.ts'
+import { measureEachDht } from './measure.ts'
+import { DEFAULT_ID_DIGIT_COUNT, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
 
-const FORMULAS: readonly Formula[] = [
+const FORMULAS: readonly TheoreticalCurve[] = [
   {
     name: 'Chord: log2 N',
     overlays: ['chord'],
@@ -25,11 +31,11 @@ const FORMULAS: readonly Formula[] = [
     at: (n) => 1.5 * Math.log2(n) + 8,
   },
   {
-    name: `Tapestry: at most ${12 * DEFAULT_DIGIT_COUNT}`,
+    name: `Tapestry: at most ${12 * DEFAULT_ID_DIGIT_COUNT}`,
     overlays: ['tapestry'],
     source:
       'Zhao et al. 2004, section III: a table has one row for each of the 16 digits of an ID. A row has 4 entries of at most 3 nodes each',
-    at: () => 12 * DEFAULT_DIGIT_COUNT,
+    at: () => 12 * DEFAULT_ID_DIGIT_COUNT,
   },
   {
     name: 'Kademlia: 20 log2 N',
@@ -40,13 +46,13 @@ const FORMULAS: readonly Formula[] = [
 ]
 
 /** Measures how many routing entries each node must store to keep lookups short. */
-export const state: Experiment = {
+export const dhtTableSizeExperiment: Experiment = {
   name: 'overlays/state',
   title: 'Routing table size',
   summary:
     'Counts how many other nodes each node has in its routing tables. A node that appears in several entries is counted once.',
   figures: {
-    ...ofEach({ Most: 'Largest number of entries at any node.' }),
+    ...describeMetricsPerDht({ Most: 'Largest number of entries at any node.' }),
     chordEntries: 'Mean entries per node: fingers, successors and the predecessor.',
     canEntries: 'Mean neighbors per node, not counting neighbors of neighbors.',
     pastryEntries: 'Mean entries per node: routing table and leaf set.',
@@ -54,26 +60,26 @@ export const state: Experiment = {
     kademliaEntries:
       'Mean number of contacts in all buckets of a node. Spare contacts, which wait for a free place in a bucket, are not counted.',
   },
-  parameters: parametersWith([]),
-  charts: [chartOfFive('Entries per node', { label: 'Entries', scale: 'log2' }, 'Fraction of nodes')],
+  parameters: dhtExperimentParameters([]),
+  charts: [dhtComparisonChart('Entries per node', { label: 'Entries', scale: 'log2' }, 'Fraction of nodes')],
   sweeps: [
-    sweepOfFive(
+    dhtComparisonSweep(
       'Entries per node vs. number of nodes',
       'Entries',
       { label: 'Mean entries per node', scale: 'log2' },
-      AGAINST_NODES,
+      NODE_COUNT_SWEEP,
       FORMULAS,
     ),
   ],
-  validate: workloadFaults,
+  validate: validateDhtWorkload,
   async run(values, control) {
-    const measured = await measureEach(values, {}, control, async (testbed) => {
+    const measured = await measureEachDht(values, {}, control, async (testbed) => {
       const entries = testbed.live.map((id) => testbed.entriesOf(id))
       return {
-        figures: { Entries: mean(entries), Most: Math.max(...entries) },
-        points: distribution(entries),
+        figures: { Entries: arithmeticMean(entries), Most: Math.max(...entries) },
+        points: relativeFrequencies(entries),
       }
     })
-    return { name: state.name, ...measured }
+    return { name: dhtTableSizeExperiment.name, ...measured }
   },
 }

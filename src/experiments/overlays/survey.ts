@@ -1,10 +1,10 @@
-import type { Rest } from '../chord/ring.ts'
-import { mean } from '../statistics.ts'
-import type { Testbed } from './testbed.ts'
-import type { Lookup } from './workload.ts'
+import type { YieldControl } from '../chord/ring.ts'
+import { arithmeticMean } from '../statistics.ts'
+import type { DhtTestbed } from './testbed.ts'
+import type { DhtLookupRequest } from './workload.ts'
 
 /** Averages over many lookups. */
-export interface Survey {
+export interface DhtLookupStats {
   /** The fraction of lookups that returned the responsible live node. */
   readonly right: number
   /** The mean number of hops of the answered lookups, or 0 if none was answered. */
@@ -17,7 +17,11 @@ export interface Survey {
   readonly rightPaths: readonly number[]
 }
 
-export async function survey(testbed: Testbed, lookups: readonly Lookup[], rest: Rest): Promise<Survey> {
+export async function collectLookupStats(
+  testbed: DhtTestbed,
+  lookups: readonly DhtLookupRequest[],
+  yieldControl: YieldControl,
+): Promise<DhtLookupStats> {
   const paths: number[] = []
   const rightPaths: number[] = []
   let [messages, timeouts] = [0, 0]
@@ -28,9 +32,9 @@ export async function survey(testbed: Testbed, lookups: readonly Lookup[], rest:
     if (outcome.isCorrect) rightPaths.push(outcome.hops as number)
     messages += outcome.sent.length
     timeouts += outcome.timeouts
-    await rest(i / count)
+    await yieldControl(i / count)
   }
-  const hops = paths.length === 0 ? 0 : mean(paths)
+  const hops = paths.length === 0 ? 0 : arithmeticMean(paths)
   return {
     right: rightPaths.length / count,
     hops,

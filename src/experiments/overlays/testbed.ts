@@ -2,12 +2,12 @@ import { noopObserver } from '../../engine/kernel/tap.ts'
 import { countLookupHops, type DhtLookupResult } from '../../protocols/dht/answers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { drawNodesToCrash, liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
-import type { AnyKernel, Contender, Order } from './contenders.ts'
-import { carryOut, kernelWith, type Tables } from './tables.ts'
-import type { Lookup } from './workload.ts'
+import type { AnyDhtKernel, DhtAdapter, DhtNodeCommand } from './contenders.ts'
+import { createDhtKernel, type DhtNodeStates, runCommandsInSequence } from './tables.ts'
+import type { DhtLookupRequest } from './workload.ts'
 
 /** A recorded message. `cause` is the message, timer or command that the sender was handling. */
-export interface Sent {
+export interface DhtSentMessage {
   readonly from: DhtId
   readonly to: DhtId
   readonly message: { readonly kind: string; readonly request?: number }
@@ -15,7 +15,7 @@ export interface Sent {
 }
 
 /** The result of one lookup. */
-export interface Outcome {
+export interface DhtLookupOutcome {
   /** Null if the lookup gave up. `hops` is then null too. */
   readonly owner: DhtId | null
   readonly hops: number | null
@@ -24,7 +24,7 @@ export interface Outcome {
   readonly isCorrect: boolean
   /** The number of messages to failed nodes. Each of them causes a timeout. */
   readonly timeouts: number
-  readonly sent: readonly Sent[]
+  readonly sent: readonly DhtSentMessage[]
 }
 
 /**
@@ -32,31 +32,31 @@ export interface Outcome {
  * Otherwise measuring would repair Kademlia, which learns from every message, and each join would meet more nodes than
  * the previous join.
  */
-export class Testbed {
-  readonly adapter: Contender
-  readonly tables: Tables
+export class DhtTestbed {
+  readonly adapter: DhtAdapter
+  readonly tables: DhtNodeStates
   readonly failed: ReadonlySet<DhtId>
   /** The live nodes in ascending order. */
   readonly live: readonly DhtId[]
-  readonly #kernel: AnyKernel
-  readonly #groundTruth: ReturnType<Contender['groundTruth']>
+  readonly #kernel: AnyDhtKernel
+  readonly #groundTruth: ReturnType<DhtAdapter['groundTruth']>
 
   /** Fails the same nodes as the `failPart` action would, so they are the same in every DHT. */
-  constructor(contender: Contender, tables: Tables, percent = 0) {
-    this.adapter = contender
+  constructor(adapter: DhtAdapter, tables: DhtNodeStates, percent = 0) {
+    this.adapter = adapter
     this.tables = tables
-    this.#kernel = kernelWith(contender, tables)
-    this.failed = new Set(percent === 0 ? [] : drawNodesToCrash(this.#kernel, percent, contender.scenario.seed))
+    this.#kernel = createDhtKernel(adapter, tables)
+    this.failed = new Set(percent === 0 ? [] : drawNodesToCrash(this.#kernel, percent, adapter.scenario.seed))
     for (const node of this.failed) this.#kernel.execute({ do: 'crash', node })
     this.live = liveDhtNodes(this.#kernel)
-    this.#groundTruth = contender.groundTruth(new Map([...tables].filter(([id]) => !this.failed.has(id))))
+    this.#groundTruth = adapter.groundTruth(new Map([...tables].filter(([id]) => !this.failed.has(id))))
   }
 
   entriesOf(id: DhtId): number {
     return this.adapter.countEntries(this.tables.get(id) as object, id)
   }
 
-  lookup({ from, key }: Lookup): Outcome {
+  lookup({ from, key }: DhtLookupRequest): DhtLookupOutcome {
     const sent = this.#runAndRestore([[from, { do: 'lookup', key }]])
     const answer = this.#kernel.operations.at(-1)?.result as DhtLookupResult
     this.#kernel.forgetOperations()
@@ -72,12 +72,12 @@ export class Testbed {
     }
   }
 
-  join(id: DhtId, via: DhtId): readonly Sent[] {
+  join(id: DhtId, via: DhtId): readonly DhtSentMessage[] {
     return this.#runAndRestore(this.adapter.join(id, via, this.live))
   }
 
-  #runAndRestore(orders: Iterable<Order>): Sent[] {
-    const sent: Sent[] = []
+  #runAndRestore(commands: Iterable<DhtNodeCommand>): DhtSentMessage[] {
+    const sent: DhtSentMessage[] = []
     // Tables are frozen and always replaced as a whole, so a shallow copy of a state preserves them.
     const before = new Map<object, object>()
     let cause: unknown
@@ -87,7 +87,7 @@ export class Testbed {
         cause = input
       },
       sent(_, from, to, message) {
-        if (from !== to) sent.push({ from, to, message, cause } as Sent)
+        if (from !== to) sent.push({ from, to, message, cause } as DhtSentMessage)
       },
       handle(_, state, handler) {
         if (!before.has(state)) before.set(state, { ...state })
@@ -95,7 +95,7 @@ export class Testbed {
         return state
       },
     })
-    carryOut(this.#kernel, orders)
+    runCommandsInSequence(this.#kernel, commands)
     for (const [state, old] of before) for (const field in state) Reflect.set(state, field, Reflect.get(old, field))
     return sent
   }

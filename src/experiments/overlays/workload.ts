@@ -5,7 +5,7 @@ import type { OverlayConfig } from '../../protocols/overlays/config.ts'
 import { getOverlayJoinOrder } from '../../protocols/overlays/population.ts'
 
 /** The input that all five DHTs share, and the settings for each of them. */
-export interface Workload
+export interface DhtWorkload
   extends Pick<OverlayConfig, 'bits' | 'dimensions' | 'digitBits' | 'leaves' | 'backups' | 'k' | 'alpha'> {
   readonly nodes: number
   readonly placement: 'hash' | 'random' | 'even'
@@ -15,21 +15,25 @@ export interface Workload
   readonly seed: number
 }
 
-export interface Lookup {
+export interface DhtLookupRequest {
   readonly from: DhtId
   readonly key: DhtId
 }
 
 /** Returns the node IDs in join order. They are the same as in a scenario with that many nodes. */
-export const nodesOf = ({ nodes: count, placement, bits, seed }: Workload): readonly DhtId[] =>
+export const workloadNodeIds = ({ nodes: count, placement, bits, seed }: DhtWorkload): readonly DhtId[] =>
   getOverlayJoinOrder({ nodes: { count, placement }, bits }, new RandomStream(seed, 'workload'))
 
 /** Generates lookups for hashed key names. Each lookup starts at a random node in `live`. */
-export function lookupsOf({ bits, seed }: Workload, live: readonly DhtId[], count: number): Lookup[] {
+export function generateLookupRequests(
+  { bits, seed }: DhtWorkload,
+  live: readonly DhtId[],
+  count: number,
+): DhtLookupRequest[] {
   // Use a different random stream from those that chose the nodes, their tables and the failures.
-  const dice = new RandomStream(seed + 1, 'workload')
+  const random = new RandomStream(seed + 1, 'workload')
   return Array.from({ length: count }, (_, i) => ({
-    from: live[dice.below(live.length)] as DhtId,
+    from: live[random.below(live.length)] as DhtId,
     key: hashNameToId(`key ${seed}.${i}`, bits),
   }))
 }

@@ -1,22 +1,22 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
-import { atLeast } from './exponential.ts'
-import { inProportion, pointsOf } from './grids.ts'
-import { LABELS, SERIES } from './seriesNames.ts'
-import { exceeding } from './sizes.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { binomialAtLeast } from './exponential.ts'
+import { logarithmicallySpaced, tabulateFunction } from './grids.ts'
+import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
+import { validateParameterLimit } from './sizes.ts'
 
-const TURN = 5000
+const TRIALS_PER_YIELD = 5000
 
 /** Measures how often enough replicas are up, and the load on each replica (Naor and Wool 1998). */
-export const availability: Experiment = {
+export const quorumAvailabilityExperiment: Experiment = {
   name: 'quorum/availability',
   title: 'Quorum availability',
   summary:
     'How likely is it that at least q of n replicas are up, if each replica is down with probability p? The experiment also shows the load on each replica.',
   parameters: [
-    count('n', 'Number of replicas.', 3, 100),
-    count('q', 'Quorum size: the number of replicas that an operation needs.', 2, 100),
+    integerParameter('n', 'Number of replicas.', 3, 100),
+    integerParameter('q', 'Quorum size: the number of replicas that an operation needs.', 2, 100),
     {
       kind: 'number',
       name: 'p',
@@ -25,8 +25,8 @@ export const availability: Experiment = {
       min: 0,
       max: 1,
     },
-    count('trials', 'Number of random trials.', 100_000, 1_000_000),
-    SEED,
+    integerParameter('trials', 'Number of random trials.', 100_000, 1_000_000),
+    SEED_PARAMETER,
   ],
   figures: {
     probability: 'Exact probability that at least q replicas are up.',
@@ -42,14 +42,14 @@ export const availability: Experiment = {
       x: { label: 'Quorum size, q', scale: 'linear', from: 1 },
       y: { label: 'Availability or load', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: [SERIES.availability, SERIES.load, SERIES.simulated],
+      shows: [QUORUM_SERIES.availability, QUORUM_SERIES.load, QUORUM_SERIES.simulated],
     },
     {
       title: 'Unavailability vs. failure probability',
       x: { label: 'Probability that a replica is down, p', scale: 'log10' },
       y: { label: 'Probability that no quorum is up', scale: 'log10', from: 1e-9, to: 1 },
       kind: 'line',
-      shows: [SERIES.unavailability, SERIES.oneReplica],
+      shows: [QUORUM_SERIES.unavailability, QUORUM_SERIES.oneReplica],
     },
   ],
   sweeps: [
@@ -64,49 +64,55 @@ export const availability: Experiment = {
       fixed: { q: 1, trials: 1 },
     },
   ],
-  validate: (values) => exceeding(values, ['q'], 'n'),
+  validate: (values) => validateParameterLimit(values, ['q'], 'n'),
   async run(values, control) {
-    const [n, q, p, trials] = ['n', 'q', 'p', 'trials'].map((name) => numberOf(values, name)) as [
+    const [n, q, p, trials] = ['n', 'q', 'p', 'trials'].map((name) => getNumberParameter(values, name)) as [
       number,
       number,
       number,
       number,
     ]
-    const rest = rests(control)
-    const dice = new RandomStream(numberOf(values, 'seed'), 'choices')
+    const yieldControl = createYieldControl(control)
+    const random = new RandomStream(getNumberParameter(values, 'seed'), 'choices')
     const counts = Array.from({ length: n + 1 }, () => 0)
     for (let trial = 0; trial < trials; trial++) {
       let up = 0
-      for (let i = 0; i < n; i++) if (dice.float() >= p) up++
+      for (let i = 0; i < n; i++) if (random.float() >= p) up++
       counts[up] = (counts[up] as number) + 1
-      if (trial % TURN === 0) await rest(trial / trials)
+      if (trial % TRIALS_PER_YIELD === 0) await yieldControl(trial / trials)
     }
-    const drawn = sharesFrom(counts, trials)
+    const simulated = fractionsWithAtLeast(counts, trials)
     const sizes = Array.from({ length: n }, (_, i) => i + 1)
     return {
-      name: availability.name,
+      name: quorumAvailabilityExperiment.name,
       parameters: values,
       summary: {
-        probability: atLeast(q, n, 1 - p),
-        simulated: drawn[q] as number,
+        probability: binomialAtLeast(q, n, 1 - p),
+        simulated: simulated[q] as number,
         unavailability: unavailable(q, n, p),
         majority: unavailable(Math.floor(n / 2) + 1, n, p),
         load: q / n,
         tolerates: n - q,
       },
       series: [
-        { name: SERIES.availability, points: pointsOf(sizes, (size) => atLeast(size, n, 1 - p)) },
-        { name: SERIES.load, points: pointsOf(sizes, (size) => size / n) },
         {
-          name: SERIES.simulated,
-          label: LABELS.simulated,
-          points: pointsOf(sizes, (size) => drawn[size] as number),
+          name: QUORUM_SERIES.availability,
+          points: tabulateFunction(sizes, (size) => binomialAtLeast(size, n, 1 - p)),
         },
-        { name: SERIES.unavailability, points: pointsOf(PROBABILITIES, (down) => unavailable(q, n, down)) },
+        { name: QUORUM_SERIES.load, points: tabulateFunction(sizes, (size) => size / n) },
+        {
+          name: QUORUM_SERIES.simulated,
+          label: QUORUM_SERIES_LABELS.simulated,
+          points: tabulateFunction(sizes, (size) => simulated[size] as number),
+        },
+        {
+          name: QUORUM_SERIES.unavailability,
+          points: tabulateFunction(PROBABILITIES, (down) => unavailable(q, n, down)),
+        },
       ],
       reference: [
         {
-          name: SERIES.oneReplica,
+          name: QUORUM_SERIES.oneReplica,
           source: 'a system with one replica is down whenever that replica is down',
           points: [
             [0.001, 0.001],
@@ -118,16 +124,16 @@ export const availability: Experiment = {
   },
 }
 
-const PROBABILITIES = inProportion(0.001, 0.5)
+const PROBABILITIES = logarithmicallySpaced(0.001, 0.5)
 
 /**
  * Returns the probability that more than n − q replicas are down. Unlike 1 − availability, this stays precise for very
  * small values.
  */
-const unavailable = (q: number, n: number, p: number) => atLeast(n - q + 1, n, p)
+const unavailable = (q: number, n: number, p: number) => binomialAtLeast(n - q + 1, n, p)
 
 /** Returns, for each i, the fraction of trials in which at least i replicas were up. */
-function sharesFrom(counts: readonly number[], trials: number): number[] {
+function fractionsWithAtLeast(counts: readonly number[], trials: number): number[] {
   let below = 0
   return counts.map((count) => {
     const share = (trials - below) / trials

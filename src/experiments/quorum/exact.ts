@@ -1,11 +1,11 @@
 import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/subsets.ts'
-import { integrate, type Scales } from '../integrate.ts'
-import { atLeast, roundTrip } from './exponential.ts'
-import type { Rates } from './fits.ts'
-import type { Sizes } from './wars.ts'
+import { type IntegrandScales, integrateToInfinity } from '../integrate.ts'
+import { binomialAtLeast, exponentialRoundTrip } from './exponential.ts'
+import type { WarsLegRates } from './fits.ts'
+import type { QuorumSystemSizes } from './wars.ts'
 
 /** The distributions of the WARS model, computed without simulation. */
-export interface ExactWars {
+export interface ExactWarsDistributions {
   /** Returns the probability that a get is fresh if it starts t milliseconds after the put returned. */
   fresh(t_ms: number): number
   /** Returns the fraction of gets that take at most x milliseconds. */
@@ -24,16 +24,16 @@ export interface ExactWars {
  * time of the W-th acknowledgment, and an integral over the time of the R-th response. Staleness therefore decays
  * exponentially with t. Both integrals are computed numerically, to within 1e-9.
  */
-export function exactWars({ n, w, r }: Sizes, rates: Rates): ExactWars {
+export function computeExactWars({ n, w, r }: QuorumSystemSizes, rates: WarsLegRates): ExactWarsDistributions {
   const scales = scalesOf(rates)
-  const [write, read] = [roundTrip(rates.W, rates.A), roundTrip(rates.R, rates.S)]
-  const apart = quorumMissProbability(n, w, r)
+  const [write, read] = [exponentialRoundTrip(rates.W, rates.A), exponentialRoundTrip(rates.R, rates.S)]
+  const missChance = quorumMissProbability(n, w, r)
   const staleAt0 =
-    apart === 0 ? 0 : apart * afterTheAcks({ n, w, r }, rates, scales) * beforeTheWrite(n, r, rates, scales)
+    missChance === 0 ? 0 : missChance * afterTheAcks({ n, w, r }, rates, scales) * beforeTheWrite(n, r, rates, scales)
   return {
     fresh: (t_ms) => 1 - staleAt0 * Math.exp(-r * rates.W * t_ms),
-    read: (x_ms) => atLeast(r, n, 1 - read.longerThan(x_ms)),
-    write: (x_ms) => atLeast(w, n, 1 - write.longerThan(x_ms)),
+    read: (x_ms) => binomialAtLeast(r, n, 1 - read.longerThan(x_ms)),
+    write: (x_ms) => binomialAtLeast(w, n, 1 - write.longerThan(x_ms)),
   }
 }
 
@@ -41,13 +41,13 @@ export function exactWars({ n, w, r }: Sizes, rates: Rates): ExactWars {
  * Returns the probability that the write is still in flight to R given replicas at the W-th acknowledgment, given that
  * they have not acknowledged. For each replica, this is exp(−rateW put) / P(round trip > put).
  */
-function afterTheAcks({ n, w, r }: Sizes, rates: Rates, scales: Scales): number {
-  const { longerThan, density } = roundTrip(rates.W, rates.A)
+function afterTheAcks({ n, w, r }: QuorumSystemSizes, rates: WarsLegRates, scales: IntegrandScales): number {
+  const { longerThan, density } = exponentialRoundTrip(rates.W, rates.A)
   const chance = (put: number) => {
     const later = longerThan(put)
     return density(put) * (1 - later) ** (w - 1) * later ** (n - w - r) * Math.exp(-rates.W * r * put)
   }
-  return w * binomialCoefficient(n, w) * integrate(chance, scales)
+  return w * binomialCoefficient(n, w) * integrateToInfinity(chance, scales)
 }
 
 /**
@@ -55,16 +55,16 @@ function afterTheAcks({ n, w, r }: Sizes, rates: Rates, scales: Scales): number 
  * are in flight when the get starts. The read wins at one replica with probability rateR / (rateR + rateW), and its
  * delay is then exponential with rate rateR + rateW.
  */
-function beforeTheWrite(n: number, r: number, rates: Rates, scales: Scales): number {
-  const all = roundTrip(rates.R, rates.S)
-  const overtaking = roundTrip(rates.R + rates.W, rates.S)
+function beforeTheWrite(n: number, r: number, rates: WarsLegRates, scales: IntegrandScales): number {
+  const all = exponentialRoundTrip(rates.R, rates.S)
+  const overtaking = exponentialRoundTrip(rates.R + rates.W, rates.S)
   const share = rates.R / (rates.R + rates.W)
   const chance = (get: number) =>
     overtaking.density(get) * (1 - overtaking.longerThan(get)) ** (r - 1) * all.longerThan(get) ** (n - r)
-  return share ** r * r * binomialCoefficient(n, r) * integrate(chance, scales)
+  return share ** r * r * binomialCoefficient(n, r) * integrateToInfinity(chance, scales)
 }
 
-function scalesOf(rates: Rates): Scales {
+function scalesOf(rates: WarsLegRates): IntegrandScales {
   const all = Object.values(rates)
   return { shortest: 1 / (2 * Math.max(...all)), longest: 1 / Math.min(...all) }
 }

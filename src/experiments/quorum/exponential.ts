@@ -1,28 +1,28 @@
 /** The distribution of the sum of two exponential delays with rates a and b, such as a request and its reply. */
-export interface RoundTrip {
+export interface RoundTripDistribution {
   /** Returns the probability that the round trip takes longer than x. */
   longerThan(x: number): number
   density(x: number): number
 }
 
-export function roundTrip(a: number, b: number): RoundTrip {
+export function exponentialRoundTrip(a: number, b: number): RoundTripDistribution {
   return {
     // At time x, either the first message is still in flight, or the second message started at some earlier time and is
     // still in flight.
-    longerThan: (x) => Math.exp(-a * x) + a * between(a, b, x),
-    density: (x) => a * b * between(a, b, x),
+    longerThan: (x) => Math.exp(-a * x) + a * exponentialConvolution(a, b, x),
+    density: (x) => a * b * exponentialConvolution(a, b, x),
   }
 }
 
 /** Returns (exp(−a x) − exp(−b x)) / (b − a), or its limit x exp(−a x) if both rates are equal. */
-function between(a: number, b: number, x: number): number {
+function exponentialConvolution(a: number, b: number, x: number): number {
   const [slow, fast] = [Math.min(a, b), Math.max(a, b)]
   const share = slow === fast ? x : -Math.expm1((slow - fast) * x) / (fast - slow)
   return Math.exp(-slow * x) * share
 }
 
 /** Returns the probability that at least k of n independent events occur, each with probability p. */
-export function atLeast(k: number, n: number, p: number): number {
+export function binomialAtLeast(k: number, n: number, p: number): number {
   // chances[i] is the probability that exactly i of the events so far occurred. The last entry means k or more.
   const chances = new Float64Array(k + 1)
   chances[0] = 1

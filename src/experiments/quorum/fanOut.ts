@@ -1,29 +1,29 @@
-import { type Experiment, numberOf, type Reference, rests } from '../experiment.ts'
-import { aboveLimit } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
+import { createYieldControl, type Experiment, getNumberParameter, type ReferenceSeries } from '../experiment.ts'
+import { aboveLimitError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutPictures.ts'
-import { type FanOutSamples, fanOutTrials, SERVICES, type Service } from './fanOutTrials.ts'
-import { inProportion, pointsOf } from './grids.ts'
-import { LABELS, SERIES } from './seriesNames.ts'
+import { type FanOutSamples, SHARD_LATENCY_MODELS, type ShardLatencyModel, simulateFanOut } from './fanOutTrials.ts'
+import { logarithmicallySpaced, tabulateFunction } from './grids.ts'
+import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
 
 /** The limit for the number of shards times the number of trials. */
-const MOST_WORK = 1e8
+const MAX_WORK = 1e8
 
 /** Shows that a request to many shards must wait for the slowest shard, and that hedged requests reduce this wait. */
-export const fanOut: Experiment = {
+export const fanOutExperiment: Experiment = {
   name: 'quorum/fan-out',
   title: 'Fan-out and tail latency',
   summary:
     'A request goes to k shards and must wait for the slowest one. Hedging (sending a second request when a shard is slow) lowers the latency but adds load.',
   parameters: [
-    count('shards', 'Number of shards that each request queries in parallel.', 100, 1000),
+    integerParameter('shards', 'Number of shards that each request queries in parallel.', 100, 1000),
     {
       kind: 'choice',
       name: 'fit',
       meaning:
         'Latency distribution of one shard: exponential, or based on read latencies measured in a production system.',
       default: 'exponential',
-      options: SERVICES,
+      options: SHARD_LATENCY_MODELS,
     },
     {
       kind: 'number',
@@ -43,8 +43,8 @@ export const fanOut: Experiment = {
       min: 0.01,
       max: 1,
     },
-    count('trials', 'Number of simulated requests.', 20_000, 1_000_000),
-    SEED,
+    integerParameter('trials', 'Number of simulated requests.', 20_000, 1_000_000),
+    SEED_PARAMETER,
   ],
   figures: {
     mean_ms: 'Mean latency with hedging.',
@@ -64,34 +64,39 @@ export const fanOut: Experiment = {
   charts: FAN_OUT_CHARTS,
   sweeps: FAN_OUT_SWEEPS,
   validate(values) {
-    const [shards, trials] = [numberOf(values, 'shards'), numberOf(values, 'trials')]
-    const most = Math.floor(MOST_WORK / shards)
-    return trials > most ? [aboveLimit('trials', `${most} with ${shards} shards`, trials)] : []
+    const [shards, trials] = [getNumberParameter(values, 'shards'), getNumberParameter(values, 'trials')]
+    const maxTrials = Math.floor(MAX_WORK / shards)
+    return trials > maxTrials ? [aboveLimitError('trials', `${maxTrials} with ${shards} shards`, trials)] : []
   },
   async run(values, control) {
-    const [shards, rate, hedge] = ['shards', 'rate', 'hedge'].map((name) => numberOf(values, name)) as [
+    const [shards, rate, hedge] = ['shards', 'rate', 'hedge'].map((name) => getNumberParameter(values, name)) as [
       number,
       number,
       number,
     ]
-    const model = { shards, service: values.fit as Service, rate, hedge }
-    const samples = await fanOutTrials(model, numberOf(values, 'trials'), numberOf(values, 'seed'), rests(control))
-    const xs = inProportion(samples.shard_ms.percentile(0.01), samples.plain_ms.percentile(0.9995))
+    const model = { shards, service: values.fit as ShardLatencyModel, rate, hedge }
+    const samples = await simulateFanOut(
+      model,
+      getNumberParameter(values, 'trials'),
+      getNumberParameter(values, 'seed'),
+      createYieldControl(control),
+    )
+    const xs = logarithmicallySpaced(samples.shard_ms.percentile(0.01), samples.plain_ms.percentile(0.9995))
     const exponential = values.fit === 'exponential'
     return {
-      name: fanOut.name,
+      name: fanOutExperiment.name,
       parameters: values,
       summary: {
         ...summaryOf(samples),
-        ...(exponential ? { theory_ms: meanOfSlowest(shards, rate, hedge) } : {}),
+        ...(exponential ? { theory_ms: meanSlowestShardLatency(shards, rate, hedge) } : {}),
       },
       series: [
-        { name: SERIES.oneShard, points: pointsOf(xs, (x) => samples.shard_ms.fractionAtMost(x)) },
-        { name: SERIES.slowestShard, points: pointsOf(xs, (x) => samples.plain_ms.fractionAtMost(x)) },
+        { name: QUORUM_SERIES.oneShard, points: tabulateFunction(xs, (x) => samples.shard_ms.fractionAtMost(x)) },
+        { name: QUORUM_SERIES.slowestShard, points: tabulateFunction(xs, (x) => samples.plain_ms.fractionAtMost(x)) },
         {
-          name: SERIES.slowestHedged,
-          label: LABELS.slowestHedged,
-          points: pointsOf(xs, (x) => samples.hedged_ms.fractionAtMost(x)),
+          name: QUORUM_SERIES.slowestHedged,
+          label: QUORUM_SERIES_LABELS.slowestHedged,
+          points: tabulateFunction(xs, (x) => samples.hedged_ms.fractionAtMost(x)),
         },
       ],
       reference: exponential ? [exactSlowest(xs, shards, rate)] : [],
@@ -121,15 +126,15 @@ function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutSamples) {
  * the latency, and from then on a shard responds at twice the rate. The mean is the sum of (1 + hedge^j) / (2 rate j)
  * for j = 1 .. k. Without hedging, this is H_k / rate.
  */
-export function meanOfSlowest(shards: number, rate: number, hedge: number): number {
+export function meanSlowestShardLatency(shards: number, rate: number, hedge: number): number {
   let sum = 0
   for (let j = 1; j <= shards; j++) sum += (1 + hedge ** j) / (2 * rate * j)
   return sum
 }
 
-const exactSlowest = (xs: readonly number[], shards: number, rate: number): Reference => ({
-  name: SERIES.exactSlowestShard,
-  label: LABELS.exactSlowestShard,
+const exactSlowest = (xs: readonly number[], shards: number, rate: number): ReferenceSeries => ({
+  name: QUORUM_SERIES.exactSlowestShard,
+  label: QUORUM_SERIES_LABELS.exactSlowestShard,
   source: '(1 − exp(−rate x))^k',
-  points: pointsOf(xs, (x) => (-Math.expm1(-rate * x)) ** shards),
+  points: tabulateFunction(xs, (x) => (-Math.expm1(-rate * x)) ** shards),
 })

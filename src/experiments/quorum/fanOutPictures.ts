@@ -1,14 +1,19 @@
-import type { Chart, Sweep } from '../experiment.ts'
-import { SERIES } from './seriesNames.ts'
+import type { ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
+import { QUORUM_SERIES } from './seriesNames.ts'
 
 /** The charts for a single run of the fan-out experiment. */
-export const FAN_OUT_CHARTS: readonly Chart[] = [
+export const FAN_OUT_CHARTS: readonly ExperimentChartSpec[] = [
   {
     title: 'Requests completed within x ms',
     x: { label: 'Latency (ms)', scale: 'log10' },
     y: { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 },
     kind: 'line',
-    shows: [SERIES.oneShard, SERIES.slowestShard, SERIES.slowestHedged, SERIES.exactSlowestShard],
+    shows: [
+      QUORUM_SERIES.oneShard,
+      QUORUM_SERIES.slowestShard,
+      QUORUM_SERIES.slowestHedged,
+      QUORUM_SERIES.exactSlowestShard,
+    ],
   },
 ]
 
@@ -22,7 +27,7 @@ const HEDGES = [0.5, 0.8, 0.9, 0.95, 0.99, 1]
 const harmonic = (k: number) => Array.from({ length: k }, (_, i) => 1 / (i + 1)).reduce((a, b) => a + b, 0)
 
 /** Sweeps over the number of shards and over the hedging threshold. */
-export const FAN_OUT_SWEEPS: readonly Sweep[] = [
+export const FAN_OUT_SWEEPS: readonly ParameterSweep[] = [
   {
     title: 'Mean latency vs. number of shards',
     parameter: 'shards',

@@ -2,16 +2,16 @@
 const POINTS = 240
 
 /** Returns x values from 0 to `end`. They are denser near 0, where the staleness curves are steep. */
-export function fromZero(end: number): number[] {
+export function quadraticallySpaced(end: number): number[] {
   return Array.from({ length: POINTS + 1 }, (_, i) => end * (i / POINTS) ** 2)
 }
 
 /** Returns x values from `from` to `to` with a constant ratio, for a logarithmic axis. Both bounds must be positive. */
-export function inProportion(from: number, to: number): number[] {
+export function logarithmicallySpaced(from: number, to: number): number[] {
   return Array.from({ length: POINTS + 1 }, (_, i) => from * (to / from) ** (i / POINTS))
 }
 
 /** Returns the points (x, f(x)) for the given x values. */
-export function pointsOf(xs: readonly number[], f: (x: number) => number): [x: number, y: number][] {
+export function tabulateFunction(xs: readonly number[], f: (x: number) => number): [x: number, y: number][] {
   return xs.map((x) => [x, f(x)])
 }

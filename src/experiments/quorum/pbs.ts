@@ -1,32 +1,32 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import {
+  createYieldControl,
   type Experiment,
-  numberOf,
-  type Parameter,
-  type Reference,
-  rests,
-  type Series,
-  type Values,
+  type ExperimentParameter,
+  type ExperimentSeries,
+  getNumberParameter,
+  type ParameterValues,
+  type ReferenceSeries,
 } from '../experiment.ts'
-import { aboveLimit } from '../parameterFault.ts'
-import { count, SEED } from '../parameters.ts'
-import { type ExactWars, exactWars } from './exact.ts'
-import { delaysOf, FITS, type Fit, type Rates } from './fits.ts'
-import { fromZero, inProportion, pointsOf } from './grids.ts'
-import { PBS_FIGURES, PBS_PUBLISHED } from './pbsFigures.ts'
+import { aboveLimitError } from '../parameterFault.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { computeExactWars, type ExactWarsDistributions } from './exact.ts'
+import { LATENCY_FITS, type LatencyFit, type WarsLegRates, warsDelaysForFit } from './fits.ts'
+import { logarithmicallySpaced, quadraticallySpaced, tabulateFunction } from './grids.ts'
+import { PBS_METRIC_DESCRIPTIONS, PBS_PUBLISHED_METRICS } from './pbsFigures.ts'
 import { PBS_CHARTS, PBS_SWEEPS } from './pbsPictures.ts'
-import { LABELS, SERIES } from './seriesNames.ts'
-import { exceeding, sizeParameters, sizesOf } from './sizes.ts'
-import { simulateVersions, withinVersions } from './versions.ts'
-import { type WarsSamples, wars } from './wars.ts'
+import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
+import { quorumSizeParameters, readQuorumSizeParameters, validateParameterLimit } from './sizes.ts'
+import { probabilityWithinVersions, simulateVersionStaleness } from './versions.ts'
+import { simulateWars, type WarsSamples } from './wars.ts'
 
 /** The limit for the number of replicas times the number of trials. This much work takes minutes. */
-const MOST_WORK = 2e8
+const MAX_WORK = 2e8
 /** The number of gets in the k-staleness simulation, and the largest k. */
-const GETS = 50_000
-const MOST_VERSIONS = 10
+const VERSION_TRIALS = 50_000
+const MAX_VERSIONS = 10
 
-const rate = (name: string, meaning: string): Parameter => ({
+const rateParameter = (name: string, meaning: string): ExperimentParameter => ({
   kind: 'number',
   name,
   meaning: `${meaning}: 1 divided by their mean delay in ms. Used only with the exponential distribution.`,
@@ -40,75 +40,83 @@ const rate = (name: string, meaning: string): Parameter => ({
  * Probabilistically bounded staleness (Bailis et al., VLDB 2012). Measures how consistent partial quorums are, and how
  * soon after a write.
  */
-export const pbs: Experiment = {
+export const boundedStalenessExperiment: Experiment = {
   name: 'quorum/pbs',
   title: 'Probabilistically bounded staleness',
   summary:
     'How likely is a read to see a write that returned t ms earlier? The experiment also measures latency. It uses the WARS model, named after four message delays: write, acknowledgment, read and response.',
   parameters: [
-    ...sizeParameters(50),
+    ...quorumSizeParameters(50),
     {
       kind: 'choice',
       name: 'fit',
       meaning:
         'Distribution of message delays. SSD and DISK are based on measurements at the company LinkedIn, and YMMR at the company Yammer. WAN is DISK plus a 75 ms wide-area network delay.',
       default: 'exponential',
-      options: FITS,
+      options: LATENCY_FITS,
     },
-    rate('rateW', 'Speed of write requests'),
-    rate('rateA', 'Speed of write acknowledgments'),
-    rate('rateR', 'Speed of read requests'),
-    rate('rateS', 'Speed of read responses'),
-    count('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
-    SEED,
+    rateParameter('rateW', 'Speed of write requests'),
+    rateParameter('rateA', 'Speed of write acknowledgments'),
+    rateParameter('rateR', 'Speed of read requests'),
+    rateParameter('rateS', 'Speed of read responses'),
+    integerParameter('trials', 'Number of simulated writes, each followed by a read.', 100_000, 10_000_000),
+    SEED_PARAMETER,
   ],
-  figures: PBS_FIGURES,
-  published: PBS_PUBLISHED,
+  figures: PBS_METRIC_DESCRIPTIONS,
+  published: PBS_PUBLISHED_METRICS,
   charts: PBS_CHARTS,
   sweeps: PBS_SWEEPS,
   validate(values) {
-    const [n, trials] = [numberOf(values, 'n'), numberOf(values, 'trials')]
-    const most = Math.floor(MOST_WORK / n)
-    const tooMany = trials > most ? [aboveLimit('trials', `${most} with ${n} replicas`, trials)] : []
-    return [...exceeding(values, ['w', 'r'], 'n'), ...tooMany]
+    const [n, trials] = [getNumberParameter(values, 'n'), getNumberParameter(values, 'trials')]
+    const maxTrials = Math.floor(MAX_WORK / n)
+    const tooMany = trials > maxTrials ? [aboveLimitError('trials', `${maxTrials} with ${n} replicas`, trials)] : []
+    return [...validateParameterLimit(values, ['w', 'r'], 'n'), ...tooMany]
   },
   async run(values, control) {
-    const sizes = sizesOf(values)
-    const seed = numberOf(values, 'seed')
-    const rest = rests(control)
-    const model = { ...sizes, ...delaysOf(values.fit as Fit, ratesOf(values)) }
-    const samples = await wars(model, numberOf(values, 'trials'), seed, (share) => rest(0.9 * share))
-    const dice = new RandomStream(seed, 'choices')
-    const versions = await simulateVersions(sizes, MOST_VERSIONS, GETS, dice, (share) => rest(0.9 + 0.1 * share))
-    const exact = values.fit === 'exponential' ? exactWars(sizes, ratesOf(values)) : undefined
+    const sizes = readQuorumSizeParameters(values)
+    const seed = getNumberParameter(values, 'seed')
+    const yieldControl = createYieldControl(control)
+    const model = { ...sizes, ...warsDelaysForFit(values.fit as LatencyFit, ratesOf(values)) }
+    const samples = await simulateWars(model, getNumberParameter(values, 'trials'), seed, (share) =>
+      yieldControl(0.9 * share),
+    )
+    const random = new RandomStream(seed, 'choices')
+    const versions = await simulateVersionStaleness(sizes, MAX_VERSIONS, VERSION_TRIALS, random, (share) =>
+      yieldControl(0.9 + 0.1 * share),
+    )
+    const exact = values.fit === 'exponential' ? computeExactWars(sizes, ratesOf(values)) : undefined
     const grids = gridsOf(samples)
     return {
-      name: pbs.name,
+      name: boundedStalenessExperiment.name,
       parameters: values,
       summary: { ...summaryOf(samples), ...(exact ? { exactFreshAt0: exact.fresh(0) } : {}) },
       series: [
-        ...measured(grids, samples),
-        { name: SERIES.withinVersions, label: LABELS.withinVersions, points: versions.map(numbered) },
+        ...measuredSeries(grids, samples),
+        {
+          name: QUORUM_SERIES.withinVersions,
+          label: QUORUM_SERIES_LABELS.withinVersions,
+          points: versions.map(toVersionPoint),
+        },
       ],
       reference: [
-        ...(exact ? derived(grids, exact) : []),
+        ...(exact ? exactReferences(grids, exact) : []),
         {
-          name: SERIES.withinVersionsFormula,
-          label: LABELS.withinVersionsFormula,
+          name: QUORUM_SERIES.withinVersionsFormula,
+          label: QUORUM_SERIES_LABELS.withinVersionsFormula,
           source: 'Bailis et al. 2012, section 3.1',
-          points: versions.map((_, i) => numbered(withinVersions(sizes, i + 1), i)),
+          points: versions.map((_, i) => toVersionPoint(probabilityWithinVersions(sizes, i + 1), i)),
         },
       ],
     }
   },
 }
 
-function ratesOf(values: Values): Rates {
+function ratesOf(values: ParameterValues): WarsLegRates {
   return {
-    W: numberOf(values, 'rateW'),
-    A: numberOf(values, 'rateA'),
-    R: numberOf(values, 'rateR'),
-    S: numberOf(values, 'rateS'),
+    W: getNumberParameter(values, 'rateW'),
+    A: getNumberParameter(values, 'rateA'),
+    R: getNumberParameter(values, 'rateR'),
+    S: getNumberParameter(values, 'rateS'),
   }
 }
 
@@ -135,28 +143,28 @@ interface Grids {
 function gridsOf({ freshAfter_ms, read_ms, write_ms }: WarsSamples): Grids {
   const last = 1.25 * freshAfter_ms.percentile(0.999)
   return {
-    t_ms: fromZero(last > 0 ? last : write_ms.percentile(0.999)),
-    latency_ms: inProportion(
+    t_ms: quadraticallySpaced(last > 0 ? last : write_ms.percentile(0.999)),
+    latency_ms: logarithmicallySpaced(
       Math.min(read_ms.percentile(0.001), write_ms.percentile(0.001)),
       Math.max(read_ms.percentile(0.9995), write_ms.percentile(0.9995)),
     ),
   }
 }
 
-const measured = ({ t_ms, latency_ms }: Grids, samples: WarsSamples): Series[] => [
-  { name: SERIES.freshness, points: pointsOf(t_ms, (t) => samples.freshAfter_ms.fractionAtMost(t)) },
-  { name: SERIES.readLatency, points: pointsOf(latency_ms, (x) => samples.read_ms.fractionAtMost(x)) },
-  { name: SERIES.writeLatency, points: pointsOf(latency_ms, (x) => samples.write_ms.fractionAtMost(x)) },
+const measuredSeries = ({ t_ms, latency_ms }: Grids, samples: WarsSamples): ExperimentSeries[] => [
+  { name: QUORUM_SERIES.freshness, points: tabulateFunction(t_ms, (t) => samples.freshAfter_ms.fractionAtMost(t)) },
+  { name: QUORUM_SERIES.readLatency, points: tabulateFunction(latency_ms, (x) => samples.read_ms.fractionAtMost(x)) },
+  { name: QUORUM_SERIES.writeLatency, points: tabulateFunction(latency_ms, (x) => samples.write_ms.fractionAtMost(x)) },
 ]
 
-function derived({ t_ms, latency_ms }: Grids, exact: ExactWars): Reference[] {
+function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactWarsDistributions): ReferenceSeries[] {
   const source = 'derived from the WARS model with exponential delays (Bailis et al. 2012, section 4)'
   return [
-    { name: SERIES.exactFreshness, source, points: pointsOf(t_ms, exact.fresh) },
-    { name: SERIES.exactReadLatency, source, points: pointsOf(latency_ms, exact.read) },
-    { name: SERIES.exactWriteLatency, source, points: pointsOf(latency_ms, exact.write) },
+    { name: QUORUM_SERIES.exactFreshness, source, points: tabulateFunction(t_ms, exact.fresh) },
+    { name: QUORUM_SERIES.exactReadLatency, source, points: tabulateFunction(latency_ms, exact.read) },
+    { name: QUORUM_SERIES.exactWriteLatency, source, points: tabulateFunction(latency_ms, exact.write) },
   ]
 }
 
 /** Pairs a fraction with its number of versions, which starts at 1. */
-const numbered = (share: number, i: number): [number, number] => [i + 1, share]
+const toVersionPoint = (share: number, i: number): [number, number] => [i + 1, share]

@@ -1,6 +1,6 @@
-import type { PublishedFigure } from '../experiment.ts'
+import type { PublishedMetric } from '../experiment.ts'
 
-export const PBS_FIGURES: Readonly<Record<string, string>> = {
+export const PBS_METRIC_DESCRIPTIONS: Readonly<Record<string, string>> = {
   freshAt0: 'Fraction of reads that are fresh if they start as soon as the write returns.',
   exactFreshAt0: 'Exact probability that a read is fresh if it starts as soon as the write returns.',
   t99_ms: 'Time after a write until 99% of reads are fresh.',
@@ -14,38 +14,38 @@ export const PBS_FIGURES: Readonly<Record<string, string>> = {
 }
 
 /** The paper uses N = 3 and R = 1. */
-const at = (fit: string, w: number) => ({ n: 3, w, r: 1, fit })
-const fresh = (fit: string, value: number): PublishedFigure => ({
+const paperSettings = (fit: string, w: number) => ({ n: 3, w, r: 1, fit })
+const fresh = (fit: string, value: number): PublishedMetric => ({
   figure: 'freshAt0',
   value,
   source: 'Bailis et al. 2012, section 5',
-  when: at(fit, 1),
+  when: paperSettings(fit, 1),
 })
 /**
  * The authors' simulator runs new trials for each t in turn and stops at the first t that looks fresh enough, so it
  * picks the luckiest of many estimates. With 50,000 trials per step, that gives 45 ms for DISK, although the true
  * percentile is 52 ms.
  */
-const LOW =
+const LOW_ESTIMATE_NOTE =
   'the paper’s estimate is too low: its simulator tries longer and longer times t, and a lucky random sample can make it stop too early'
-const until = (fit: string, w: number, value: number): PublishedFigure => ({
+const timeUntilFresh = (fit: string, w: number, value: number): PublishedMetric => ({
   figure: 't999_ms',
   value,
   source: 'Bailis et al. 2012, table 4',
-  when: at(fit, w),
-  note: LOW,
+  when: paperSettings(fit, w),
+  note: LOW_ESTIMATE_NOTE,
 })
 
 /** The paper's results for the delays of production systems. */
-export const PBS_PUBLISHED: readonly PublishedFigure[] = [
+export const PBS_PUBLISHED_METRICS: readonly PublishedMetric[] = [
   fresh('SSD', 0.974),
   fresh('DISK', 0.439),
   fresh('YMMR', 0.893),
   fresh('WAN', 0.33),
-  until('SSD', 1, 1.85),
-  until('SSD', 2, 1.79),
-  until('DISK', 1, 45.5),
-  until('DISK', 2, 43.3),
-  until('YMMR', 1, 1364),
-  until('YMMR', 2, 1352),
+  timeUntilFresh('SSD', 1, 1.85),
+  timeUntilFresh('SSD', 2, 1.79),
+  timeUntilFresh('DISK', 1, 45.5),
+  timeUntilFresh('DISK', 2, 43.3),
+  timeUntilFresh('YMMR', 1, 1364),
+  timeUntilFresh('YMMR', 2, 1352),
 ]

@@ -1,37 +1,42 @@
-import type { Axis, Chart, Sweep } from '../experiment.ts'
-import { SERIES } from './seriesNames.ts'
+import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
+import { QUORUM_SERIES } from './seriesNames.ts'
 
-const SHARE_OF_GETS: Axis = { label: 'Fraction of reads', scale: 'linear', to: 1 }
+const SHARE_OF_GETS: ExperimentAxis = { label: 'Fraction of reads', scale: 'linear', to: 1 }
 
 /** The charts for a single run of the PBS (probabilistically bounded staleness) experiment. */
-export const PBS_CHARTS: readonly Chart[] = [
+export const PBS_CHARTS: readonly ExperimentChartSpec[] = [
   {
     title: 'Fresh reads t ms after a write returns',
     x: { label: 'Time after the write, t (ms)', scale: 'linear', from: 0 },
     y: SHARE_OF_GETS,
     kind: 'line',
-    shows: [SERIES.freshness, SERIES.exactFreshness],
+    shows: [QUORUM_SERIES.freshness, QUORUM_SERIES.exactFreshness],
   },
   {
     title: 'Reads and writes completed within x ms',
     x: { label: 'Latency (ms)', scale: 'log10' },
     y: { label: 'Fraction of operations', scale: 'linear', from: 0, to: 1 },
     kind: 'line',
-    shows: [SERIES.readLatency, SERIES.writeLatency, SERIES.exactReadLatency, SERIES.exactWriteLatency],
+    shows: [
+      QUORUM_SERIES.readLatency,
+      QUORUM_SERIES.writeLatency,
+      QUORUM_SERIES.exactReadLatency,
+      QUORUM_SERIES.exactWriteLatency,
+    ],
   },
   {
     title: 'Reads that return one of the last k versions, if each write reaches only W replicas',
     x: { label: 'Number of versions, k', scale: 'linear', from: 1 },
     y: { ...SHARE_OF_GETS, from: 0 },
     kind: 'line',
-    shows: [SERIES.withinVersions, SERIES.withinVersionsFormula],
+    shows: [QUORUM_SERIES.withinVersions, QUORUM_SERIES.withinVersionsFormula],
   },
 ]
 
 const UNIT_RATES = { fit: 'exponential', rateA: 1, rateR: 1, rateS: 1, trials: 100_000 }
 
 /** Sweeps over the write rate, over N and over R. */
-export const PBS_SWEEPS: readonly Sweep[] = [
+export const PBS_SWEEPS: readonly ParameterSweep[] = [
   {
     title: 'Fresh reads right after a write vs. write speed',
     parameter: 'rateW',

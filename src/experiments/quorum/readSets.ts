@@ -1,40 +1,40 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { listSubsetMasks } from '../../protocols/quorum/subsets.ts'
-import { drawMisses } from './versions.ts'
+import { doesRandomQuorumMiss } from './versions.ts'
 
-const TURN = 10_000
+const TRIALS_PER_YIELD = 10_000
 /** The limit for the number of random draws in one stepwise simulation. */
-const MOST_DRAWS = 20_000_000
+const MAX_DRAWS = 20_000_000
 
 /**
  * Enumerates all pairs of a write quorum and a read quorum, and counts those in which the read misses every replica
  * that still has the write. The first `lost` replicas of each write quorum have lost the write. The count is the same
  * for any other choice of replicas.
  */
-export function countStale(n: number, w: number, r: number, lost: number): number {
-  const readSets = listSubsetMasks(n, r)
+export function countStaleQuorumPairs(n: number, w: number, r: number, lost: number): number {
+  const readQuorums = listSubsetMasks(n, r)
   let stale = 0
   for (const write of listSubsetMasks(n, w)) {
     let held = write
     for (let i = 0; i < lost; i++) held &= held - 1
-    for (const read of readSets) if ((held & read) === 0) stale++
+    for (const read of readQuorums) if ((held & read) === 0) stale++
   }
   return stale
 }
 
 /** Draws `trials` random read quorums, and returns how many of them miss all `held` replicas that have the write. */
-export async function simulateMisses(
+export async function simulateQuorumMisses(
   n: number,
   held: number,
   r: number,
   trials: number,
-  dice: RandomStream,
-  rest: (share: number) => Promise<void>,
+  random: RandomStream,
+  yieldControl: (share: number) => Promise<void>,
 ): Promise<number> {
   let misses = 0
   for (let trial = 0; trial < trials; trial++) {
-    if (drawMisses(n, r, held, dice)) misses++
-    if (trial % TURN === 0) await rest(trial / trials)
+    if (doesRandomQuorumMiss(n, r, held, random)) misses++
+    if (trial % TRIALS_PER_YIELD === 0) await yieldControl(trial / trials)
   }
   return misses
 }
@@ -44,19 +44,21 @@ export async function simulateMisses(
  * rare. The quorum is drawn one replica at a time. Each step is simulated separately, given that all earlier steps
  * missed, and the estimate is the product of the miss rates. `error` is its standard error.
  */
-export async function simulateStepwise(
+export async function estimateMissStepwise(
   n: number,
   held: number,
   r: number,
   trials: number,
-  dice: RandomStream,
-  rest: (share: number) => Promise<void>,
+  random: RandomStream,
+  yieldControl: (share: number) => Promise<void>,
 ): Promise<{ readonly probability: number; readonly error: number }> {
-  const draws = Math.min(trials, Math.floor(MOST_DRAWS / r))
+  const draws = Math.min(trials, Math.floor(MAX_DRAWS / r))
   let probability = 1
   let relativeVariance = 0
   for (let read = 0; read < r; read++) {
-    const misses = await simulateMisses(n - read, held, 1, draws, dice, (share) => rest((read + share) / r))
+    const misses = await simulateQuorumMisses(n - read, held, 1, draws, random, (share) =>
+      yieldControl((read + share) / r),
+    )
     if (misses === 0) return { probability: 0, error: 0 }
     const share = misses / draws
     probability *= share

@@ -1,7 +1,7 @@
 /**
  * Charts and other programs select series by these names. To reword a legend, change `QUORUM_SERIES_LABELS` instead.
  */
-export const SERIES = {
+export const QUORUM_SERIES = {
   freshness: 'freshness',
   exactFreshness: 'exact freshness',
   readLatency: 'read latency',
@@ -24,7 +24,7 @@ export const SERIES = {
 } as const
 
 /** The text that readers see in place of a name. */
-export const LABELS = {
+export const QUORUM_SERIES_LABELS = {
   withinVersions: 'one of the last k versions',
   withinVersionsFormula: '1 − P(stale)^k',
   simulated: 'simulated',

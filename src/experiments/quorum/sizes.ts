@@ -1,25 +1,29 @@
 import type { ValidationError } from '../../engine/scenario/fault.ts'
-import { numberOf, type Parameter, type Values } from '../experiment.ts'
-import { aboveParameter } from '../parameterFault.ts'
-import { count } from '../parameters.ts'
-import type { Sizes } from './wars.ts'
+import { type ExperimentParameter, getNumberParameter, type ParameterValues } from '../experiment.ts'
+import { aboveParameterError } from '../parameterFault.ts'
+import { integerParameter } from '../parameters.ts'
+import type { QuorumSystemSizes } from './wars.ts'
 
 /** Defines the parameters N, W and R, each at most `max`. */
-export const sizeParameters = (most: number): readonly Parameter[] => [
-  count('n', 'Number of replicas of a key.', 3, most),
-  count('w', 'Write quorum size: the acknowledgments that a write waits for.', 1, most),
-  count('r', 'Read quorum size: the replies that a read waits for.', 1, most),
+export const quorumSizeParameters = (max: number): readonly ExperimentParameter[] => [
+  integerParameter('n', 'Number of replicas of a key.', 3, max),
+  integerParameter('w', 'Write quorum size: the acknowledgments that a write waits for.', 1, max),
+  integerParameter('r', 'Read quorum size: the replies that a read waits for.', 1, max),
 ]
 
 /** Returns N, W and R from validated parameter values. */
-export function sizesOf(values: Values): Sizes {
-  return { n: numberOf(values, 'n'), w: numberOf(values, 'w'), r: numberOf(values, 'r') }
+export function readQuorumSizeParameters(values: ParameterValues): QuorumSystemSizes {
+  return { n: getNumberParameter(values, 'n'), w: getNumberParameter(values, 'w'), r: getNumberParameter(values, 'r') }
 }
 
 /** Returns an error for each parameter in `names` that is greater than the parameter `limit`. */
-export function exceeding(values: Values, names: readonly string[], limit: string): ValidationError[] {
-  const most = numberOf(values, limit)
+export function validateParameterLimit(
+  values: ParameterValues,
+  names: readonly string[],
+  limit: string,
+): ValidationError[] {
+  const max = getNumberParameter(values, limit)
   return names
-    .filter((name) => numberOf(values, name) > most)
-    .map((name) => aboveParameter(name, most, limit, numberOf(values, name)))
+    .filter((name) => getNumberParameter(values, name) > max)
+    .map((name) => aboveParameterError(name, max, limit, getNumberParameter(values, name)))
 }

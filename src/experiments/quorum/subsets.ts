@@ -1,34 +1,34 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/subsets.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
-import { interval95 } from '../statistics.ts'
-import { countStale, simulateMisses, simulateStepwise } from './readSets.ts'
-import { LABELS, SERIES } from './seriesNames.ts'
-import { exceeding, sizeParameters, sizesOf } from './sizes.ts'
-import { SUBSETS_CHARTS, SUBSETS_SWEEPS } from './subsetsPictures.ts'
-import { withinVersions } from './versions.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { wilsonInterval95 } from '../statistics.ts'
+import { countStaleQuorumPairs, estimateMissStepwise, simulateQuorumMisses } from './readSets.ts'
+import { QUORUM_SERIES, QUORUM_SERIES_LABELS } from './seriesNames.ts'
+import { quorumSizeParameters, readQuorumSizeParameters, validateParameterLimit } from './sizes.ts'
+import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './subsetsPictures.ts'
+import { probabilityWithinVersions } from './versions.ts'
 
 /** Up to this N, all pairs of quorums are enumerated. */
-const COUNTED = 7
+const MAX_ENUMERATED_N = 7
 /** Up to this N, the number of pairs, a product of two binomial coefficients, fits into a floating-point number. */
-const MOST_REPLICAS = 500
+const MAX_REPLICAS = 500
 /** The chart shows at most this many lost replicas, because each point needs its own simulation. */
-const MOST_LOST = 50
+const MAX_CHARTED_LOSSES = 50
 /** The largest k on the k-staleness curve. */
-const MOST_VERSIONS = 10
+const MAX_VERSIONS = 10
 
 /** Measures how often a read quorum misses the latest put, if no write arrives late. */
-export const subsets: Experiment = {
+export const quorumOverlapExperiment: Experiment = {
   name: 'quorum/subsets',
   title: 'Overlap of write and read quorums',
   summary:
     'How often does a read quorum miss the latest write? You can also let some replicas lose that write. The answer is found by counting, by a formula and by simulation.',
   parameters: [
-    ...sizeParameters(MOST_REPLICAS),
-    count('lost', 'Number of replicas that lose the latest write after it returns.', 0, MOST_REPLICAS, 0),
-    count('trials', 'Number of random pairs of a write quorum and a read quorum.', 200_000, 10_000_000),
-    SEED,
+    ...quorumSizeParameters(MAX_REPLICAS),
+    integerParameter('lost', 'Number of replicas that lose the latest write after it returns.', 0, MAX_REPLICAS, 0),
+    integerParameter('trials', 'Number of random pairs of a write quorum and a read quorum.', 200_000, 10_000_000),
+    SEED_PARAMETER,
   ],
   figures: {
     stale: 'Number of (write quorum, read quorum) pairs in which the read misses the latest write.',
@@ -45,36 +45,39 @@ export const subsets: Experiment = {
     within5: 'Fraction of reads that return one of the last 5 versions.',
     within10: 'Fraction of reads that return one of the last 10 versions.',
   },
-  charts: SUBSETS_CHARTS,
-  sweeps: SUBSETS_SWEEPS,
-  validate: (values) => [...exceeding(values, ['w', 'r'], 'n'), ...exceeding(values, ['lost'], 'w')],
+  charts: QUORUM_OVERLAP_CHARTS,
+  sweeps: QUORUM_OVERLAP_SWEEPS,
+  validate: (values) => [
+    ...validateParameterLimit(values, ['w', 'r'], 'n'),
+    ...validateParameterLimit(values, ['lost'], 'w'),
+  ],
   async run(values, control) {
-    const { n, w, r } = sizesOf(values)
-    const [lost, trials, seed] = ['lost', 'trials', 'seed'].map((name) => numberOf(values, name)) as [
+    const { n, w, r } = readQuorumSizeParameters(values)
+    const [lost, trials, seed] = ['lost', 'trials', 'seed'].map((name) => getNumberParameter(values, name)) as [
       number,
       number,
       number,
     ]
-    const rest = rests(control)
-    const dice = new RandomStream(seed, 'choices')
+    const yieldControl = createYieldControl(control)
+    const random = new RandomStream(seed, 'choices')
     const held = w - lost
     const probability = quorumMissProbability(n, held, r)
     const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
-    const stale = n <= COUNTED ? countStale(n, w, r, lost) : pairs * probability
-    const misses = await simulateMisses(n, held, r, trials, dice, (share) => rest(0.5 * share))
-    const [simulatedLow, simulatedHigh] = interval95(misses, trials)
-    const stepwise = await simulateStepwise(n, held, r, trials, dice, (share) => rest(0.5 + 0.3 * share))
-    const losses = Array.from({ length: Math.min(w, MOST_LOST) + 1 }, (_, k) => k)
+    const stale = n <= MAX_ENUMERATED_N ? countStaleQuorumPairs(n, w, r, lost) : pairs * probability
+    const misses = await simulateQuorumMisses(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
+    const [simulatedLow, simulatedHigh] = wilsonInterval95(misses, trials)
+    const stepwise = await estimateMissStepwise(n, held, r, trials, random, (share) => yieldControl(0.5 + 0.3 * share))
+    const losses = Array.from({ length: Math.min(w, MAX_CHARTED_LOSSES) + 1 }, (_, k) => k)
     const drawn: [number, number][] = []
     const draws = Math.ceil(trials / losses.length)
     for (const k of losses) {
-      const missed = await simulateMisses(n, w - k, r, draws, dice, (share) =>
-        rest(0.8 + (0.2 * (k + share)) / losses.length),
+      const missed = await simulateQuorumMisses(n, w - k, r, draws, random, (share) =>
+        yieldControl(0.8 + (0.2 * (k + share)) / losses.length),
       )
       drawn.push([k, missed / draws])
     }
     return {
-      name: subsets.name,
+      name: quorumOverlapExperiment.name,
       parameters: values,
       summary: {
         stale,
@@ -85,22 +88,22 @@ export const subsets: Experiment = {
         simulatedHigh,
         stepwise: stepwise.probability,
         stepwiseError: stepwise.error,
-        within2: withinVersions({ n, w: held, r }, 2),
-        within3: withinVersions({ n, w: held, r }, 3),
-        within5: withinVersions({ n, w: held, r }, 5),
-        within10: withinVersions({ n, w: held, r }, 10),
+        within2: probabilityWithinVersions({ n, w: held, r }, 2),
+        within3: probabilityWithinVersions({ n, w: held, r }, 3),
+        within5: probabilityWithinVersions({ n, w: held, r }, 5),
+        within10: probabilityWithinVersions({ n, w: held, r }, 10),
       },
       series: [
-        { name: SERIES.simulated, label: LABELS.simulated, points: drawn },
+        { name: QUORUM_SERIES.simulated, label: QUORUM_SERIES_LABELS.simulated, points: drawn },
         {
-          name: SERIES.withinVersions,
-          label: LABELS.withinVersions,
-          points: versionsOf((k) => withinVersions({ n, w: held, r }, k)),
+          name: QUORUM_SERIES.withinVersions,
+          label: QUORUM_SERIES_LABELS.withinVersions,
+          points: versionsOf((k) => probabilityWithinVersions({ n, w: held, r }, k)),
         },
       ],
       reference: [
         {
-          name: SERIES.staleFormula,
+          name: QUORUM_SERIES.staleFormula,
           source: 'Bailis et al. 2012, section 3.1, with W − k replicas',
           points: losses.map((k) => [k, quorumMissProbability(n, w - k, r)]),
         },
@@ -110,4 +113,4 @@ export const subsets: Experiment = {
 }
 
 const versionsOf = (within: (k: number) => number) =>
-  Array.from({ length: MOST_VERSIONS }, (_, i): [number, number] => [i + 1, within(i + 1)])
+  Array.from({ length: MAX_VERSIONS }, (_, i): [number, number] => [i + 1, within(i + 1)])

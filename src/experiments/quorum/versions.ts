@@ -1,13 +1,13 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { quorumMissProbability } from '../../protocols/quorum/subsets.ts'
-import type { Sizes } from './wars.ts'
+import type { QuorumSystemSizes } from './wars.ts'
 
-const TURN = 10_000
+const TRIALS_PER_YIELD = 10_000
 
 /**
  * Returns the probability that a get returns one of the last k versions: 1 − miss^k (Bailis et al. 2012, section 3.1).
  */
-export function withinVersions({ n, w, r }: Sizes, k: number): number {
+export function probabilityWithinVersions({ n, w, r }: QuorumSystemSizes, k: number): number {
   return 1 - quorumMissProbability(n, w, r) ** k
 }
 
@@ -15,8 +15,8 @@ export function withinVersions({ n, w, r }: Sizes, k: number): number {
  * Draws `drawn` of n replicas at random, and returns whether they miss all of `others` given replicas. It stops at the
  * first hit. Until then, each draw is uniform over the remaining replicas.
  */
-export function drawMisses(n: number, drawn: number, others: number, dice: RandomStream): boolean {
-  for (let i = 0; i < drawn; i++) if (dice.below(n - i) < others) return false
+export function doesRandomQuorumMiss(n: number, drawn: number, others: number, random: RandomStream): boolean {
+  for (let i = 0; i < drawn; i++) if (random.below(n - i) < others) return false
   return true
 }
 
@@ -24,19 +24,19 @@ export function drawMisses(n: number, drawn: number, others: number, dice: Rando
  * Simulates the fraction of gets that return one of the last 1, 2, … `maxVersions` versions. Each version was written
  * to its own random write quorum.
  */
-export async function simulateVersions(
-  { n, w, r }: Sizes,
-  most: number,
+export async function simulateVersionStaleness(
+  { n, w, r }: QuorumSystemSizes,
+  maxVersions: number,
   gets: number,
-  dice: RandomStream,
-  rest: (share: number) => Promise<void>,
+  random: RandomStream,
+  yieldControl: (share: number) => Promise<void>,
 ): Promise<number[]> {
-  const foundAt = Array.from({ length: most }, () => 0)
+  const foundAt = Array.from({ length: maxVersions }, () => 0)
   for (let get = 0; get < gets; get++) {
     let behind = 0
-    while (behind < most && drawMisses(n, w, r, dice)) behind++
-    if (behind < most) foundAt[behind] = (foundAt[behind] as number) + 1
-    if (get % TURN === 0) await rest(get / gets)
+    while (behind < maxVersions && doesRandomQuorumMiss(n, w, r, random)) behind++
+    if (behind < maxVersions) foundAt[behind] = (foundAt[behind] as number) + 1
+    if (get % TRIALS_PER_YIELD === 0) await yieldControl(get / gets)
   }
   let found = 0
   return foundAt.map((count) => {

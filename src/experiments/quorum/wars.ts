@@ -1,56 +1,58 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { delaySampler } from '../../engine/network/latency.ts'
-import { Sample } from '../sample.ts'
-import type { Delays } from './fits.ts'
+import { EmpiricalDistribution } from '../sample.ts'
+import type { WarsDelays } from './fits.ts'
 
 /** The number of replicas, and the sizes of the write quorum and the read quorum. */
-export interface Sizes {
+export interface QuorumSystemSizes {
   readonly n: number
   readonly w: number
   readonly r: number
 }
 
 /** The inputs of a trial: N, W, R and the message delays. */
-export type WarsModel = Sizes & Delays
+export type WarsModel = QuorumSystemSizes & WarsDelays
 
 /** The results of many trials. */
 export interface WarsSamples {
   /** The earliest time after the put returns at which a get can start and be fresh, in milliseconds. */
-  readonly freshAfter_ms: Sample
+  readonly freshAfter_ms: EmpiricalDistribution
   /** The latency of the gets, in milliseconds. */
-  readonly read_ms: Sample
+  readonly read_ms: EmpiricalDistribution
   /** The latency of the puts, in milliseconds. */
-  readonly write_ms: Sample
+  readonly write_ms: EmpiricalDistribution
 }
 
 /** This many trials take a few milliseconds. */
-const TURN = 4096
+const TRIALS_PER_YIELD = 4096
 /** The fraction of the progress that is spent on the trials. The rest is spent on sorting. */
-const DRAWING = 0.8
+const SIMULATION_SHARE = 0.8
 
 /**
  * Runs a Monte Carlo simulation of the WARS model (Bailis et al. 2012, section 4). `yieldControl` is called regularly
  * with the progress. If it throws, the simulation stops.
  */
-export async function wars(
+export async function simulateWars(
   model: WarsModel,
   trials: number,
   seed: number,
-  rest: (share: number) => Promise<void>,
+  yieldControl: (share: number) => Promise<void>,
 ): Promise<WarsSamples> {
   const drawn = {
     freshAfter_ms: new Float64Array(trials),
     read_ms: new Float64Array(trials),
     write_ms: new Float64Array(trials),
   }
-  const draw = trialsOf(model, new RandomStream(seed, 'latency'), drawn)
-  for (let from = 0; from < trials; from += TURN) {
-    const end = Math.min(trials, from + TURN)
+  const draw = createTrialRunner(model, new RandomStream(seed, 'latency'), drawn)
+  for (let from = 0; from < trials; from += TRIALS_PER_YIELD) {
+    const end = Math.min(trials, from + TRIALS_PER_YIELD)
     draw(from, end)
-    await rest((DRAWING * end) / trials)
+    await yieldControl((SIMULATION_SHARE * end) / trials)
   }
   const sorted = (values: Float64Array, before: number) =>
-    Sample.of(values, (share) => rest(DRAWING + ((1 - DRAWING) * (before + share)) / 3))
+    EmpiricalDistribution.of(values, (share) =>
+      yieldControl(SIMULATION_SHARE + ((1 - SIMULATION_SHARE) * (before + share)) / 3),
+    )
   return {
     freshAfter_ms: await sorted(drawn.freshAfter_ms, 0),
     read_ms: await sorted(drawn.read_ms, 1),
@@ -58,7 +60,7 @@ export async function wars(
   }
 }
 
-interface Drawn {
+interface TrialArrays {
   readonly freshAfter_ms: Float64Array
   readonly read_ms: Float64Array
   readonly write_ms: Float64Array
@@ -73,7 +75,7 @@ interface Drawn {
  * therefore stale up to some t and fresh afterward. That t is the smallest W[i] − R[i] − put among the first R
  * responders, or 0. One trial thus covers all values of t.
  */
-function trialsOf({ n, w, r, legs, remote_ms }: WarsModel, dice: RandomStream, into: Drawn) {
+function createTrialRunner({ n, w, r, legs, remote_ms }: WarsModel, random: RandomStream, into: TrialArrays) {
   const [drawW, drawA] = [delaySampler(legs.W), delaySampler(legs.A)]
   const [drawR, drawS] = [delaySampler(legs.R), delaySampler(legs.S)]
   const { freshAfter_ms, read_ms, write_ms } = into
@@ -88,20 +90,20 @@ function trialsOf({ n, w, r, legs, remote_ms }: WarsModel, dice: RandomStream, i
       acks.fill(Number.POSITIVE_INFINITY)
       for (let i = 0; i < n; i++) {
         // The put comes from the site of replica 0.
-        const away = i === 0 ? 0 : remote_ms
-        const written = drawW(dice) + away
+        const extraDelay = i === 0 ? 0 : remote_ms
+        const written = drawW(random) + extraDelay
         gap[i] = written
-        keepLeast(acks, written + drawA(dice) + away)
+        keepSmallest(acks, written + drawA(random) + extraDelay)
       }
       answers.fill(Number.POSITIVE_INFINITY)
-      const site = remote_ms > 0 ? dice.below(n) : 0
+      const site = remote_ms > 0 ? random.below(n) : 0
       for (let i = 0; i < n; i++) {
-        const away = i === site ? 0 : remote_ms
-        const asked = drawR(dice) + away
+        const extraDelay = i === site ? 0 : remote_ms
+        const asked = drawR(random) + extraDelay
         gap[i] = (gap[i] as number) - asked
-        const answer = asked + drawS(dice) + away
+        const answer = asked + drawS(random) + extraDelay
         answered[i] = answer
-        keepLeast(answers, answer)
+        keepSmallest(answers, answer)
       }
       const put = acks[w - 1] as number
       const get = answers[r - 1] as number
@@ -117,7 +119,7 @@ function trialsOf({ n, w, r, legs, remote_ms }: WarsModel, dice: RandomStream, i
 }
 
 /** Inserts a value into a sorted array of the smallest values so far. The largest value is dropped. */
-function keepLeast(least: Float64Array, value: number): void {
+function keepSmallest(least: Float64Array, value: number): void {
   let at = least.length - 1
   if (value >= (least[at] as number)) return
   while (at > 0 && (least[at - 1] as number) > value) {

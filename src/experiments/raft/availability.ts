@@ -1,11 +1,11 @@
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
-import { type Experiment, numberOf, rests, type Sweep } from '../experiment.ts'
-import { amount, count, SEED } from '../parameters.ts'
-import { atLeast } from '../quorum/exponential.ts'
-import { interval95 } from '../statistics.ts'
-import { timing } from './cluster.ts'
-import { doneWithin } from './doneWithin.ts'
-import { type Probe, probes } from './outages.ts'
+import { createYieldControl, type Experiment, getNumberParameter, type ParameterSweep } from '../experiment.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { binomialAtLeast } from '../quorum/exponential.ts'
+import { wilsonInterval95 } from '../statistics.ts'
+import { raftTimingParameters } from './cluster.ts'
+import { trialCompletionCurve } from './doneWithin.ts'
+import { type AvailabilityTrialResult, createAvailabilityTrial } from './outages.ts'
 
 const MAJORITY = { name: 'chance of a majority', label: 'probability that a majority is up' }
 const CURVES = {
@@ -16,27 +16,27 @@ const CURVES = {
   ],
   y: { label: 'Fraction of requests', scale: 'linear', to: 1 },
   reference: [],
-} satisfies Partial<Sweep>
+} satisfies Partial<ParameterSweep>
 
-export const availability: Experiment = {
+export const raftAvailabilityExperiment: Experiment = {
   name: 'raft/availability',
   title: 'Availability while servers crash',
   summary:
     'Measures the fraction of writes that succeed before a deadline while servers crash and recover. Compares it with the probability that a majority of the servers is up.',
   parameters: [
-    count('servers', 'Number of servers. They crash independently.', 5, MAX_RAFT_SERVERS),
-    amount('down', 'Fraction of the time that each server is down.', 0.2, 0.9),
-    amount('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
-    amount(
+    integerParameter('servers', 'Number of servers. They crash independently.', 5, MAX_RAFT_SERVERS),
+    decimalParameter('down', 'Fraction of the time that each server is down.', 0.2, 0.9),
+    decimalParameter('repair_s', 'Mean time until a crashed server recovers.', 10, 3600, 0.1),
+    decimalParameter(
       'patience_ms',
       'The deadline: the total time that a client waits for a reply. The client waits 10% of this time for each server, then tries the next server.',
       300,
       10_000,
       50,
     ),
-    ...timing(150),
-    count('requests', 'Number of writes, each simulated in a separate cluster.', 2000, 100_000),
-    SEED,
+    ...raftTimingParameters(150),
+    integerParameter('requests', 'Number of writes, each simulated in a separate cluster.', 2000, 100_000),
+    SEED_PARAMETER,
   ],
   figures: {
     served: 'Fraction of requests served before the deadline. A server may recover while a request waits.',
@@ -79,15 +79,15 @@ export const availability: Experiment = {
     },
   ],
   async run(values, control) {
-    const of = (name: string) => numberOf(values, name)
-    const [probe, rest] = [probes(values), rests(control)]
-    const all: Probe[] = []
-    while (all.length < of('requests')) await rest(all.push(probe()) / of('requests'))
+    const of = (name: string) => getNumberParameter(values, name)
+    const [probe, yieldControl] = [createAvailabilityTrial(values), createYieldControl(control)]
+    const all: AvailabilityTrialResult[] = []
+    while (all.length < of('requests')) await yieldControl(all.push(probe()) / of('requests'))
     const times = all.flatMap(({ time_ms }) => time_ms ?? [])
-    const [servedLow, servedHigh] = interval95(times.length, all.length)
-    const formula = atLeast(Math.floor(of('servers') / 2) + 1, of('servers'), 1 - of('down'))
+    const [servedLow, servedHigh] = wilsonInterval95(times.length, all.length)
+    const formula = binomialAtLeast(Math.floor(of('servers') / 2) + 1, of('servers'), 1 - of('down'))
     return {
-      name: availability.name,
+      name: raftAvailabilityExperiment.name,
       parameters: values,
       summary: {
         served: times.length / all.length,
@@ -97,7 +97,7 @@ export const availability: Experiment = {
         majority: all.filter(({ hasMajority }) => hasMajority).length / all.length,
         led: all.filter(({ hasLeader }) => hasLeader).length / all.length,
       },
-      series: [{ name: 'served', points: doneWithin(times, all.length, of('patience_ms')) }],
+      series: [{ name: 'served', points: trialCompletionCurve(times, all.length, of('patience_ms')) }],
       reference: [
         {
           ...MAJORITY,

@@ -5,39 +5,58 @@ import { type RaftConfig, raftConfigSchema } from '../../protocols/raft/config.t
 import { raftInitialNodes } from '../../protocols/raft/population.ts'
 import { raftBehavior } from '../../protocols/raft/protocol.ts'
 import type { RaftCommand, RaftMessage, RaftState, RaftTimer } from '../../protocols/raft/state.ts'
-import { numberOf, type Parameter, type Values } from '../experiment.ts'
-import { amount } from '../parameters.ts'
+import { type ExperimentParameter, getNumberParameter, type ParameterValues } from '../experiment.ts'
+import { decimalParameter } from '../parameters.ts'
 
-export type Cluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftCommand>
+export type RaftTestCluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftCommand>
 
 /**
  * The paper gives only the total, a broadcast time of about 15 ms. This breakdown was chosen to match its figure 16.
  */
-export const FITTED = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
+export const FITTED_RAFT_TIMING = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
-export const timing = (spread_ms: number): readonly Parameter[] => [
-  amount('timeout_ms', 'Minimum election timeout. The heartbeat interval is half of this time.', 150, 1000, 5),
-  amount('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
-  amount('delay_ms', 'Minimum one-way message delay.', FITTED.delay_ms, 100, 0.01),
-  amount('jitter_ms', 'Maximum random time that is added to each message delay.', FITTED.jitter_ms, 100),
-  amount('disk_ms', 'Time to write a vote or log entries to disk before replying.', FITTED.disk_ms, 100),
+export const raftTimingParameters = (spread_ms: number): readonly ExperimentParameter[] => [
+  decimalParameter(
+    'timeout_ms',
+    'Minimum election timeout. The heartbeat interval is half of this time.',
+    150,
+    1000,
+    5,
+  ),
+  decimalParameter('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
+  decimalParameter('delay_ms', 'Minimum one-way message delay.', FITTED_RAFT_TIMING.delay_ms, 100, 0.01),
+  decimalParameter(
+    'jitter_ms',
+    'Maximum random time that is added to each message delay.',
+    FITTED_RAFT_TIMING.jitter_ms,
+    100,
+  ),
+  decimalParameter(
+    'disk_ms',
+    'Time to write a vote or log entries to disk before replying.',
+    FITTED_RAFT_TIMING.disk_ms,
+    100,
+  ),
 ]
 
-export const serverNames = (values: Values): string[] =>
-  Array.from({ length: numberOf(values, 'servers') }, (_, i) => `S${i + 1}`)
+export const raftExperimentServers = (values: ParameterValues): string[] =>
+  Array.from({ length: getNumberParameter(values, 'servers') }, (_, i) => `S${i + 1}`)
 
 /** Returns a function that creates a running cluster for a seed. The cluster uses the same roles as the Raft lab. */
-export function clustersOf(values: Values, more: Partial<RaftConfig>): (seed: number) => Cluster {
+export function raftClusterFactory(
+  values: ParameterValues,
+  more: Partial<RaftConfig>,
+): (seed: number) => RaftTestCluster {
   const { timeout_ms, spread_ms, disk_ms } = values
   const config = v.parse(raftConfigSchema, {
-    servers: serverNames(values),
+    servers: raftExperimentServers(values),
     timeout_ms,
     spread_ms,
     disk_ms,
     ...more,
   })
-  const min = numberOf(values, 'delay_ms')
-  const latency_ms = { kind: 'uniform', min, max: min + numberOf(values, 'jitter_ms') } as const
+  const min = getNumberParameter(values, 'delay_ms')
+  const latency_ms = { kind: 'uniform', min, max: min + getNumberParameter(values, 'jitter_ms') } as const
   const roles = raftBehavior(config)
   return (seed) => {
     const cluster = new Kernel(roles, { latency_ms, loss: 0, duplication: 0 }, seed)
@@ -48,8 +67,8 @@ export function clustersOf(values: Values, more: Partial<RaftConfig>): (seed: nu
 }
 
 /** Runs the cluster until the given time, or until the condition holds. Returns whether the condition holds. */
-export function runUntil(cluster: Cluster, time_us: Microseconds, isSo = () => false): boolean {
-  while (!isSo()) {
+export function runClusterUntil(cluster: RaftTestCluster, time_us: Microseconds, condition = () => false): boolean {
+  while (!condition()) {
     if (cluster.nextDue_us > time_us) {
       cluster.advanceTo(time_us)
       return false

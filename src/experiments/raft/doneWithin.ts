@@ -1,4 +1,4 @@
-import type { Series } from '../experiment.ts'
+import type { ExperimentSeries } from '../experiment.ts'
 
 const INTERVALS = 200
 
@@ -6,7 +6,11 @@ const INTERVALS = 200
  * Returns the fraction of trials that have finished by each time up to `end`. Trials that never finish have no entry in
  * `times`, so the curve may stay below 1.
  */
-export const doneWithin = (times: readonly number[], trials: number, end: number): Series['points'] =>
+export const trialCompletionCurve = (
+  times: readonly number[],
+  trials: number,
+  end: number,
+): ExperimentSeries['points'] =>
   Array.from({ length: INTERVALS + 1 }, (_, i) => {
     const by = end * (i / INTERVALS)
     return [by, times.filter((time) => time <= by).length / trials]

@@ -1,13 +1,13 @@
 import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
-import { type Experiment, numberOf, rests, type Sweep } from '../experiment.ts'
-import { count, SEED } from '../parameters.ts'
-import { ascending, mean, percentile } from '../statistics.ts'
-import { FITTED, timing } from './cluster.ts'
-import { doneWithin } from './doneWithin.ts'
-import { type Downtime, LONGEST_ms, leaderCrashes } from './leaderCrash.ts'
+import { createYieldControl, type Experiment, getNumberParameter, type ParameterSweep } from '../experiment.ts'
+import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
+import { FITTED_RAFT_TIMING, raftTimingParameters } from './cluster.ts'
+import { trialCompletionCurve } from './doneWithin.ts'
+import { createLeaderCrashTrial, type LeaderCrashResult, MAX_LEADERLESS_TIME_ms } from './leaderCrash.ts'
 
 const source = 'Ongaro and Ousterhout 2014, section 9.3'
-const AS_PAPER = { servers: 5, logs: 'different', ...FITTED }
+const PAPER_SETTINGS = { servers: 5, logs: 'different', ...FITTED_RAFT_TIMING }
 const TIME = { label: 'Time without a leader (ms)', scale: 'log10' } as const
 const CURVES = {
   figures: [
@@ -17,17 +17,17 @@ const CURVES = {
   y: TIME,
   fixed: { trials: 300 },
   reference: [],
-  cutOff: { at: LONGEST_ms, means: `no leader within ${LONGEST_ms / 1000} s` },
-} satisfies Partial<Sweep>
+  cutOff: { at: MAX_LEADERLESS_TIME_ms, means: `no leader within ${MAX_LEADERLESS_TIME_ms / 1000} s` },
+} satisfies Partial<ParameterSweep>
 
-export const election: Experiment = {
+export const raftElectionExperiment: Experiment = {
   name: 'raft/election',
   title: 'Time without a leader',
   summary:
     'Measures how long a cluster has no leader after its leader crashes, and how much randomness the election timeouts need.',
   parameters: [
-    count('servers', 'Number of servers, including the leader that crashes.', 5, MAX_RAFT_SERVERS, 3),
-    ...timing(5),
+    integerParameter('servers', 'Number of servers, including the leader that crashes.', 5, MAX_RAFT_SERVERS, 3),
+    ...raftTimingParameters(5),
     {
       kind: 'choice',
       name: 'logs',
@@ -35,41 +35,41 @@ export const election: Experiment = {
       default: 'different',
       options: ['different', 'equal'],
     },
-    count('trials', 'Number of leader crashes, each simulated in a separate cluster.', 1000, 100_000),
-    SEED,
+    integerParameter('trials', 'Number of leader crashes, each simulated in a separate cluster.', 1000, 100_000),
+    SEED_PARAMETER,
   ],
   figures: {
     median_ms: 'Median time from the crash until a new leader is elected.',
     mean_ms: 'Mean time from the crash until a new leader is elected.',
     p99_ms: '99th percentile of the time until a new leader is elected.',
     longest_ms: 'Longest time without a leader in any trial.',
-    unelected: `Fraction of trials that still have no leader after ${LONGEST_ms / 1000} s.`,
+    unelected: `Fraction of trials that still have no leader after ${MAX_LEADERLESS_TIME_ms / 1000} s.`,
     terms: 'Mean number of terms (election attempts) until a new leader is elected.',
     broadcast_ms:
       'Mean time to send a message to the other servers and receive their replies: 2 × delay + jitter + disk write.',
   },
   published: [
-    { figure: 'unelected', value: 1, source, when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 0 } },
+    { figure: 'unelected', value: 1, source, when: { ...PAPER_SETTINGS, timeout_ms: 150, spread_ms: 0 } },
     {
       figure: 'median_ms',
       value: 287,
       source,
-      when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 5 },
+      when: { ...PAPER_SETTINGS, timeout_ms: 150, spread_ms: 5 },
       note: 'the paper gives about 15 ms for a message and its reply. The delay, jitter and disk time here were chosen to give the same total.',
     },
     {
       figure: 'longest_ms',
       value: 513,
       source,
-      when: { ...AS_PAPER, timeout_ms: 150, spread_ms: 50, trials: 1000 },
+      when: { ...PAPER_SETTINGS, timeout_ms: 150, spread_ms: 50, trials: 1000 },
       note: 'with a different random seed, the longest trial can differ by a whole election timeout.',
     },
-    { figure: 'mean_ms', value: 35, source, when: { ...AS_PAPER, timeout_ms: 12, spread_ms: 12 } },
+    { figure: 'mean_ms', value: 35, source, when: { ...PAPER_SETTINGS, timeout_ms: 12, spread_ms: 12 } },
     {
       figure: 'longest_ms',
       value: 152,
       source,
-      when: { ...AS_PAPER, timeout_ms: 12, spread_ms: 12, trials: 1000 },
+      when: { ...PAPER_SETTINGS, timeout_ms: 12, spread_ms: 12, trials: 1000 },
     },
   ],
   charts: [
@@ -106,29 +106,34 @@ export const election: Experiment = {
     },
   ],
   async run(values, control) {
-    const of = (name: string) => numberOf(values, name)
-    const [crash, rest] = [leaderCrashes(values), rests(control)]
-    const trials: Downtime[] = []
-    while (trials.length < of('trials')) await rest(trials.push(crash()) / of('trials'))
-    const times = ascending(trials.map(({ time_ms }) => time_ms))
+    const of = (name: string) => getNumberParameter(values, name)
+    const [crash, yieldControl] = [createLeaderCrashTrial(values), createYieldControl(control)]
+    const trials: LeaderCrashResult[] = []
+    while (trials.length < of('trials')) await yieldControl(trials.push(crash()) / of('trials'))
+    const times = sortSamples(trials.map(({ time_ms }) => time_ms))
     const elected = trials.filter(({ isElected }) => isElected).length
     const unelected = trials.length - elected
     return {
-      name: election.name,
+      name: raftElectionExperiment.name,
       parameters: values,
       summary: {
-        median_ms: percentile(times, 0.5),
-        mean_ms: mean(times),
-        p99_ms: percentile(times, 0.99),
-        longest_ms: percentile(times, 1),
+        median_ms: percentileOfSorted(times, 0.5),
+        mean_ms: arithmeticMean(times),
+        p99_ms: percentileOfSorted(times, 0.99),
+        longest_ms: percentileOfSorted(times, 1),
         unelected: unelected / trials.length,
-        terms: mean(trials.map(({ terms }) => terms)),
+        terms: arithmeticMean(trials.map(({ terms }) => terms)),
         broadcast_ms: 2 * of('delay_ms') + of('jitter_ms') + of('disk_ms'),
       },
-      series: [{ name: 'elected', points: doneWithin(times.slice(0, elected), trials.length, percentile(times, 1)) }],
+      series: [
+        {
+          name: 'elected',
+          points: trialCompletionCurve(times.slice(0, elected), trials.length, percentileOfSorted(times, 1)),
+        },
+      ],
       reference: [],
       ...(unelected > 0 && {
-        note: `${unelected} of ${trials.length} trials still had no leader after ${LONGEST_ms / 1000} s. They are counted as ${LONGEST_ms / 1000} s, so the true times are longer.`,
+        note: `${unelected} of ${trials.length} trials still had no leader after ${MAX_LEADERLESS_TIME_ms / 1000} s. They are counted as ${MAX_LEADERLESS_TIME_ms / 1000} s, so the true times are longer.`,
       }),
     }
   },

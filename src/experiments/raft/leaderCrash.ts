@@ -1,13 +1,13 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { RaftServerState } from '../../protocols/raft/state.ts'
-import { numberOf, type Values } from '../experiment.ts'
-import { clustersOf, runUntil, serverNames } from './cluster.ts'
+import { getNumberParameter, type ParameterValues } from '../experiment.ts'
+import { raftClusterFactory, raftExperimentServers, runClusterUntil } from './cluster.ts'
 
 /** A trial is stopped after this time, as in the paper. */
-export const LONGEST_ms = 10_000
+export const MAX_LEADERLESS_TIME_ms = 10_000
 
-export interface Downtime {
+export interface LeaderCrashResult {
   readonly isElected: boolean
   readonly time_ms: number
   readonly terms: number
@@ -17,14 +17,14 @@ export interface Downtime {
  * Returns a function that runs one trial of §9.3 of the paper. The leader sends a heartbeat to all servers and crashes
  * before its next heartbeat.
  */
-export function leaderCrashes(values: Values): () => Downtime {
-  const names = serverNames(values)
+export function createLeaderCrashTrial(values: ParameterValues): () => LeaderCrashResult {
+  const names = raftExperimentServers(values)
   const [leader, ...followers] = names as [string, ...string[]]
   const logs = Object.fromEntries(
     names.map((name, i) => [name, Array<number>(values.logs === 'equal' ? 1 : names.length - i).fill(1)]),
   )
-  const clusterOf = clustersOf(values, { leader, logs, term: 1 })
-  const random = new RandomStream(numberOf(values, 'seed'), 'workload')
+  const clusterOf = raftClusterFactory(values, { leader, logs, term: 1 })
+  const random = new RandomStream(getNumberParameter(values, 'seed'), 'workload')
   return () => {
     const cluster = clusterOf(random.below(2 ** 31))
     const servers = followers.map((name) => cluster.state(name) as RaftServerState)
@@ -32,8 +32,8 @@ export function leaderCrashes(values: Values): () => Downtime {
     // Crash the leader immediately, so that it cannot make the logs equal. The downtime is measured from the random
     // crash time below.
     cluster.execute({ do: 'crash', node: leader })
-    const crash_us = random.below(fromMilliseconds(numberOf(values, 'timeout_ms') / 2))
-    const isElected = runUntil(cluster, crash_us + fromMilliseconds(LONGEST_ms), () =>
+    const crash_us = random.below(fromMilliseconds(getNumberParameter(values, 'timeout_ms') / 2))
+    const isElected = runClusterUntil(cluster, crash_us + fromMilliseconds(MAX_LEADERLESS_TIME_ms), () =>
       servers.some(({ role }) => role === 'leader'),
     )
     return {

@@ -2,29 +2,29 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import { findRaftLeader, serversReachingMajority } from '../../protocols/raft/cluster.ts'
 import type { RaftRequestOutcome } from '../../protocols/raft/state.ts'
-import { numberOf, type Values } from '../experiment.ts'
-import { type Cluster, clustersOf, runUntil, serverNames } from './cluster.ts'
+import { getNumberParameter, type ParameterValues } from '../experiment.ts'
+import { type RaftTestCluster, raftClusterFactory, raftExperimentServers, runClusterUntil } from './cluster.ts'
 
 const CLIENT = 'A'
 const PUT = { do: 'request', asked: { do: 'put', key: 'x', value: '1' }, via: null } as const
 /** This many attempts let a client try every server of the largest cluster before its deadline. */
-const TRIES = 10
+const CLIENT_ATTEMPTS = 10
 /** The request is sent after this many maximum election timeouts, so that the initial election is not measured. */
-const WARM_UP = 5
+const WARM_UP_TIMEOUTS = 5
 
 /** The state of the cluster when a request was sent, and the request's latency if it was served. */
-export interface Probe {
+export interface AvailabilityTrialResult {
   readonly hasMajority: boolean
   readonly hasLeader: boolean
   readonly time_ms: number | undefined
 }
 
 /** Returns a function that sends one put to a new cluster, so that all requests are independent trials. */
-export function probes(values: Values): () => Probe {
-  const of = (name: string) => numberOf(values, name)
-  const clusterOf = clustersOf(values, { clients: [CLIENT], retry_ms: of('patience_ms') / TRIES })
+export function createAvailabilityTrial(values: ParameterValues): () => AvailabilityTrialResult {
+  const of = (name: string) => getNumberParameter(values, name)
+  const clusterOf = raftClusterFactory(values, { clients: [CLIENT], retry_ms: of('patience_ms') / CLIENT_ATTEMPTS })
   const random = new RandomStream(of('seed'), 'workload')
-  const sent_us = fromMilliseconds(WARM_UP * (of('timeout_ms') + of('spread_ms')))
+  const sent_us = fromMilliseconds(WARM_UP_TIMEOUTS * (of('timeout_ms') + of('spread_ms')))
   return () => {
     const cluster = clusterOf(random.below(2 ** 31))
     const run = withOutages(cluster, values, random)
@@ -47,27 +47,27 @@ export function probes(values: Values): () => Probe {
  * Their initial status is drawn from the steady state.
  */
 function withOutages(
-  cluster: Cluster,
-  values: Values,
+  cluster: RaftTestCluster,
+  values: ParameterValues,
   random: RandomStream,
-): (time_us: Microseconds, isSo?: () => boolean) => boolean {
-  const [down, repair_s] = [numberOf(values, 'down'), numberOf(values, 'repair_s')]
+): (time_us: Microseconds, condition?: () => boolean) => boolean {
+  const [down, repair_s] = [getNumberParameter(values, 'down'), getNumberParameter(values, 'repair_s')]
   const isUp = (node: string) => cluster.status(node) === 'up'
-  const nextTurn = (node: string) => {
+  const nextChangeTime = (node: string) => {
     const mean_s = isUp(node) ? (repair_s * (1 - down)) / down : repair_s
     return down === 0 ? Number.POSITIVE_INFINITY : cluster.now_us + fromSeconds(-mean_s * Math.log(1 - random.float()))
   }
-  const turns = serverNames(values).map((node) => {
+  const changes = raftExperimentServers(values).map((node) => {
     if (random.float() < down) cluster.execute({ do: 'crash', node })
-    return { node, at_us: nextTurn(node) }
+    return { node, at_us: nextChangeTime(node) }
   })
-  return (time_us, isSo) => {
+  return (time_us, condition) => {
     for (;;) {
-      const turn = turns.reduce((a, b) => (b.at_us < a.at_us ? b : a))
-      if (runUntil(cluster, Math.min(time_us, turn.at_us), isSo)) return true
-      if (turn.at_us > time_us) return false
-      cluster.execute({ do: isUp(turn.node) ? 'crash' : 'recover', node: turn.node })
-      turn.at_us = nextTurn(turn.node)
+      const change = changes.reduce((a, b) => (b.at_us < a.at_us ? b : a))
+      if (runClusterUntil(cluster, Math.min(time_us, change.at_us), condition)) return true
+      if (change.at_us > time_us) return false
+      cluster.execute({ do: isUp(change.node) ? 'crash' : 'recover', node: change.node })
+      change.at_us = nextChangeTime(change.node)
     }
   }
 }

@@ -5,14 +5,14 @@ import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from 
 import { formatThreadRange, threadsFormat } from '../../protocols/threads/format.ts'
 import { threadInterleavingsOf } from '../../protocols/threads/orders.ts'
 import { formatThreadsOutcome } from '../../protocols/threads/outcomeText.ts'
-import { type Experiment, rests, type Values } from '../experiment.ts'
-import { unmetRequirement } from '../parameterFault.ts'
-import { count } from '../parameters.ts'
+import { createYieldControl, type Experiment, type ParameterValues } from '../experiment.ts'
+import { unmetRequirementError } from '../parameterFault.ts'
+import { integerParameter } from '../parameters.ts'
 
 /** This many states take about half a gigabyte of memory. */
-const MOST_STATES = 500_000
+const MAX_STATES = 500_000
 
-function scenarioOf({ program: both, threads, rounds }: Values): ScenarioParseResult {
+function scenarioOf({ program: both, threads, rounds }: ParameterValues): ScenarioParseResult {
   const [program, variant] = String(both).split('-')
   const config = { program, variant, rounds, ...(threads !== 0 && { threads }) }
   return validateScenario(
@@ -22,7 +22,7 @@ function scenarioOf({ program: both, threads, rounds }: Values): ScenarioParseRe
 }
 
 /** K8: counts the outcomes of all interleavings of a program. */
-export const orders: Experiment = {
+export const interleavingsExperiment: Experiment = {
   name: 'threads/orders',
   title: 'All interleavings of a program',
   summary: 'Counts the interleavings of a multithreaded program, and how many of them end in an error or a deadlock.',
@@ -36,14 +36,14 @@ export const orders: Experiment = {
         Object.keys(THREAD_PROGRAMS[name].variants).map((variant) => `${name}-${variant}`),
       ),
     },
-    count(
+    integerParameter(
       'threads',
       'Number of threads, such as philosophers or customers. Enter 0 to use the program’s default.',
       0,
       7,
       0,
     ),
-    count('rounds', 'How many times each thread repeats its work.', 1, MAX_THREAD_ROUNDS),
+    integerParameter('rounds', 'How many times each thread repeats its work.', 1, MAX_THREAD_ROUNDS),
   ],
   figures: {
     states: 'Number of reachable states.',
@@ -66,7 +66,7 @@ export const orders: Experiment = {
     // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
     const [program] = String(values.program).split('-')
     return [
-      unmetRequirement(
+      unmetRequirementError(
         'threads',
         formatThreadRange(THREAD_PROGRAMS[program as ThreadProgramName].threads),
         values.threads,
@@ -77,17 +77,17 @@ export const orders: Experiment = {
     const read = scenarioOf(values)
     if (!read.ok) throw new RangeError(read.faults[0]?.text)
     const search = threadInterleavingsOf(read.scenario)
-    const rest = rests(control)
-    const head = { name: orders.name, parameters: values, reference: [] }
+    const yieldControl = createYieldControl(control)
+    const head = { name: interleavingsExperiment.name, parameters: values, reference: [] }
     while (!search.search(100)) {
-      if (search.states > MOST_STATES)
+      if (search.states > MAX_STATES)
         return {
           ...head,
           summary: {},
           series: [],
-          note: `The program has more than ${MOST_STATES.toLocaleString('en')} states. Use fewer threads or rounds.`,
+          note: `The program has more than ${MAX_STATES.toLocaleString('en')} states. Use fewer threads or rounds.`,
         }
-      await rest(search.states / MOST_STATES)
+      await yieldControl(search.states / MAX_STATES)
     }
     const all = search.all(0)
     const wrong = all.results.filter(({ isWrong }) => isWrong)

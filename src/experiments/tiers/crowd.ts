@@ -10,10 +10,10 @@ import { getTiersResponse } from '../../protocols/tiers/properties.ts'
 import { createTiersBehavior } from '../../protocols/tiers/protocol.ts'
 import { getTiersCacheStats, getTiersLatency, type TiersCacheStats } from '../../protocols/tiers/result.ts'
 import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
-import { ascending, percentile } from '../statistics.ts'
+import { percentileOfSorted, sortSamples } from '../statistics.ts'
 
 /** The settings for sending many requests to one cloud service. */
-export interface Crowd {
+export interface TiersLoadTestConfig {
   readonly config: TiersConfig
   readonly network: NetworkConfig
   readonly seed: number
@@ -24,7 +24,7 @@ export interface Crowd {
 }
 
 /** The results of the requests so far. */
-export interface Tally extends TiersCacheStats {
+export interface TiersLoadTestStats extends TiersCacheStats {
   readonly sent: number
   readonly answered: number
   /** The number of requests that were never answered. It is 0 until all requests have ended. */
@@ -35,28 +35,28 @@ export interface Tally extends TiersCacheStats {
   readonly percentiles_ms: readonly number[]
 }
 
-export const DATA_CENTRE: NetworkConfig = { latency_ms: 1, loss: 0, duplication: 0 }
+export const DATA_CENTER_NETWORK: NetworkConfig = { latency_ms: 1, loss: 0, duplication: 0 }
 
 /** Requests are sent at 50 per second, without waiting for earlier requests to finish. */
-const GAP_us = 20_000
+const REQUEST_INTERVAL_us = 20_000
 
 /** Returns the probability that at least one of the `fanOut` replies is slow. */
-export const slowByFormula = ({ slow, fanOut }: Pick<TiersConfig, 'slow' | 'fanOut'>): number =>
+export const slowRequestProbability = ({ slow, fanOut }: Pick<TiersConfig, 'slow' | 'fanOut'>): number =>
   1 - (1 - slow) ** fanOut
 
 /** Starts a load test in the simulation kernel, with the same roles as the lab uses. */
-export function startCrowd(crowd: Crowd): {
+export function startTiersLoadTest(loadTest: TiersLoadTestConfig): {
   /** Sends the next request. Returns false once all requests have ended. */ next(): boolean
-  tally(): Tally
+  tally(): TiersLoadTestStats
 } {
-  const kernel = new Kernel(createTiersBehavior(crowd), crowd.network, crowd.seed)
-  for (const [name, state] of createInitialTiersNodes(crowd.config)) kernel.addNode(name, state)
-  for (const node of crowd.down ?? []) kernel.execute({ do: 'crash', node })
-  const nextKey = popularKeys(crowd)
+  const kernel = new Kernel(createTiersBehavior(loadTest), loadTest.network, loadTest.seed)
+  for (const [name, state] of createInitialTiersNodes(loadTest.config)) kernel.addNode(name, state)
+  for (const node of loadTest.down ?? []) kernel.execute({ do: 'crash', node })
+  const nextKey = zipfKeySampler(loadTest)
   let sent = 0
   return {
     next() {
-      if (sent === crowd.requests) {
+      if (sent === loadTest.requests) {
         while (kernel.step());
         return false
       }
@@ -65,29 +65,31 @@ export function startCrowd(crowd: Crowd): {
         node: TIERS_USERS[sent++ % TIERS_USERS.length] as string,
         command: { do: 'request', key: nextKey() },
       })
-      while (kernel.nextDue_us <= sent * GAP_us) kernel.step()
-      kernel.advanceTo(sent * GAP_us)
+      while (kernel.nextDue_us <= sent * REQUEST_INTERVAL_us) kernel.step()
+      kernel.advanceTo(sent * REQUEST_INTERVAL_us)
       return true
     },
     tally() {
-      const times = timesOf(kernel.operations)
+      const times = latencyStats(kernel.operations)
       return { sent, lost: kernel.settled ? sent - times.answered : 0, ...getTiersCacheStats(kernel), ...times }
     },
   }
 }
 
-function timesOf(operations: readonly UserOperation[]): Omit<Tally, keyof TiersCacheStats | 'sent' | 'lost'> {
-  const times = ascending(operations.flatMap((one) => getTiersLatency(one) ?? []))
+function latencyStats(
+  operations: readonly UserOperation[],
+): Omit<TiersLoadTestStats, keyof TiersCacheStats | 'sent' | 'lost'> {
+  const times = sortSamples(operations.flatMap((one) => getTiersLatency(one) ?? []))
   return {
     answered: times.length,
     slow: times.filter((ms) => ms >= SLOW_REPLY_ms).length,
     incomplete: operations.filter((one) => getTiersResponse(one)?.missing).length,
-    percentiles_ms: times.length === 0 ? [] : rangeFromOne(100).map((i) => percentile(times, i / 100)),
+    percentiles_ms: times.length === 0 ? [] : rangeFromOne(100).map((i) => percentileOfSorted(times, i / 100)),
   }
 }
 
 /** Returns a function that draws keys according to Zipf's law. */
-function popularKeys({ config: { keys, skew }, seed }: Crowd): () => number {
+function zipfKeySampler({ config: { keys, skew }, seed }: TiersLoadTestConfig): () => number {
   const random = new RandomStream(seed, 'workload')
   let total = 0
   const sums = rangeFromOne(keys).map((key) => {

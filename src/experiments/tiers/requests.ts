@@ -1,46 +1,57 @@
 import { createTiersConfig, TIERS_LIMITS } from '../../protocols/tiers/config.ts'
 import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
-import { type Experiment, numberOf, rests } from '../experiment.ts'
-import { aboveLimit } from '../parameterFault.ts'
-import { amount, count, SEED } from '../parameters.ts'
-import { DATA_CENTRE, slowByFormula, startCrowd } from './crowd.ts'
+import { createYieldControl, type Experiment, getNumberParameter } from '../experiment.ts'
+import { aboveLimitError } from '../parameterFault.ts'
+import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
+import { DATA_CENTER_NETWORK, slowRequestProbability, startTiersLoadTest } from './crowd.ts'
 
 /** The limit for the fan-out times the number of requests. */
-const MOST_WORK = 5e7
+const MAX_WORK = 5e7
 const source = 'Dean and Barroso 2013, The Tail at Scale'
 const FAN_OUTS = [1, 3, 10, 30, 100, 300]
 const SHARE = { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 } as const
 
-export const requests: Experiment = {
+export const tiersRequestsExperiment: Experiment = {
   name: 'tiers/requests',
   title: 'Tail latency, cache hits and shard load',
   summary:
     'Measures the latency of requests that wait for k shards, the cache hit rate, and how evenly the load is spread over the shards.',
   parameters: [
-    count('k', 'Fan-out: the number of shards that each request reads.', 100, TIERS_LIMITS.shards),
-    count(
+    integerParameter('k', 'Fan-out: the number of shards that each request reads.', 100, TIERS_LIMITS.shards),
+    integerParameter(
       'shards',
       'The total number of shards. If k is larger than this number, k shards are used.',
       8,
       TIERS_LIMITS.shards,
     ),
-    count('replicas', 'The number of replicas of each shard.', 2, TIERS_LIMITS.replicas),
-    count('cache', 'The number of keys that each replica can cache. There are 100 keys in total.', 100, 100, 0),
-    amount(
+    integerParameter('replicas', 'The number of replicas of each shard.', 2, TIERS_LIMITS.replicas),
+    integerParameter(
+      'cache',
+      'The number of keys that each replica can cache. There are 100 keys in total.',
+      100,
+      100,
+      0,
+    ),
+    decimalParameter(
       'skew',
       'How strongly requests favor popular keys. Key i is requested with a probability proportional to 1 / i^skew, so 0 makes all keys equally popular.',
       1,
       4,
     ),
-    amount('slow', 'The probability that a replica’s reply is slow.', 0.01, 1),
-    amount(
+    decimalParameter('slow', 'The probability that a replica’s reply is slow.', 0.01, 1),
+    decimalParameter(
       'hedge',
       'The delay before a hedged request goes to a second replica, in milliseconds. 0 disables hedging.',
       0,
       100,
     ),
-    count('requests', 'The total number of requests. They are sent at a rate of 50 per second.', 5000, 200_000),
-    SEED,
+    integerParameter(
+      'requests',
+      'The total number of requests. They are sent at a rate of 50 per second.',
+      5000,
+      200_000,
+    ),
+    SEED_PARAMETER,
   ],
   figures: {
     slowShare: `The fraction of requests that take ${SLOW_REPLY_ms} ms or more.`,
@@ -86,7 +97,7 @@ export const requests: Experiment = {
         {
           name: '1 − 0.99^k',
           source,
-          points: FAN_OUTS.map((fanOut) => [fanOut, slowByFormula({ slow: 0.01, fanOut })]),
+          points: FAN_OUTS.map((fanOut) => [fanOut, slowRequestProbability({ slow: 0.01, fanOut })]),
         },
       ],
     },
@@ -102,13 +113,13 @@ export const requests: Experiment = {
     },
   ],
   validate(values) {
-    const most = Math.floor(MOST_WORK / numberOf(values, 'k'))
-    return numberOf(values, 'requests') > most
-      ? [aboveLimit('requests', `${most} with k = ${values.k}`, values.requests)]
+    const maxRequests = Math.floor(MAX_WORK / getNumberParameter(values, 'k'))
+    return getNumberParameter(values, 'requests') > maxRequests
+      ? [aboveLimitError('requests', `${maxRequests} with k = ${values.k}`, values.requests)]
       : []
   },
   async run(values, control) {
-    const of = (name: string) => numberOf(values, name)
+    const of = (name: string) => getNumberParameter(values, name)
     const config = createTiersConfig({
       fanOut: of('k'),
       shards: Math.max(of('k'), of('shards')),
@@ -118,27 +129,32 @@ export const requests: Experiment = {
       slow: of('slow'),
       hedge_ms: of('hedge'),
     })
-    const crowd = startCrowd({ config, network: DATA_CENTRE, seed: of('seed'), requests: of('requests') })
-    const rest = rests(control)
-    for (let sent = 0; crowd.next(); sent++) await rest(sent / of('requests'))
-    const { slow, answered, incomplete, hits, misses, load, percentiles_ms } = crowd.tally()
-    const asked = hits + misses
+    const loadTest = startTiersLoadTest({
+      config,
+      network: DATA_CENTER_NETWORK,
+      seed: of('seed'),
+      requests: of('requests'),
+    })
+    const yieldControl = createYieldControl(control)
+    for (let sent = 0; loadTest.next(); sent++) await yieldControl(sent / of('requests'))
+    const { slow, answered, incomplete, hits, misses, load, percentiles_ms } = loadTest.tally()
+    const cacheLookups = hits + misses
     return {
-      name: requests.name,
+      name: tiersRequestsExperiment.name,
       parameters: values,
       summary: {
         slowShare: slow / answered,
-        formula: slowByFormula(config),
+        formula: slowRequestProbability(config),
         p50_ms: percentiles_ms[49] as number,
         p99_ms: percentiles_ms[98] as number,
-        hitRate: hits / asked,
-        busiestShard: Math.max(...load) / asked,
-        extraLoad: asked / (answered * config.fanOut) - 1,
+        hitRate: hits / cacheLookups,
+        busiestShard: Math.max(...load) / cacheLookups,
+        extraLoad: cacheLookups / (answered * config.fanOut) - 1,
         incomplete: incomplete / answered,
       },
       series: [
         { name: 'done', points: percentiles_ms.map((ms, i) => [ms, (i + 1) / 100]) },
-        { name: 'load', points: load.map((one, i) => [i + 1, one / asked]) },
+        { name: 'load', points: load.map((one, i) => [i + 1, one / cacheLookups]) },
       ],
       reference: [],
     }

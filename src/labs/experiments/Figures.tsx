@@ -1,4 +1,4 @@
-import { type Experiment, type ExperimentResult, labelOf } from '../../experiments/experiment.ts'
+import { type Experiment, type ExperimentResult, seriesLabel } from '../../experiments/experiment.ts'
 import { numberText } from '../../ui/chart/picture.ts'
 import { deviation, type Published, publishedFor } from './comparison.ts'
 import styles from './Figures.module.css'
@@ -63,7 +63,7 @@ export function Figures({ experiment, result }: { experiment: Experiment; result
 
 function labelInSweep({ sweeps = [] }: Experiment, figure: string): string | undefined {
   const curve = sweeps.flatMap(({ figures }) => figures).find((one) => one.figure === figure)
-  return curve && labelOf(curve)
+  return curve && seriesLabel(curve)
 }
 
 /** Names the source of a published value, and explains why this run's value may differ. */

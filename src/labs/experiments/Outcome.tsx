@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Copy, Download } from 'lucide-react'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
-import { commandFor } from '../../experiments/command.ts'
-import { csvOfRun, csvOfSweep } from '../../experiments/csv.ts'
+import { formatExperimentCommand } from '../../experiments/command.ts'
+import { formatExperimentCsv, formatSweepCsv } from '../../experiments/csv.ts'
 import type { Experiment } from '../../experiments/experiment.ts'
 import { useNotices } from '../../store/notices.ts'
 import { useView } from '../../store/view.ts'
@@ -79,7 +79,7 @@ export function Outcome({
             <Download size={16} aria-hidden="true" />
             Download CSV
           </Button>
-          <Command text={commandFor(experiment, shown.values, shown.sweep)} />
+          <Command text={formatExperimentCommand(experiment, shown.values, shown.sweep)} />
         </div>
       </div>
     </section>
@@ -121,8 +121,8 @@ function Turn({
 
 function csvOf({ sweeps = [] }: Experiment, { sweep, results }: Entry): string {
   const definition = sweep === undefined ? undefined : sweeps[sweep]
-  if (definition !== undefined) return csvOfSweep(definition, results)
-  return results[0] === undefined ? '' : csvOfRun(results[0])
+  if (definition !== undefined) return formatSweepCsv(definition, results)
+  return results[0] === undefined ? '' : formatExperimentCsv(results[0])
 }
 
 /** Shows the command line that reproduces the result, with a copy button. */

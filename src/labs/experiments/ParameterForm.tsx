@@ -1,7 +1,13 @@
 import { useId } from 'react'
-import type { Experiment, Parameter, ParameterFault, Value, Values } from '../../experiments/experiment.ts'
-import { faultsOfPoints } from '../../experiments/sweeps.ts'
-import { checkValues, defaultsOf } from '../../experiments/values.ts'
+import type {
+  Experiment,
+  ExperimentParameter,
+  ParameterValidationError,
+  ParameterValue,
+  ParameterValues,
+} from '../../experiments/experiment.ts'
+import { validateSweepPoints } from '../../experiments/sweeps.ts'
+import { defaultParameterValues, validateParameters } from '../../experiments/values.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Stepper } from '../../ui/Stepper.tsx'
 import { isStandard } from './address.ts'
@@ -20,14 +26,14 @@ export function ParameterForm({
   onRun,
 }: {
   experiment: Experiment
-  drafts: Readonly<Record<string, Value>>
+  drafts: Readonly<Record<string, ParameterValue>>
   /** Whether an experiment is running, so that no other can be started. */
   busy: boolean
-  onChange(drafts: Readonly<Record<string, Value>>): void
+  onChange(drafts: Readonly<Record<string, ParameterValue>>): void
   /** @param sweep the index of the sweep, or undefined for a single run. */
   onRun(sweep?: number): void
 }) {
-  const checked = checkValues(experiment, drafts)
+  const checked = validateParameters(experiment, drafts)
   const faults = 'faults' in checked ? checked.faults : []
   const stopped = busy || faults.length > 0
   // The parameter that a lecturer is most likely to change: the swept parameter, or else the first.
@@ -61,13 +67,13 @@ export function ParameterForm({
           data-aside
           weight="quiet"
           disabled={isStandard(experiment, drafts)}
-          onClick={() => onChange(defaultsOf(experiment))}
+          onClick={() => onChange(defaultParameterValues(experiment))}
         >
           Reset to defaults
         </Button>
       </div>
       {(experiment.sweeps ?? []).map((sweep, i) => {
-        const [fault] = 'values' in checked ? faultsOfPoints(experiment, sweep, checked.values) : []
+        const [fault] = 'values' in checked ? validateSweepPoints(experiment, sweep, checked.values) : []
         return (
           <div key={sweep.title} className={styles.sweep} data-aside>
             <Button
@@ -92,14 +98,14 @@ export function ParameterForm({
   )
 }
 
-function sweepWords(parameter: string, count: number, fixed: Values = {}): string {
+function sweepWords(parameter: string, count: number, fixed: ParameterValues = {}): string {
   const words = Object.keys(fixed).map((name) => named(name, fixed))
   const others = words.length === 0 ? '' : `, with ${words.join(', ')}`
   return `Tries ${count} values of “${parameterTitle(parameter)}”${others}`
 }
 
 /** Whether the parameter has no effect with the current values of the other parameters. */
-function isIdle(parameter: Parameter, drafts: Readonly<Record<string, Value>>): boolean {
+function isIdle(parameter: ExperimentParameter, drafts: Readonly<Record<string, ParameterValue>>): boolean {
   if (parameter.kind !== 'number' || parameter.only === undefined) return false
   return drafts[parameter.only.parameter] !== parameter.only.value
 }
@@ -112,14 +118,14 @@ function Field({
   fault,
   onChange,
 }: {
-  parameter: Parameter
-  draft: Value
+  parameter: ExperimentParameter
+  draft: ParameterValue
   /** Whether the field is also shown in presenter mode. */
   isMain: boolean
   /** Whether the field is disabled because it currently has no effect. */
   isIdle: boolean
-  fault: ParameterFault | undefined
-  onChange(value: Value): void
+  fault: ParameterValidationError | undefined
+  onChange(value: ParameterValue): void
 }) {
   const id = useId()
   const title = parameterTitle(parameter.name)

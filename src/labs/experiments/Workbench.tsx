@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Experiment, Value } from '../../experiments/experiment.ts'
-import { defaultsOf, valuesOf } from '../../experiments/values.ts'
+import type { Experiment, ParameterValue } from '../../experiments/experiment.ts'
+import { defaultParameterValues, validateCliParameters } from '../../experiments/values.ts'
 import { useNotices } from '../../store/notices.ts'
 import { useMedia } from '../../ui/timeline/useMedia.ts'
 import type { PageProps } from '../lab.ts'
@@ -23,7 +23,7 @@ const NARROW = '(max-width: 899px)'
 interface Setup {
   readonly rest: string
   readonly experiment: Experiment
-  readonly drafts: Readonly<Record<string, Value>>
+  readonly drafts: Readonly<Record<string, ParameterValue>>
 }
 
 /** Shows the list of experiments and the parameter form beside the results of the selected experiment. */
@@ -49,7 +49,7 @@ export function Workbench({
   const narrow = useMedia(NARROW)
   const result = useRef<HTMLDivElement>(null)
   const run = (sweep?: number) => {
-    const checked = valuesOf(experiment, drafts)
+    const checked = validateCliParameters(experiment, drafts)
     if (!('values' in checked)) return
     start(experiment, checked.values, sweep)
     // On a narrow screen, the result is below the form and out of view.
@@ -66,7 +66,7 @@ export function Workbench({
                   type="button"
                   aria-current={one === experiment ? 'true' : undefined}
                   title={one.summary}
-                  onClick={() => one !== experiment && change(one, defaultsOf(one))}
+                  onClick={() => one !== experiment && change(one, defaultParameterValues(one))}
                 >
                   {one.title}
                 </button>
@@ -136,7 +136,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
 
   const { experiment, drafts } = current
   useEffect(() => {
-    const checked = valuesOf(experiment, drafts)
+    const checked = validateCliParameters(experiment, drafts)
     if (!('values' in checked)) return
     const next = addressOf(experiment, checked.values)
     // The first experiment with default values needs no URL state. Anything else is written out in full.

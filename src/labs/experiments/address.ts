@@ -1,11 +1,16 @@
-import type { Experiment, ParameterFault, Value, Values } from '../../experiments/experiment.ts'
-import { checkValues, defaultsOf } from '../../experiments/values.ts'
+import type {
+  Experiment,
+  ParameterValidationError,
+  ParameterValue,
+  ParameterValues,
+} from '../../experiments/experiment.ts'
+import { defaultParameterValues, validateParameters } from '../../experiments/values.ts'
 import { faultLine } from './words.ts'
 
 /** The experiment and the valid parameter values in a URL, with an error for the invalid parts. */
 export interface Asked {
   readonly experiment: Experiment
-  readonly values: Values
+  readonly values: ParameterValues
   /** Undefined if the URL is valid. */
   readonly error?: { readonly title: string; readonly lines: readonly string[] }
 }
@@ -19,7 +24,7 @@ export function slugOf({ name }: Experiment): string {
  * Returns URL state such as `path-length/nodes=1024&seed=1`. It includes every value, so that a link keeps its meaning
  * if a default changes.
  */
-export function addressOf(experiment: Experiment, values: Values): string {
+export function addressOf(experiment: Experiment, values: ParameterValues): string {
   const query = new URLSearchParams(Object.entries(values).map(([name, value]) => [name, String(value)]))
   return `${slugOf(experiment)}/${query}`
 }
@@ -36,14 +41,14 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   if (found === undefined) {
     const lines = [`The available experiments are ${experiments.map(slugOf).join(', ')}.`]
     const wrong = slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
-    return { experiment, values: defaultsOf(experiment), error: wrong }
+    return { experiment, values: defaultParameterValues(experiment), error: wrong }
   }
-  const given: Record<string, Value> = Object.fromEntries(new URLSearchParams(query))
+  const given: Record<string, ParameterValue> = Object.fromEntries(new URLSearchParams(query))
   const faults = faultsOf(experiment, given)
   const bad = new Set(faults.map(({ path }) => path))
   const good = Object.fromEntries(Object.entries(given).filter(([name]) => !bad.has(name)))
-  const checked = checkValues(experiment, good)
-  const values = 'values' in checked ? checked.values : defaultsOf(experiment)
+  const checked = validateParameters(experiment, good)
+  const values = 'values' in checked ? checked.values : defaultParameterValues(experiment)
   if (faults.length === 0) return { experiment, values }
   return {
     experiment,
@@ -52,15 +57,18 @@ export function askedBy(rest: string, experiments: readonly Experiment[]): Asked
   }
 }
 
-function faultsOf(experiment: Experiment, given: Readonly<Record<string, Value>>): readonly ParameterFault[] {
-  const checked = checkValues(experiment, given)
+function faultsOf(
+  experiment: Experiment,
+  given: Readonly<Record<string, ParameterValue>>,
+): readonly ParameterValidationError[] {
+  const checked = validateParameters(experiment, given)
   return 'faults' in checked ? checked.faults : []
 }
 
 /**
  * Whether all values equal the experiment's defaults. Values are compared as text, because typed values are strings.
  */
-export function isStandard({ parameters }: Experiment, drafts: Readonly<Record<string, Value>>): boolean {
+export function isStandard({ parameters }: Experiment, drafts: Readonly<Record<string, ParameterValue>>): boolean {
   return parameters.every((one) => String(drafts[one.name]) === String(one.default))
 }
 

@@ -1,4 +1,9 @@
-import { type Experiment, labelOf, type Sweep, type Values } from '../../experiments/experiment.ts'
+import {
+  type Experiment,
+  type ParameterSweep,
+  type ParameterValues,
+  seriesLabel,
+} from '../../experiments/experiment.ts'
 
 /** A published or theoretical value of a metric, for the parameter values of a run. */
 export interface Published {
@@ -15,7 +20,7 @@ export interface Published {
  * Returns the published values for a summary metric. They come from the experiment's own list, and from the sweeps'
  * reference curves at the run's parameter value.
  */
-export function publishedFor(experiment: Experiment, values: Values, figure: string): readonly Published[] {
+export function publishedFor(experiment: Experiment, values: ParameterValues, figure: string): readonly Published[] {
   const given = (experiment.published ?? [])
     .filter((one) => one.figure === figure)
     .filter(({ when }) => Object.entries(when).every(([name, value]) => values[name] === value))
@@ -31,14 +36,14 @@ export function publishedFor(experiment: Experiment, values: Values, figure: str
         const point = points.find(([x]) => x === values[sweep.parameter])
         return point === undefined
           ? []
-          : [{ value: point[1], name: labelOf(reference), source, differingParameters: differs }]
+          : [{ value: point[1], name: seriesLabel(reference), source, differingParameters: differs }]
       })
   })
   const isGiven = (one: Published) => given.some(({ value, source }) => value === one.value && source === one.source)
   return [...given, ...swept.filter((one) => !isGiven(one))]
 }
 
-function differing({ parameters }: Experiment, { parameter, fixed = {} }: Sweep, values: Values) {
+function differing({ parameters }: Experiment, { parameter, fixed = {} }: ParameterSweep, values: ParameterValues) {
   return parameters
     .filter(({ name }) => name !== parameter && name !== 'seed')
     .filter((one) => values[one.name] !== (fixed[one.name] ?? one.default))

@@ -1,12 +1,12 @@
 import {
-  type Chart,
   type Experiment,
-  labelOf,
-  type Reference,
-  type Series,
-  type Sweep,
+  type ExperimentChartSpec,
+  type ExperimentSeries,
+  type ParameterSweep,
+  type ReferenceSeries,
+  seriesLabel,
 } from '../../experiments/experiment.ts'
-import { curvesOf } from '../../experiments/sweeps.ts'
+import { sweepCurves } from '../../experiments/sweeps.ts'
 import { type Curve, type Picture, TONES } from '../../ui/chart/picture.ts'
 import type { Entry } from './runs.ts'
 
@@ -22,8 +22,9 @@ export function picturesOf(experiment: Experiment, shown: Entry, compared: reado
   return experiment.charts.map((chart) => pictureOfRun(chart, shown, compared))
 }
 
-function pictureOfRun(chart: Chart, shown: Entry, compared: readonly Entry[]): Picture {
-  const of = <S extends Series>(all: readonly S[] = []) => all.filter(({ name }) => chart.shows.includes(name))
+function pictureOfRun(chart: ExperimentChartSpec, shown: Entry, compared: readonly Entry[]): Picture {
+  const of = <S extends ExperimentSeries>(all: readonly S[] = []) =>
+    all.filter(({ name }) => chart.shows.includes(name))
   const series = of(shown.results[0]?.series)
   const references = of(shown.results[0]?.reference)
   const earlier = compared.map((entry) => ({ entry, series: of(entry.results[0]?.series) }))
@@ -31,12 +32,12 @@ function pictureOfRun(chart: Chart, shown: Entry, compared: readonly Entry[]): P
   return assemble(chart, series, references, earlier, shape)
 }
 
-function pictureOfSweep(sweep: Sweep, shown: Entry, compared: readonly Entry[]): Picture {
+function pictureOfSweep(sweep: ParameterSweep, shown: Entry, compared: readonly Entry[]): Picture {
   const xs = sweep.values.map(Number)
   // Fix the range of the axis, so that it does not change while points are added.
   const x = { ...sweep.x, from: sweep.x.from ?? Math.min(...xs), to: sweep.x.to ?? Math.max(...xs) }
   const measured = ({ results }: Entry) =>
-    curvesOf(sweep, results).map((curve) => ({
+    sweepCurves(sweep, results).map((curve) => ({
       ...curve,
       points: curve.points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
     }))
@@ -47,12 +48,12 @@ function pictureOfSweep(sweep: Sweep, shown: Entry, compared: readonly Entry[]):
 /**
  * Returns a horizontal line at the measurement limit, if any metric reached it. Its caption lists the omitted points.
  */
-function cutOffLine(sweep: Sweep, { results }: Entry): Reference[] {
+function cutOffLine(sweep: ParameterSweep, { results }: Entry): ReferenceSeries[] {
   if (sweep.cutOff === undefined) return []
   const { at, means } = sweep.cutOff
-  const beyond = curvesOf(sweep, results).flatMap((curve) => {
+  const beyond = sweepCurves(sweep, results).flatMap((curve) => {
     const xs = curve.points.filter(([, y]) => y >= at).map(([x]) => x)
-    return xs.length > 0 ? `the ${labelOf(curve)} at ${xs.join(', ')}` : []
+    return xs.length > 0 ? `the ${seriesLabel(curve)} at ${xs.join(', ')}` : []
   })
   if (beyond.length === 0) return []
   return [
@@ -66,9 +67,9 @@ function cutOffLine(sweep: Sweep, { results }: Entry): Reference[] {
 
 function assemble(
   { title, x, y }: Pick<Picture, 'title' | 'x' | 'y'>,
-  series: readonly Series[],
-  references: readonly Reference[],
-  earlier: readonly { readonly entry: Entry; readonly series: readonly Series[] }[],
+  series: readonly ExperimentSeries[],
+  references: readonly ReferenceSeries[],
+  earlier: readonly { readonly entry: Entry; readonly series: readonly ExperimentSeries[] }[],
   shape: Curve['shape'],
 ): Picture {
   const toneOf = (i: number) => TONES[i % TONES.length] as Curve['tone']
@@ -103,8 +104,8 @@ function assemble(
 }
 
 /** A chart shows the name of each curve, so the label replaces the name. */
-function labeled<S extends Series>(series: S): S {
-  return { ...series, name: labelOf(series) }
+function labeled<S extends ExperimentSeries>(series: S): S {
+  return { ...series, name: seriesLabel(series) }
 }
 
 /** Returns a title such as `Run 3` or `Sweep 3`. */

@@ -1,16 +1,16 @@
 import { create } from 'zustand'
 import { canonicalText } from '../../engine/text/canonical.ts'
-import type { Experiment, ExperimentResult, Values } from '../../experiments/experiment.ts'
-import { startInWorker } from '../../experiments/inWorker.ts'
-import { pointsOf } from '../../experiments/sweeps.ts'
-import { defaultsOf } from '../../experiments/values.ts'
+import type { Experiment, ExperimentResult, ParameterValues } from '../../experiments/experiment.ts'
+import { startExperimentWorker } from '../../experiments/inWorker.ts'
+import { sweepPoints } from '../../experiments/sweeps.ts'
+import { defaultParameterValues } from '../../experiments/values.ts'
 
 /** One run or sweep that was started on the page, with its results. */
 export interface Entry {
   /** The sequence number within the experiment, starting at 1. */
   readonly number: number
   readonly experiment: string
-  readonly values: Values
+  readonly values: ParameterValues
   /** The index of the sweep, or undefined for a single run. */
   readonly sweep: number | undefined
   /** One result per finished point. A single run has one result once it has finished. */
@@ -42,7 +42,7 @@ interface Runs {
   /** The keys of the entries that are drawn behind the shown entry, such as `chord/path-length 2`. */
   readonly compared: readonly string[]
   /** Starts a run or a sweep. Does nothing while another job that the user started is running. */
-  start: (experiment: Experiment, values: Values, sweep?: number) => void
+  start: (experiment: Experiment, values: ParameterValues, sweep?: number) => void
   /** Runs an experiment with its default values, if it has no results yet. */
   autoStart: (experiment: Experiment) => void
   /** Cancels the running job immediately. A sweep keeps the points that it has finished. */
@@ -67,14 +67,14 @@ export const keyOf = ({ experiment, number }: Entry) => `${experiment} ${number}
  */
 export const useRuns = create<Runs>()((set, get) => {
   /** Starts a job in a web worker, unless a job that the user started is still running. */
-  const launch = (experiment: Experiment, values: Values, sweep: number | undefined, unasked: boolean) => {
+  const launch = (experiment: Experiment, values: ParameterValues, sweep: number | undefined, unasked: boolean) => {
     const old = get().work
     if (old?.state === 'running') {
       if (!old.isAutomatic) return
       end()
     }
     const definition = sweep === undefined ? undefined : experiment.sweeps?.[sweep]
-    const points = definition === undefined ? [values] : pointsOf(definition, values)
+    const points = definition === undefined ? [values] : sweepPoints(definition, values)
     const { name } = experiment
     const before = shownEntry(get(), name)
     let entry: Entry = {
@@ -99,7 +99,7 @@ export const useRuns = create<Runs>()((set, get) => {
     }
     set({ work: { ...work, state: 'running', share: 0 } })
     let isOver = false
-    const terminate = startInWorker({ experiment: name, points, folder: document.baseURI }, (report) => {
+    const terminate = startExperimentWorker({ experiment: name, points, folder: document.baseURI }, (report) => {
       const { work: current, entries, compared, shown } = get()
       // Ignore late reports from a worker that has already been terminated.
       if (isOver || current === undefined) return
@@ -146,7 +146,7 @@ export const useRuns = create<Runs>()((set, get) => {
     start: (experiment, values, sweep) => launch(experiment, values, sweep, false),
     autoStart: (experiment) => {
       if (shownEntry(get(), experiment.name) === undefined) {
-        launch(experiment, defaultsOf(experiment), undefined, true)
+        launch(experiment, defaultParameterValues(experiment), undefined, true)
       }
     },
     cancel: () => {

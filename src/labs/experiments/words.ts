@@ -1,6 +1,12 @@
-import type { Experiment, Parameter, ParameterFault, Value, Values } from '../../experiments/experiment.ts'
-import { isFree } from '../../experiments/sweeps.ts'
-import { expected } from '../../experiments/values.ts'
+import type {
+  Experiment,
+  ExperimentParameter,
+  ParameterValidationError,
+  ParameterValue,
+  ParameterValues,
+} from '../../experiments/experiment.ts'
+import { isLeftFreeBySweep } from '../../experiments/sweeps.ts'
+import { describeAllowedValues } from '../../experiments/values.ts'
 import type { Entry, Work } from './runs.ts'
 
 const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
@@ -18,19 +24,19 @@ export function parameterTitle(name: string): string {
   return units.length === 0 ? title : `${title}, ${units.join('/')}`
 }
 
-export function valueText(value: Value | undefined): string {
+export function valueText(value: ParameterValue | undefined): string {
   if (typeof value === 'number') return GROUPED.format(value)
   return value === true ? 'on' : value === false ? 'off' : (value ?? '')
 }
 
 /** Returns the bounds of a numeric parameter, such as `1 to 100,000`. */
-export function boundsText(parameter: Parameter): string {
+export function boundsText(parameter: ExperimentParameter): string {
   if (parameter.kind !== 'number') return ''
   return `${valueText(parameter.min)} to ${valueText(parameter.max)}`
 }
 
 /** Formats an error for display next to its field, such as `Must be a whole number from 1 to 64.` */
-export function faultText({ text, requirement }: ParameterFault): string {
+export function faultText({ text, requirement }: ParameterValidationError): string {
   switch (requirement?.kind) {
     case undefined:
       return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
@@ -45,13 +51,13 @@ export function faultText({ text, requirement }: ParameterFault): string {
   }
 }
 
-function formatDomain(parameter: Parameter): string {
-  if (parameter.kind !== 'number') return expected(parameter)
+function formatDomain(parameter: ExperimentParameter): string {
+  if (parameter.kind !== 'number') return describeAllowedValues(parameter)
   return `${parameter.integer ? 'a whole number' : 'a number'} from ${boundsText(parameter)}`
 }
 
 /** Formats an error with the name of its field, such as `Nodes: must be a whole number from 1 to 64.` */
-export function faultLine(fault: ParameterFault): string {
+export function faultLine(fault: ParameterValidationError): string {
   const title = parameterTitle(fault.path)
   const text = faultText(fault)
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}: ${text.charAt(0).toLowerCase()}${text.slice(1)}`
@@ -62,14 +68,14 @@ export function entryWords(experiment: Experiment, entry: Entry, others: readonl
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
   const sweep = entry.sweep === undefined ? undefined : experiment.sweeps?.[entry.sweep]
   const words = experiment.parameters
-    .filter((one) => sweep === undefined || isFree(sweep, one.name))
+    .filter((one) => sweep === undefined || isLeftFreeBySweep(sweep, one.name))
     .filter((one) => differ(one.name) || entry.values[one.name] !== one.default)
     .map(({ name }) => named(name, entry.values))
   return words.length === 0 ? 'default values' : words.join(', ')
 }
 
 /** Returns a parameter's label with its value, such as `lookups 2,000`. */
-export function named(name: string, values: Values): string {
+export function named(name: string, values: ParameterValues): string {
   return `${parameterTitle(name)} ${valueText(values[name])}`
 }
 

@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { SERIES } from '../../../src/experiments/chord/seriesNames.ts'
-import { Cancelled, type Control, type Values } from '../../../src/experiments/experiment.ts'
+import { CHORD_SERIES } from '../../../src/experiments/chord/seriesNames.ts'
+import {
+  ExperimentCanceledError,
+  type ExperimentControl,
+  type ParameterValues,
+} from '../../../src/experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import { valuesOf } from '../../../src/experiments/values.ts'
+import { validateCliParameters } from '../../../src/experiments/values.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,
@@ -12,12 +16,12 @@ import { experimentFaults } from '../../support/experiments.ts'
 import { makeEveryRestDue } from '../../support/makeEveryRestDue.ts'
 import { LECTURE_NODES } from '../../support/scenarios.ts'
 
-const QUIET: Control = { progress: () => {}, cancelled: () => false }
+const QUIET: ExperimentControl = { progress: () => {}, cancelled: () => false }
 
-async function run(name: string, given: Values, control = QUIET) {
+async function run(name: string, given: ParameterValues, control = QUIET) {
   const experiment = await loadExperiment(name)
   if (experiment === undefined) throw new Error(`There is no experiment ${name}`)
-  const checked = valuesOf(experiment, given)
+  const checked = validateCliParameters(experiment, given)
   if ('faults' in checked) throw new Error(JSON.stringify(checked.faults))
   return experiment.run(checked.values, control)
 }
@@ -184,7 +188,7 @@ test('chord/failures: the 0.60 timeouts of table II at p = 0.1 are within the ra
   expect(summary.highestRing).toBeGreaterThan(0.6)
   // 60 rings with 10,000 lookups each had a standard deviation of 0.054.
   expect(Math.abs((summary.ringDeviation as number) - 0.054)).toBeLessThan(0.02)
-  expect(series.find(({ name }) => name === SERIES.singleRings)?.points).toHaveLength(60)
+  expect(series.find(({ name }) => name === CHORD_SERIES.singleRings)?.points).toHaveLength(60)
 })
 
 describe('edge cases with nothing to measure', () => {
@@ -223,7 +227,7 @@ describe('every experiment', () => {
    * results.
    */
   const job = { maps: 60, reducers: 10, workers: 12 }
-  const smaller: Readonly<Record<string, Values>> = {
+  const smaller: Readonly<Record<string, ParameterValues>> = {
     'mesos/allocator-scale': { agents: 200, frameworks: 20 },
     'mesos/delay-scheduling': { jobs: 30 },
     'mesos/grain': { jobs: 1, agents: 8 },
@@ -252,7 +256,7 @@ describe('every experiment', () => {
     for (const sweep of experiment.sweeps ?? []) {
       expect(Object.keys(summary)).toEqual(expect.arrayContaining(sweep.figures.map(({ figure }) => figure)))
       for (const value of sweep.values) {
-        expect(valuesOf(experiment, { ...sweep.fixed, [sweep.parameter]: value })).toHaveProperty('values')
+        expect(validateCliParameters(experiment, { ...sweep.fixed, [sweep.parameter]: value })).toHaveProperty('values')
       }
       for (const { points } of sweep.reference) {
         expect(sweep.values).toEqual(expect.arrayContaining(points.map(([x]) => x)))
@@ -283,7 +287,7 @@ describe('every experiment', () => {
       },
       cancelled: () => rests >= 2,
     }
-    await expect(run(name, given, control)).rejects.toThrow(Cancelled)
+    await expect(run(name, given, control)).rejects.toThrow(ExperimentCanceledError)
     expect(rests).toBe(2)
   })
 
@@ -310,7 +314,9 @@ describe('every experiment', () => {
   test('a canceled experiment stops', async () => {
     makeEveryRestDue()
     const control = { progress: () => {}, cancelled: () => true }
-    await expect(run('chord/path-length', { nodes: 1024, lookups: 1_000_000 }, control)).rejects.toThrow(Cancelled)
+    await expect(run('chord/path-length', { nodes: 1024, lookups: 1_000_000 }, control)).rejects.toThrow(
+      ExperimentCanceledError,
+    )
   })
 
   test.each([
@@ -326,7 +332,7 @@ describe('every experiment', () => {
   test('all invalid values are reported at once', async () => {
     const experiment = await loadExperiment('chord/failures')
     if (experiment === undefined) throw new Error('missing')
-    const checked = valuesOf(experiment, { nodes: 'many', failed: '0.5', lookups: 1.5, color: 'red' })
+    const checked = validateCliParameters(experiment, { nodes: 'many', failed: '0.5', lookups: 1.5, color: 'red' })
     expect(checked.faults.map(({ path }) => path)).toEqual(['color', 'nodes', 'lookups'])
     expect(checked.faults.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
@@ -335,6 +341,6 @@ describe('every experiment', () => {
         "expected an integer 1..1000000, got 1.5",
       ]
     `)
-    expect(valuesOf(experiment, { failed: '0.5' })).toMatchObject({ values: { failed: 0.5, nodes: 1000 } })
+    expect(validateCliParameters(experiment, { failed: '0.5' })).toMatchObject({ values: { failed: 0.5, nodes: 1000 } })
   })
 })

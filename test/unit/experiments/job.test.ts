@@ -1,19 +1,22 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { commandFor } from '../../../src/experiments/command.ts'
-import { csvOfRun, csvOfSweep } from '../../../src/experiments/csv.ts'
-import type { Experiment, Sweep } from '../../../src/experiments/experiment.ts'
-import { startInWorker } from '../../../src/experiments/inWorker.ts'
-import { type Job, type Report, runJob } from '../../../src/experiments/job.ts'
+import { formatExperimentCommand } from '../../../src/experiments/command.ts'
+import { formatExperimentCsv, formatSweepCsv } from '../../../src/experiments/csv.ts'
+import type { Experiment, ParameterSweep } from '../../../src/experiments/experiment.ts'
+import { startExperimentWorker } from '../../../src/experiments/inWorker.ts'
+import { type ExperimentJob, type ExperimentJobReport, runExperimentJob } from '../../../src/experiments/job.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import { curvesOf, faultsOfPoints, pointsOf } from '../../../src/experiments/sweeps.ts'
-import { valuesOf } from '../../../src/experiments/values.ts'
+import { sweepCurves, sweepPoints, validateSweepPoints } from '../../../src/experiments/sweeps.ts'
+import { validateCliParameters } from '../../../src/experiments/values.ts'
 import { COIN_VALUES, coin, coinResult } from '../../support/coin.ts'
 
-const sweep = coin.sweeps?.[0] as Sweep
+const sweep = coin.sweeps?.[0] as ParameterSweep
 
-async function reportsOf(job: Job, experiment: Experiment | undefined = coin): Promise<readonly Report[]> {
-  const reports: Report[] = []
-  await runJob(
+async function reportsOf(
+  job: ExperimentJob,
+  experiment: Experiment | undefined = coin,
+): Promise<readonly ExperimentJobReport[]> {
+  const reports: ExperimentJobReport[] = []
+  await runExperimentJob(
     job,
     () => Promise.resolve(experiment),
     (report) => reports.push(report),
@@ -32,7 +35,7 @@ describe('an experiment job', () => {
   })
 
   test('with several points reports each result as it is ready, and the overall progress', async () => {
-    const reports = await reportsOf({ experiment: coin.name, points: pointsOf(sweep, COIN_VALUES) })
+    const reports = await reportsOf({ experiment: coin.name, points: sweepPoints(sweep, COIN_VALUES) })
     const shares = reports.flatMap((one) => (one.kind === 'progress' ? [Number(one.share.toFixed(3))] : []))
     expect(shares).toEqual([0.167, 0.333, 0.5, 0.667, 0.833, 1])
     const means = reports.flatMap((one) => (one.kind === 'result' ? [one.result.summary.mean] : []))
@@ -44,8 +47,8 @@ describe('an experiment job', () => {
     const job = { experiment: coin.name, points: [COIN_VALUES, COIN_VALUES] }
     expect(await reportsOf(job, broken)).toEqual([{ kind: 'failed', why: 'no coin' }])
     const [unknown] = await (async () => {
-      const reports: Report[] = []
-      await runJob({ experiment: 'chord/none', points: [] }, loadExperiment, (one) => reports.push(one))
+      const reports: ExperimentJobReport[] = []
+      await runExperimentJob({ experiment: 'chord/none', points: [] }, loadExperiment, (one) => reports.push(one))
       return reports
     })()
     expect(unknown).toEqual({ kind: 'failed', why: expect.stringContaining('chord/none') })
@@ -68,15 +71,15 @@ describe('the worker of a job', () => {
     terminate() {
       this.ended = true
     }
-    say(report: Report) {
+    say(report: ExperimentJobReport) {
       this.dispatchEvent(new MessageEvent('message', { data: report }))
     }
   }
-  const job: Job = { experiment: coin.name, points: [COIN_VALUES] }
+  const job: ExperimentJob = { experiment: coin.name, points: [COIN_VALUES] }
   const start = () => {
     vi.stubGlobal('Worker', TestWorker)
-    const reports: Report[] = []
-    const end = startInWorker(job, (report) => reports.push(report))
+    const reports: ExperimentJobReport[] = []
+    const end = startExperimentWorker(job, (report) => reports.push(report))
     return { reports, end, worker: TestWorker.last }
   }
   afterEach(() => vi.unstubAllGlobals())
@@ -105,14 +108,14 @@ describe('the worker of a job', () => {
 
 describe('a sweep', () => {
   test("combines the user's values, its fixed values and its swept values", () => {
-    expect(pointsOf(sweep, { ...COIN_VALUES, fairCoin: false, seed: 9 })).toEqual(
+    expect(sweepPoints(sweep, { ...COIN_VALUES, fairCoin: false, seed: 9 })).toEqual(
       [2, 4, 8].map((tosses) => ({ tosses, side: 'heads', fairCoin: true, seed: 9 })),
     )
   })
 
   test('is plotted from the results so far', () => {
-    const results = pointsOf(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
-    expect(curvesOf(sweep, results)).toEqual([
+    const results = sweepPoints(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
+    expect(sweepCurves(sweep, results)).toEqual([
       {
         name: 'heads',
         points: [
@@ -125,25 +128,25 @@ describe('a sweep', () => {
 
   test('reports validation errors for its points', () => {
     const wide = { ...sweep, values: [8, 2000] }
-    const faults = faultsOfPoints(coin, wide, COIN_VALUES)
+    const faults = validateSweepPoints(coin, wide, COIN_VALUES)
     expect(faults).toMatchObject([
       { path: 'tosses', requirement: { kind: 'domain', parameter: { min: 1, max: 1000 } } },
     ])
     expect(faults[0].text).toMatchInlineSnapshot(`"expected an integer 1..1000, got 2000"`)
-    expect(faultsOfPoints(coin, sweep, COIN_VALUES)).toEqual([])
+    expect(validateSweepPoints(coin, sweep, COIN_VALUES)).toEqual([])
   })
 
   test.each(experimentNames)('%s: every sweep is valid with the default values', async (name) => {
     const experiment = (await loadExperiment(name)) as Experiment
-    const checked = valuesOf(experiment, {})
+    const checked = validateCliParameters(experiment, {})
     if (!('values' in checked)) throw new Error('The standard values do not fit')
-    expect((experiment.sweeps ?? []).flatMap((one) => faultsOfPoints(experiment, one, checked.values))).toEqual([])
+    expect((experiment.sweeps ?? []).flatMap((one) => validateSweepPoints(experiment, one, checked.values))).toEqual([])
   })
 })
 
 describe('a result as CSV', () => {
   test('a run has one row per summary value, series point and reference point, each with the parameters', () => {
-    expect(csvOfRun(coinResult(COIN_VALUES)).split('\r\n')).toEqual([
+    expect(formatExperimentCsv(coinResult(COIN_VALUES)).split('\r\n')).toEqual([
       '"experiment","tosses","side","fairCoin","seed","kind","name","source","x","y"',
       '"chord/coin",10,"heads",true,1,"figure","mean",,,5',
       '"chord/coin",10,"heads",true,1,"series","heads",,0,0.25',
@@ -155,31 +158,33 @@ describe('a result as CSV', () => {
   })
 
   test('a sweep has its finished points with their parameters, and the published points without parameters', () => {
-    const results = pointsOf(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
-    const lines = csvOfSweep(sweep, results).split('\r\n')
+    const results = sweepPoints(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
+    const lines = formatSweepCsv(sweep, results).split('\r\n')
     expect(lines.slice(1, 4)).toEqual([
       '"chord/coin",2,"heads",true,1,"series","heads",,2,1',
       '"chord/coin",4,"heads",true,1,"series","heads",,4,2',
       '"chord/coin",,,,,"reference","heads","Bernoulli 1713, part IV",2,1',
     ])
     expect(lines).toHaveLength(7)
-    expect(csvOfSweep(sweep, [])).toBe('')
+    expect(formatSweepCsv(sweep, [])).toBe('')
   })
 
   test('a NaN result is an empty cell', () => {
-    expect(csvOfRun({ ...coinResult(COIN_VALUES), summary: { mean: Number.NaN } })).toContain('"mean",,,\r\n')
+    expect(formatExperimentCsv({ ...coinResult(COIN_VALUES), summary: { mean: Number.NaN } })).toContain(
+      '"mean",,,\r\n',
+    )
   })
 })
 
 describe('the command line that reproduces a result', () => {
   test('lists every value, quoted where the shell requires it', () => {
-    expect(commandFor(coin, { ...COIN_VALUES, side: "it's tails" }, undefined)).toBe(
+    expect(formatExperimentCommand(coin, { ...COIN_VALUES, side: "it's tails" }, undefined)).toBe(
       "npx clusterscope experiment chord/coin --tosses 10 --side 'it'\\''s tails' --fairCoin true --seed 1",
     )
   })
 
   test('omits the parameters that a sweep sets', () => {
-    expect(commandFor(coin, COIN_VALUES, 0)).toBe(
+    expect(formatExperimentCommand(coin, COIN_VALUES, 0)).toBe(
       'npx clusterscope experiment chord/coin --sweep 1 --side heads --seed 1',
     )
   })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { run } from '../../../src/cli/library.ts'
-import { Cancelled } from '../../../src/experiments/experiment.ts'
+import { ExperimentCanceledError } from '../../../src/experiments/experiment.ts'
 import { experimentFaults, runExperiment } from '../../support/experiments.ts'
 import { numbersIn } from '../../support/numbersIn.ts'
 
@@ -51,7 +51,7 @@ describe('Sort (OSDI 2004, section 5.3 to 5.5: 891 s, 1283 s without backups, 93
   test('stops when canceled, and the error for too many killed workers gives the maximum', async () => {
     const shares: number[] = []
     const control = { progress: (share: number) => shares.push(share), cancelled: () => shares.length > 1 }
-    await expect(runExperiment('mapreduce/failures', {}, control)).rejects.toThrow(Cancelled)
+    await expect(runExperiment('mapreduce/failures', {}, control)).rejects.toThrow(ExperimentCanceledError)
     const errors = await experimentFaults('mapreduce/failures', { workers: 4, killed: 3 })
     expect(errors).toEqual([expect.stringMatching(/^killed: /)])
     expect(numbersIn(errors[0])).toEqual([2, 3])

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { NO_REST } from '../../../src/experiments/chord/ring.ts'
-import { Cancelled } from '../../../src/experiments/experiment.ts'
-import { contenderOf, FIVE } from '../../../src/experiments/overlays/contenders.ts'
-import { workloadOf } from '../../../src/experiments/overlays/parameters.ts'
-import { pathLength } from '../../../src/experiments/overlays/pathLength.ts'
-import { tablesOf } from '../../../src/experiments/overlays/tables.ts'
-import { Testbed } from '../../../src/experiments/overlays/testbed.ts'
-import { lookupsOf, nodesOf } from '../../../src/experiments/overlays/workload.ts'
-import { defaultsOf } from '../../../src/experiments/values.ts'
+import { NEVER_YIELD } from '../../../src/experiments/chord/ring.ts'
+import { ExperimentCanceledError } from '../../../src/experiments/experiment.ts'
+import { COMPARED_DHTS, createDhtAdapter } from '../../../src/experiments/overlays/contenders.ts'
+import { toDhtWorkload } from '../../../src/experiments/overlays/parameters.ts'
+import { dhtPathLengthExperiment } from '../../../src/experiments/overlays/pathLength.ts'
+import { buildDhtNodeStates } from '../../../src/experiments/overlays/tables.ts'
+import { DhtTestbed } from '../../../src/experiments/overlays/testbed.ts'
+import { generateLookupRequests, workloadNodeIds } from '../../../src/experiments/overlays/workload.ts'
+import { defaultParameterValues } from '../../../src/experiments/values.ts'
 import { experimentFaults, runExperiment } from '../../support/experiments.ts'
 import { makeEveryRestDue } from '../../support/makeEveryRestDue.ts'
 
@@ -47,7 +47,7 @@ describe('D5 (CS162 slide 12): mean hops', () => {
 test('with routing tables built by joins, every lookup is correct and computed paths are as long as simulated ones', async () => {
   const given = { nodes: 40, lookups: 60, tables: 'joined', successors: 3, k: 3 }
   const [walked, sent] = [await figures('path-length', given), await figures('failures', { ...given, failed: 0 })]
-  for (const name of FIVE)
+  for (const name of COMPARED_DHTS)
     expect(sent).toMatchObject({
       [`${name}Right`]: 1,
       [`${name}Timeouts`]: 0,
@@ -74,29 +74,29 @@ test("when half of the nodes fail, CAN loses their zones, and Chord's success de
   const all = await figures('failures', { ...given, successors: 20 })
   expect([all.chordRight, all.kademliaRight]).toEqual([1, 1])
   expect(all.canRight).toBeLessThan(0.5)
-  for (const name of FIVE) expect(all[`${name}Timeouts`]).toBeGreaterThan(0.5)
+  for (const name of COMPARED_DHTS) expect(all[`${name}Timeouts`]).toBeGreaterThan(0.5)
   expect((await figures('failures', { ...given, overlay: 'chord', successors: 1 })).chordRight).toBeLessThan(0.9)
 })
 
 test('the cost of a join grows with the number of nodes, but far less than linearly', async () => {
   const [few, many] = await Promise.all([16, 256].map((nodes) => figures('join-cost', { nodes, k: 3 })))
-  for (const name of FIVE) {
+  for (const name of COMPARED_DHTS) {
     const growth = many[`${name}Messages`] / few[`${name}Messages`]
     expect(growth, name).toBeGreaterThan(1)
     expect(growth, name).toBeLessThan(6)
   }
 })
 
-test.each(FIVE)(
+test.each(COMPARED_DHTS)(
   '%s: neither a join nor a lookup among failed nodes modifies the shared routing tables',
   async (name) => {
-    const workload = workloadOf({ ...defaultsOf(pathLength), nodes: 16, k: 2 })
-    const contender = contenderOf(name, workload)
-    const tables = await tablesOf(contender, nodesOf(workload), workload, NO_REST)
+    const workload = toDhtWorkload({ ...defaultParameterValues(dhtPathLengthExperiment), nodes: 16, k: 2 })
+    const contender = createDhtAdapter(name, workload)
+    const tables = await buildDhtNodeStates(contender, workloadNodeIds(workload), workload, NEVER_YIELD)
     const before = JSON.stringify([...tables])
-    const broken = new Testbed(contender, tables, 50)
-    for (const lookup of lookupsOf(workload, broken.live, 10)) broken.lookup(lookup)
-    new Testbed(contender, tables).join(12345, broken.live[0])
+    const broken = new DhtTestbed(contender, tables, 50)
+    for (const lookup of generateLookupRequests(workload, broken.live, 10)) broken.lookup(lookup)
+    new DhtTestbed(contender, tables).join(12345, broken.live[0])
     expect(JSON.stringify([...tables])).toBe(before)
   },
 )
@@ -107,5 +107,7 @@ test('an odd leaf set size is rejected, and joins can be canceled', async () => 
   expect(faults[0]).toMatchInlineSnapshot(`"leaves: expected an even number, got 5"`)
   makeEveryRestDue()
   const control = { progress: () => {}, cancelled: () => true }
-  await expect(runExperiment('overlays/state', { nodes: 4096, tables: 'joined' }, control)).rejects.toThrow(Cancelled)
+  await expect(runExperiment('overlays/state', { nodes: 4096, tables: 'joined' }, control)).rejects.toThrow(
+    ExperimentCanceledError,
+  )
 })

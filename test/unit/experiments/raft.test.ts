@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { Cancelled, type Values } from '../../../src/experiments/experiment.ts'
+import { ExperimentCanceledError, type ParameterValues } from '../../../src/experiments/experiment.ts'
 import { pointsNamed, runExperiment } from '../../support/experiments.ts'
 
-const elect = async (values: Values) => (await runExperiment('raft/election', { trials: 300, ...values })).summary
-const serve = async (values: Values) => (await runExperiment('raft/availability', { requests: 300, ...values })).summary
+const elect = async (values: ParameterValues) =>
+  (await runExperiment('raft/election', { trials: 300, ...values })).summary
+const serve = async (values: ParameterValues) =>
+  (await runExperiment('raft/availability', { requests: 300, ...values })).summary
 const off = (figure: number | undefined, from: number) => Math.abs((figure as number) / from - 1)
 
 describe('raft/election (Ongaro and Ousterhout 2014, figure 16)', () => {
@@ -88,6 +90,6 @@ test.each([
   ['raft/availability', 'requests'],
 ])('%s can be canceled', async (name, size) => {
   await expect(runExperiment(name, { [size]: 100_000 }, { progress: () => {}, cancelled: () => true })).rejects.toThrow(
-    Cancelled,
+    ExperimentCanceledError,
   )
 })

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { integrate } from '../../../src/experiments/integrate.ts'
-import { Sample } from '../../../src/experiments/sample.ts'
-import { interval95, percentile } from '../../../src/experiments/statistics.ts'
+import { integrateToInfinity } from '../../../src/experiments/integrate.ts'
+import { EmpiricalDistribution } from '../../../src/experiments/sample.ts'
+import { percentileOfSorted, wilsonInterval95 } from '../../../src/experiments/statistics.ts'
 
 const unwatched = async () => {}
 
@@ -13,9 +13,9 @@ test("a sample's percentiles and cumulative shares match those of the sorted val
     fc.asyncProperty(fc.array(value, { minLength: 1 }), share, async (values, part) => {
       // Convert −0 to 0, because `toBe` distinguishes them.
       const sorted = values.map((one) => one + 0).sort((a, b) => a - b)
-      const sample = await Sample.of(Float64Array.from(sorted.toReversed()), unwatched)
-      expect(sample.percentile(part)).toBe(percentile(sorted, part))
-      const at = percentile(sorted, part)
+      const sample = await EmpiricalDistribution.of(Float64Array.from(sorted.toReversed()), unwatched)
+      expect(sample.percentile(part)).toBe(percentileOfSorted(sorted, part))
+      const at = percentileOfSorted(sorted, part)
       expect(sample.fractionAtMost(at)).toBe(sorted.filter((one) => one <= at).length / sorted.length)
     }),
   )
@@ -25,7 +25,7 @@ test('a large sample is processed in slices, yields between them, and gives corr
   const size = 200_000
   const shares: number[] = []
   const values = Float64Array.from({ length: size }, (_, i) => (i * 7919) % size)
-  const sample = await Sample.of(values, async (share) => void shares.push(share))
+  const sample = await EmpiricalDistribution.of(values, async (share) => void shares.push(share))
   expect([0.001, 0.25, 0.5, 0.999, 1].map((share) => sample.percentile(share))).toEqual([
     199, 49_999, 99_999, 199_799, 199_999,
   ])
@@ -36,15 +36,18 @@ test('a large sample is processed in slices, yields between them, and gives corr
 
 test('integrals over 0..∞ are accurate for widely different scales and for a factorial', () => {
   const scales = { shortest: 1e-3, longest: 1e3 }
-  expect(integrate((x) => 500 * Math.exp(-1000 * x) + 0.0005 * Math.exp(-x / 1000), scales)).toBeCloseTo(1, 10)
-  expect(integrate((x) => x ** 5 * Math.exp(-x), { shortest: 1, longest: 1 })).toBeCloseTo(120, 8)
+  expect(integrateToInfinity((x) => 500 * Math.exp(-1000 * x) + 0.0005 * Math.exp(-x / 1000), scales)).toBeCloseTo(
+    1,
+    10,
+  )
+  expect(integrateToInfinity((x) => x ** 5 * Math.exp(-x), { shortest: 1, longest: 1 })).toBeCloseTo(120, 8)
 })
 
 test('the 95% confidence interval matches known values, including no successes and all successes', () => {
-  const [low, high] = interval95(5, 10)
+  const [low, high] = wilsonInterval95(5, 10)
   expect(low).toBeCloseTo(0.2366, 4)
   expect(high).toBeCloseTo(0.7634, 4)
-  expect(interval95(0, 100)[0]).toBe(0)
-  expect(interval95(0, 100)[1]).toBeCloseTo(0.037, 3)
-  expect(interval95(100, 100)[1]).toBe(1)
+  expect(wilsonInterval95(0, 100)[0]).toBe(0)
+  expect(wilsonInterval95(0, 100)[1]).toBeCloseTo(0.037, 3)
+  expect(wilsonInterval95(100, 100)[1]).toBe(1)
 })

@@ -6,7 +6,7 @@ import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { orders } from '../../../src/experiments/threads/orders.ts'
+import { interleavingsExperiment } from '../../../src/experiments/threads/orders.ts'
 import { THREAD_PROGRAMS } from '../../../src/protocols/threads/code.ts'
 import { threadInterleavingsOf } from '../../../src/protocols/threads/orders.ts'
 import { formatThreadsOutcome } from '../../../src/protocols/threads/outcomeText.ts'
@@ -78,7 +78,7 @@ describe('K8: a shared counter', () => {
   })
 
   test('a random scheduler loses an update as often as predicted, 3 times in 4', async () => {
-    const { summary } = await orders.run(
+    const { summary } = await interleavingsExperiment.run(
       { program: 'counter-plain', threads: 0, rounds: 1 },
       { progress() {}, cancelled: () => false },
     )
@@ -264,7 +264,7 @@ test('every outcome code can be parsed and formatted', () => {
 })
 
 test('the experiment refuses a number of threads that the program does not allow', () => {
-  const faults = orders.validate({ program: 'counter-plain', threads: 7, rounds: 1 })
+  const faults = interleavingsExperiment.validate({ program: 'counter-plain', threads: 7, rounds: 1 })
   expect(faults.map(({ path }) => path)).toEqual(['threads'])
   expect(faults[0].text).toMatchInlineSnapshot(`"expected 2 to 4 threads, got 7"`)
 })

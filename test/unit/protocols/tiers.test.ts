@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { DATA_CENTRE, startCrowd } from '../../../src/experiments/tiers/crowd.ts'
+import { DATA_CENTER_NETWORK, startTiersLoadTest } from '../../../src/experiments/tiers/crowd.ts'
 import { createTiersConfig } from '../../../src/protocols/tiers/config.ts'
 import { tiersProtocol } from '../../../src/protocols/tiers/protocol.ts'
 import { runExperiment } from '../../support/experiments.ts'
@@ -16,9 +16,9 @@ const measured = async (values) => (await runExperiment('tiers/requests', { requ
 
 describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
   function expectSlowShare(fanOut, slow, share, requests) {
-    const crowd = startCrowd({
+    const crowd = startTiersLoadTest({
       config: createTiersConfig({ fanOut, shards: fanOut, slow, keys: 1 }),
-      network: DATA_CENTRE,
+      network: DATA_CENTER_NETWORK,
       seed: 1,
       requests,
     })

@@ -1,6 +1,6 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { type Control, rests } from '../../../experiments/experiment.ts'
+import { createYieldControl, type ExperimentControl } from '../../../experiments/experiment.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { ask, BITS, type Built, build, type System } from './designs.ts'
@@ -38,7 +38,7 @@ export const known = new Map<string, Measured>()
 export const nameOf = ({ design, nodes, trouble }: System) => `${design} ${nodes} ${trouble}`
 
 /** Returns the cached measurement of a system, or measures it now. */
-export async function measure(system: System, control: Control): Promise<Measured> {
+export async function measure(system: System, control: ExperimentControl): Promise<Measured> {
   const found = known.get(nameOf(system)) ?? (await tried(system, control))
   known.set(nameOf(system), found)
   return found
@@ -48,8 +48,8 @@ export async function measure(system: System, control: Control): Promise<Measure
  * Builds a system and runs the queries. If the system should have a crash, first crashes the first hop of the example
  * query.
  */
-async function tried(system: System, control: Control): Promise<Measured> {
-  const rest = rests(control)
+async function tried(system: System, control: ExperimentControl): Promise<Measured> {
+  const rest = createYieldControl(control)
   const built = build(system)
   const example = exampleOf(built.ids)
   let way = ask(built, example.from, example.key, built.ids).path

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { Cancelled } from '../../../experiments/experiment.ts'
+import { ExperimentCanceledError } from '../../../experiments/experiment.ts'
 import type { System } from './designs.ts'
 import { known, type Measured, measure, nameOf } from './measure.ts'
 import { DESIGNS, type Design, type QueriesPlace } from './place.ts'
@@ -48,7 +48,7 @@ export function useMeasured({ power, trouble }: QueriesPlace): {
       setProgress(undefined)
     }
     run().catch((error: unknown) => {
-      if (!(error instanceof Cancelled)) throw error
+      if (!(error instanceof ExperimentCanceledError)) throw error
     })
     return () => {
       over = true

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { useSize } from '../../../ui/useSize.ts'
 import styles from './Architecture.module.css'
 import { wordsOf } from './architectures.ts'
@@ -13,9 +13,9 @@ export function Architecture({
   outcomes,
   now_us,
 }: {
-  outcome: Outcome
+  outcome: SchedulerRunResult
   /** All compared runs, which share one scale. */
-  outcomes: readonly Outcome[]
+  outcomes: readonly SchedulerRunResult[]
   now_us: number
 }) {
   const box = useRef<HTMLDivElement>(null)

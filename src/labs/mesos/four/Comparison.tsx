@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { PageNarration } from '../../../ui/Narration.tsx'
 import { Architecture } from './Architecture.tsx'
 import styles from './Comparison.module.css'
@@ -18,7 +18,7 @@ export function Comparison({
 }: {
   title: string
   /** Undefined until the runs have been computed. */
-  outcomes: readonly Outcome[] | undefined
+  outcomes: readonly SchedulerRunResult[] | undefined
   /** The requested playhead time. It is clamped to the end of the longest run. */
   wanted_us: number
   /** Whether `outcomes` matches the user's current selection. */

@@ -1,4 +1,4 @@
-import { LOAD_NAMES, type LoadName } from '../../../experiments/mesos/utilizationLoads.ts'
+import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../experiments/mesos/utilizationLoads.ts'
 import { Choice } from '../../../ui/Choice.tsx'
 import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
 import { useAddressState } from '../../../ui/useAddressState.ts'
@@ -9,7 +9,7 @@ import { RUNS, useOutcomes } from './useOutcomes.ts'
 
 const read = (rest: string): Place => readPlace(rest).place
 
-const LOAD_WORDS: Readonly<Record<LoadName, string>> = {
+const LOAD_WORDS: Readonly<Record<SchedulerLoadName, string>> = {
   bursts: 'Bursty',
   even: 'Even',
   slow: 'Bursty, MPI decides slowly',
@@ -21,7 +21,7 @@ export function FourPage({ urlState, saveUrlState }: PageProps) {
   useAddressFaults(
     urlState,
     readPlace,
-    `The workload must be one of ${LOAD_NAMES.join(', ')}. The time is given in seconds.`,
+    `The workload must be one of ${SCHEDULER_LOAD_NAMES.join(', ')}. The time is given in seconds.`,
   )
   const outcomes = useOutcomes(RUNS[load])
   return (

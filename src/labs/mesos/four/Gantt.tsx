@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react'
-import { FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
-import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { fillOf } from '../identity.ts'
 import styles from './Gantt.module.css'
@@ -19,10 +19,11 @@ const TOP = 8
 const GAP = 1.5
 
 /** Returns a framework's fill, which is the same as in the lab's main figure. */
-export const fillOfFramework = (name: string) => fillOf({ look: (FRAMEWORKS as readonly string[]).indexOf(name) })
+export const fillOfFramework = (name: string) =>
+  fillOf({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
 
 /** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
-export function scaleOf(outcomes: readonly Outcome[], { width, height }: Size): Scale {
+export function scaleOf(outcomes: readonly SchedulerRunResult[], { width, height }: Size): Scale {
   const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
   const machines = outcomes[0]?.machines.length ?? 1
   const deepest = Math.max(...outcomes.flatMap((one) => stopsOf([one]).map((at_us) => momentOf(one, at_us).waits)))
@@ -41,7 +42,7 @@ export function Gantt({
   now_us,
   size,
 }: {
-  outcome: Outcome
+  outcome: SchedulerRunResult
   scale: Scale
   now_us: number
   size: Size
@@ -56,7 +57,7 @@ export function Gantt({
   )
 }
 
-const Bars = memo(({ outcome, scale }: { outcome: Outcome; scale: Scale }) => {
+const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Scale }) => {
   const { x, machine: high } = scale
   const { machines, tasks, locked, conflicts, figures, scheduler } = outcome
   const holes = useMemo(() => holesOf(outcome), [outcome])
@@ -107,13 +108,13 @@ const Bars = memo(({ outcome, scale }: { outcome: Outcome; scale: Scale }) => {
 })
 
 /** Draws the queued tasks below the baseline. The depth shows the length of the queue. */
-function Waiting({ outcome, scale, top }: { outcome: Outcome; scale: Scale; top: number }) {
+function Waiting({ outcome, scale, top }: { outcome: SchedulerRunResult; scale: Scale; top: number }) {
   const stops = stopsOf([outcome])
   return stops.flatMap((from_us, i) => {
     const to_us = stops[i + 1] ?? from_us
     const { waiting } = momentOf(outcome, from_us)
     let y = top
-    return FRAMEWORKS.map((name) => {
+    return WORKLOAD_FRAMEWORKS.map((name) => {
       const height = waiting[name] * scale.task
       y += height
       return height === 0 ? undefined : (

@@ -1,16 +1,16 @@
-import { FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
-import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import styles from './Comparison.module.css'
 import marks from './Gantt.module.css'
 import { fillOfFramework } from './Gantt.tsx'
 
 /** Explains the shapes in the charts. Locks and conflicts are listed only if they occur. */
-export function Legend({ outcomes }: { outcomes: readonly Outcome[] }) {
+export function Legend({ outcomes }: { outcomes: readonly SchedulerRunResult[] }) {
   const hasLocked = outcomes.some(({ locked }) => locked.length > 0)
   const hasConflicts = outcomes.some(({ conflicts }) => conflicts.length > 0)
   return (
     <ul className={styles.legend}>
-      {FRAMEWORKS.map((name) => (
+      {WORKLOAD_FRAMEWORKS.map((name) => (
         <li key={name}>
           <Sample fill={fillOfFramework(name)} />
           {name}

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { loadOf } from '../../../experiments/mesos/utilizationLoads.ts'
-import type { Outcome, TaskRun } from '../../../experiments/mesos/utilizationRun.ts'
+import { getSchedulerLoad } from '../../../experiments/mesos/utilizationLoads.ts'
+import type { ScheduledTaskRun, SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { PlayButton } from '../../../ui/PlayButton.tsx'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
 import { usePlayback } from '../../../ui/usePlayback.ts'
@@ -17,13 +17,13 @@ export function TimeBar({
   last_us,
   onGo,
 }: {
-  outcomes: readonly Outcome[]
+  outcomes: readonly SchedulerRunResult[]
   now_us: number
   last_us: number
   onGo: (to_us: number) => void
 }) {
   const stops = useMemo(() => stopsOf(outcomes), [outcomes])
-  const arrivals = loadOf(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
+  const arrivals = getSchedulerLoad(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
   const { moves, playing, goTo } = usePlayback(
     { stops, milestones: arrivals, now: now_us, last: last_us },
     REST_ms,
@@ -31,7 +31,7 @@ export function TimeBar({
   )
   const tasks = outcomes[0]?.tasks ?? []
   /** The runs may split the same work into different numbers of tasks, so list each distinct count. */
-  const count = (which: (task: TaskRun) => boolean, or: string) =>
+  const count = (which: (task: ScheduledTaskRun) => boolean, or: string) =>
     [...new Set(outcomes.map((one) => one.tasks.filter(which).length))].join(or)
   const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6
   return (

@@ -1,5 +1,5 @@
-import { GRAINS, type Grain } from '../../../experiments/mesos/utilizationLoads.ts'
-import type { Figures, Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import { GRANULARITY_LOADS, type TaskGranularity } from '../../../experiments/mesos/utilizationLoads.ts'
+import type { SchedulerMetrics, SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 
 interface Words {
   readonly name: string
@@ -7,14 +7,15 @@ interface Words {
   readonly nameInSentence: string
   /** A short description of what distinguishes this run. */
   readonly description: string
-  readonly decisions: (figures: Figures) => string
+  readonly decisions: (figures: SchedulerMetrics) => string
 }
 
 /** Returns a run's labels: those of its task granularity if it has one, and otherwise those of its architecture. */
-export const wordsOf = ({ load, scheduler }: Outcome): Words => WORDS[load in GRAINS ? (load as Grain) : scheduler]
+export const wordsOf = ({ load, scheduler }: SchedulerRunResult): Words =>
+  WORDS[load in GRANULARITY_LOADS ? (load as TaskGranularity) : scheduler]
 
 /** The display texts of the scheduler architectures and the task granularities. */
-export const WORDS: Readonly<Record<Outcome['scheduler'] | Grain, Words>> = {
+export const WORDS: Readonly<Record<SchedulerRunResult['scheduler'] | TaskGranularity, Words>> = {
   coarse: {
     name: 'Coarse-grained',
     nameInSentence: 'coarse-grained',

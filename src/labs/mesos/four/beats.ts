@@ -1,5 +1,5 @@
-import { FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
-import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import type { PageBeats } from '../../lab.ts'
 import { momentOf } from './moment.ts'
 import { readPlace, readTime } from './place.ts'
@@ -172,12 +172,16 @@ export const grainBeats: PageBeats = {
 }
 
 /** Returns the values that key steps check, keyed by run: its status at `now_us` and its final metrics. */
-function factsOf(outcomes: readonly Outcome[], now_us: number, nameOf: (outcome: Outcome) => string) {
+function factsOf(
+  outcomes: readonly SchedulerRunResult[],
+  now_us: number,
+  nameOf: (outcome: SchedulerRunResult) => string,
+) {
   return Object.fromEntries(
     outcomes.map((outcome) => {
       const { utilization, meanWait_s, makespan_s } = outcome.figures
       const tasks = Object.fromEntries(
-        FRAMEWORKS.map((name) => [name, outcome.tasks.filter(({ framework }) => framework === name).length]),
+        WORKLOAD_FRAMEWORKS.map((name) => [name, outcome.tasks.filter(({ framework }) => framework === name).length]),
       )
       return [nameOf(outcome), { ...momentOf(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
     }),

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { Gantt, scaleOf } from './Gantt.tsx'
 import { readPlace, readTime } from './place.ts'
@@ -22,7 +22,7 @@ export function drawGrain(rest: string, size: Size): ReactNode {
   return rows(GRAIN_RUNS.map(outcomeFor), readTime(rest) ?? 0, size)
 }
 
-function rows(outcomes: readonly Outcome[], now_us: number, { width, height }: Size): ReactNode {
+function rows(outcomes: readonly SchedulerRunResult[], now_us: number, { width, height }: Size): ReactNode {
   const size = { width: width - 2 * MARGIN, height: height / outcomes.length }
   const scale = scaleOf(outcomes, size)
   return outcomes.map((outcome, i) => (

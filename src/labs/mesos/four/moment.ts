@@ -1,5 +1,5 @@
-import { FRAMEWORKS, type Framework } from '../../../experiments/mesos/utilizationLoads.ts'
-import type { Outcome, TaskRun } from '../../../experiments/mesos/utilizationRun.ts'
+import { WORKLOAD_FRAMEWORKS, type WorkloadFramework } from '../../../experiments/mesos/utilizationLoads.ts'
+import type { ScheduledTaskRun, SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 
 /** The status of a cluster at one point in time. */
 export interface Moment {
@@ -8,7 +8,7 @@ export interface Moment {
   readonly locked: number
   readonly idle: number
   /** For each framework, the number of tasks that have arrived but not started. `waits` is their total. */
-  readonly waiting: Readonly<Record<Framework, number>>
+  readonly waiting: Readonly<Record<WorkloadFramework, number>>
   readonly waits: number
   /** The number of conflicts so far. */
   readonly conflicts: number
@@ -19,14 +19,14 @@ const isDuring = (now_us: number) => (span: { readonly from_us: number; readonly
 
 const isWaiting =
   (now_us: number) =>
-  ({ arrived_us, from_us }: TaskRun) =>
+  ({ arrived_us, from_us }: ScheduledTaskRun) =>
     arrived_us <= now_us && now_us < from_us
 
-export function momentOf({ tasks, awaited, locked, machines, conflicts }: Outcome, now_us: number): Moment {
+export function momentOf({ tasks, awaited, locked, machines, conflicts }: SchedulerRunResult, now_us: number): Moment {
   const running = tasks.filter(isDuring(now_us)).length
   const held = locked.filter(isDuring(now_us)).length
   const late = awaited.filter(isWaiting(now_us))
-  const [hadoop, mpi] = FRAMEWORKS.map((name) => late.filter(({ framework }) => framework === name).length)
+  const [hadoop, mpi] = WORKLOAD_FRAMEWORKS.map((name) => late.filter(({ framework }) => framework === name).length)
   return {
     running,
     locked: held,
@@ -38,7 +38,7 @@ export function momentOf({ tasks, awaited, locked, machines, conflicts }: Outcom
 }
 
 /** Returns time 0 and every time at which something changes in one of the runs, in ascending order. */
-export function stopsOf(outcomes: readonly Outcome[]): number[] {
+export function stopsOf(outcomes: readonly SchedulerRunResult[]): number[] {
   const times = outcomes.flatMap(({ tasks, locked, conflicts }) => [
     ...tasks.flatMap(({ arrived_us, from_us, to_us }) => [arrived_us, from_us, to_us]),
     ...locked.flatMap(({ from_us, to_us }) => [from_us, to_us]),
@@ -55,7 +55,7 @@ export interface Hole {
   readonly to_us: number
 }
 
-export function holesOf(outcome: Outcome): Hole[] {
+export function holesOf(outcome: SchedulerRunResult): Hole[] {
   const stops = stopsOf([outcome])
   const { tasks, locked, machines } = outcome
   const holes: Hole[] = []

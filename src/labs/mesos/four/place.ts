@@ -1,8 +1,8 @@
-import { LOAD_NAMES, type LoadName } from '../../../experiments/mesos/utilizationLoads.ts'
+import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../experiments/mesos/utilizationLoads.ts'
 
 /** The workload and the playhead time that the page shows. */
 export interface Place {
-  readonly load: LoadName
+  readonly load: SchedulerLoadName
   readonly now_us: number
 }
 
@@ -15,7 +15,7 @@ const LONGEST_s = 1000
  */
 export function readPlace(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
   const [word = '', time = ''] = rest.split('/')
-  const load = LOAD_NAMES.find((name) => name === word)
+  const load = SCHEDULER_LOAD_NAMES.find((name) => name === word)
   const now_us = readTime(time)
   return {
     place: { load: load ?? 'bursts', now_us: now_us ?? 0 },

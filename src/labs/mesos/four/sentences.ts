@@ -1,21 +1,21 @@
-import { FRAMEWORKS, LOADS } from '../../../experiments/mesos/utilizationLoads.ts'
-import type { Outcome } from '../../../experiments/mesos/utilizationRun.ts'
+import { SCHEDULER_LOADS, WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
+import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { partitionAgents } from '../../../protocols/mesos/schedulers/partition.ts'
 import { WORDS, wordsOf } from './architectures.ts'
 import { type Moment, momentOf } from './moment.ts'
 
-type Scheduler = Outcome['scheduler']
+type Scheduler = SchedulerRunResult['scheduler']
 
 const many = (count: number, one: string, more = `${one}s`) => `${count} ${count === 1 ? one : more}`
 
 /** Describes the runs at a point in time, in at most two sentences. */
-export function sentenceAt(outcomes: readonly Outcome[], now_us: number): string {
+export function sentenceAt(outcomes: readonly SchedulerRunResult[], now_us: number): string {
   if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return ending(outcomes)
   const at = new Map(outcomes.map((outcome) => [outcome.scheduler, momentOf(outcome, now_us)]))
   return wasteOf(outcomes, now_us, at) ?? lockedWords(at) ?? grainWords(outcomes, now_us) ?? atWork(outcomes, now_us)
 }
 
-function ending(outcomes: readonly Outcome[]): string {
+function ending(outcomes: readonly SchedulerRunResult[]): string {
   const order = [...outcomes].sort((a, b) => a.figures.makespan_s - b.figures.makespan_s)
   const said = order.map((one) => `${wordsOf(one).nameInSentence} ${one.figures.makespan_s} s`)
   return `All tasks have finished. Total time: ${said.join(', ')}.`
@@ -25,17 +25,21 @@ function ending(outcomes: readonly Outcome[]): string {
  * Describes a moment in which, with static partitioning, one framework's tasks wait while the other's machines are
  * idle.
  */
-function wasteOf(outcomes: readonly Outcome[], now_us: number, at: ReadonlyMap<Scheduler, Moment>): string | undefined {
+function wasteOf(
+  outcomes: readonly SchedulerRunResult[],
+  now_us: number,
+  at: ReadonlyMap<Scheduler, Moment>,
+): string | undefined {
   const partition = outcomes.find(({ scheduler }) => scheduler === 'static')
   if (partition === undefined) return undefined
   const { machines, tasks } = partition
-  const owners = partitionAgents(machines, FRAMEWORKS)
+  const owners = partitionAgents(machines, WORKLOAD_FRAMEWORKS)
   const busy = new Set(
     tasks.filter(({ from_us, to_us }) => from_us <= now_us && now_us < to_us).map(({ machine }) => machine),
   )
   const waiting = at.get('static')?.waiting
-  for (const owner of FRAMEWORKS) {
-    const other = FRAMEWORKS.find((name) => name !== owner) ?? owner
+  for (const owner of WORKLOAD_FRAMEWORKS) {
+    const other = WORKLOAD_FRAMEWORKS.find((name) => name !== owner) ?? owner
     const idle = machines.filter((machine) => owners[machine] === owner && !busy.has(machine)).length
     const late = waiting?.[other] ?? 0
     if (idle === 0 || late === 0 || waiting?.[owner] !== 0) continue
@@ -57,7 +61,7 @@ function lockedWords(at: ReadonlyMap<Scheduler, Moment>): string | undefined {
 }
 
 /** Describes how long tasks make other tasks wait or leave machines idle. */
-function grainWords(outcomes: readonly Outcome[], now_us: number): string | undefined {
+function grainWords(outcomes: readonly SchedulerRunResult[], now_us: number): string | undefined {
   const coarse = outcomes.find(({ load }) => load === 'coarse')
   if (coarse === undefined) return undefined
   const { waits, idle } = momentOf(coarse, now_us)
@@ -68,16 +72,16 @@ function grainWords(outcomes: readonly Outcome[], now_us: number): string | unde
     : `In the coarse-grained run, ${many(idle, 'machine is', 'machines are')} idle, because Hadoop’s remaining long tasks cannot be split.`
 }
 
-function atWork(outcomes: readonly Outcome[], now_us: number): string {
+function atWork(outcomes: readonly SchedulerRunResult[], now_us: number): string {
   const said = outcomes.map((one) => `${momentOf(one, now_us).running} (${wordsOf(one).nameInSentence})`)
   return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${said.join(', ')}.`
 }
 
-const shareOf = (outcomes: readonly Outcome[], wanted: Scheduler) =>
+const shareOf = (outcomes: readonly SchedulerRunResult[], wanted: Scheduler) =>
   `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)}%`
 
 /** Explains why the workload favors one run over another. */
-export function whyOf(outcomes: readonly Outcome[]): string {
+export function whyOf(outcomes: readonly SchedulerRunResult[]): string {
   const load = outcomes[0]?.load ?? 'bursts'
   const [partition, offers] = [shareOf(outcomes, 'static'), shareOf(outcomes, 'mesos')]
   switch (load) {
@@ -89,6 +93,6 @@ export function whyOf(outcomes: readonly Outcome[]): string {
     case 'even':
       return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. Sharing gains nothing here, because both frameworks always have the same load.`
     case 'slow':
-      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${LOADS.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
+      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${SCHEDULER_LOADS.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
   }
 }

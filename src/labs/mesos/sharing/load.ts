@@ -1,6 +1,6 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { type ActionInput, clusterScenario } from '../../../experiments/mesos/cluster.ts'
+import { type MesosActionInput, mesosExperimentScenario } from '../../../experiments/mesos/cluster.ts'
 
 /** The length of the run that the page shows. */
 export const END_s = 300
@@ -51,7 +51,7 @@ export const QUOTA = 50
  * recently.
  */
 export function sharingScenario(applied: readonly Applied[]): Scenario {
-  const actions: ActionInput[] = [
+  const actions: MesosActionInput[] = [
     {
       do: 'addFramework',
       at_ms: MPI.at_s * 1000,
@@ -65,7 +65,7 @@ export function sharingScenario(applied: readonly Applied[]): Scenario {
     ...cellsOfNotebooks(),
     ...applied.flatMap(({ remedy, at_s }) => remedied(remedy).map((one) => ({ ...one, at_ms: at_s * 1000 }))),
   ]
-  const scenario = clusterScenario(
+  const scenario = mesosExperimentScenario(
     {
       agents: { count: AGENTS, cpus: 1, mem_gb: 1 },
       frameworks: [{ name: HADOOP, role: 'hadoop', tasks: HADOOP_TASKS }],
@@ -77,7 +77,7 @@ export function sharingScenario(applied: readonly Applied[]): Scenario {
 }
 
 /** Returns the actions that run a cell in a random notebook every few seconds. */
-function cellsOfNotebooks(): ActionInput[] {
+function cellsOfNotebooks(): MesosActionInput[] {
   const dice = new RandomStream(1, 'workload')
   const every_s = 5
   return Array.from({ length: (END_s - FIRST.at_s) / every_s - 1 }, (_, i) => {
@@ -92,7 +92,7 @@ function cellsOfNotebooks(): ActionInput[] {
   })
 }
 
-function remedied(remedy: Remedy): ActionInput[] {
+function remedied(remedy: Remedy): MesosActionInput[] {
   switch (remedy) {
     case 'refuse':
       return NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONGER_s }))

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import { memo, useRef } from 'react'
-import { titleOf } from '../../../experiments/overlays/contenders.ts'
+import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
 import { useSize } from '../../../ui/useSize.ts'
@@ -26,7 +26,7 @@ export const Column = memo(function Column({
 }) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useSize(frame)
-  const title = titleOf(trip.name)
+  const title = comparedDhtTitle(trip.name)
   const { keyText, introduction, lessonPath, measure, distance } = READINGS[trip.name]
   const [before, after] = [distance(trip, Math.max(0, step - 1)), distance(trip, step)]
   return (

@@ -1,4 +1,4 @@
-import { titleOf } from '../../../experiments/overlays/contenders.ts'
+import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Popup } from '../../../ui/Popup.tsx'
 import { MANY } from './field.ts'
@@ -19,7 +19,7 @@ const MEANINGS = {
 
 /** Defines the numbers in the columns and the routing rule of each DHT. */
 export function Counting({ trips }: { trips: readonly Trip[] }) {
-  const rules = trips.map(({ name, workload }) => [titleOf(name), READINGS[name].rule(workload)])
+  const rules = trips.map(({ name, workload }) => [comparedDhtTitle(name), READINGS[name].rule(workload)])
   return (
     <Popup trigger={<Button weight="quiet">Definitions</Button>}>
       <dl className={styles.meanings}>

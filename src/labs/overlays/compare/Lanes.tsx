@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { titleOf } from '../../../experiments/overlays/contenders.ts'
+import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { useSize } from '../../../ui/useSize.ts'
 import styles from './HopBar.module.css'
 import { legsAt, type Race } from './race.ts'
@@ -16,7 +16,7 @@ export function Lanes({ race, step }: { race: Race; step: number }) {
     <div className={styles.lanes} ref={frame} aria-hidden="true">
       {race.runs.map((trip) => (
         <div key={trip.name}>
-          <em>{titleOf(trip.name)}</em>
+          <em>{comparedDhtTitle(trip.name)}</em>
           <hr style={{ width: along(trip.end) }} />
           <hr style={{ width: along(Math.min(step, trip.end)) }} data-when="past" />
           {Array.from({ length: trip.end + 1 }, (_, at) => {

@@ -1,5 +1,5 @@
 import type { SVGProps } from 'react'
-import type { Name } from '../../../experiments/overlays/contenders.ts'
+import type { ComparedDhtName } from '../../../experiments/overlays/contenders.ts'
 import { type Curve, curvePath, distance, pointAt, section } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import type { Trip } from './race.ts'
@@ -9,7 +9,7 @@ import type { Arrow, Pill, Shape, Sketcher, Word } from './sketch/sketch.ts'
 import { treeSketch } from './sketch/tree.ts'
 import { zonesSketch } from './sketch/zones.ts'
 
-const SKETCHERS: Readonly<Record<Name, Sketcher>> = {
+const SKETCHERS: Readonly<Record<ComparedDhtName, Sketcher>> = {
   chord: ringSketch,
   can: zonesSketch,
   pastry: prefixSketch,

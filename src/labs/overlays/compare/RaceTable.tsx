@@ -1,4 +1,4 @@
-import { titleOf } from '../../../experiments/overlays/contenders.ts'
+import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { TwinTable } from '../../../ui/TwinTable.tsx'
 import { countsOf } from './counts.ts'
 import { MANY, type Means } from './field.ts'
@@ -16,7 +16,7 @@ export function RaceTable({
   step: number
   means: readonly Means[] | undefined
 }) {
-  const titles = runs.map(({ name }) => titleOf(name))
+  const titles = runs.map(({ name }) => comparedDhtTitle(name))
   const counts = runs.map((trip, i) => countsOf(trip, means?.[i]))
   return (
     <>

@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useState } from 'react'
-import { titleOf } from '../../../experiments/overlays/contenders.ts'
+import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { findIdentifierLookalike } from '../../../protocols/dht/identifierLookalikes.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isNumeral } from '../../../protocols/dht/naming.ts'
@@ -66,7 +66,7 @@ export function Settings({
             data-open-run={trip.name}
             onClick={() => location.assign(linkToRun(scenarioOf(trip, race.networks.fail)) ?? location.hash)}
           >
-            Step through this lookup in {titleOf(trip.name)}
+            Step through this lookup in {comparedDhtTitle(trip.name)}
           </Button>
         ))}
       </MoreActions>

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { titleOf } from '../../../experiments/overlays/contenders.ts'
+import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import type { Trip } from './race.ts'
 
 /** Returns a scenario that runs the same lookup in the DHT's own lab, with the same routing tables and failed nodes. */
@@ -8,7 +8,7 @@ export function scenarioOf({ name, from, key, testbed, workload }: Trip, percent
   const lookup = { do: 'lookup', from, key }
   return {
     ...testbed.adapter.scenario,
-    title: `${titleOf(name)}: node ${from} looks up key ${key}`,
+    title: `${comparedDhtTitle(name)}: node ${from} looks up key ${key}`,
     actions: percent > 0 ? [failure, lookup] : [lookup],
   }
 }

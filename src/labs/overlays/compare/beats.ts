@@ -1,4 +1,4 @@
-import { rests } from '../../../experiments/experiment.ts'
+import { createYieldControl } from '../../../experiments/experiment.ts'
 import type { PageBeats } from '../../lab.ts'
 import { percentRight } from './counts.ts'
 import { fieldOf, type Means, meansOf } from './field.ts'
@@ -17,7 +17,7 @@ const UNWATCHED = { progress: () => {}, cancelled: () => false }
 
 async function raceAt(rest: string): Promise<{ race: Race; step: number }> {
   const { place } = readPlace(rest)
-  const race = raceOf(await fieldOf(place.nodes, place.fail, rests(UNWATCHED)), place)
+  const race = raceOf(await fieldOf(place.nodes, place.fail, createYieldControl(UNWATCHED)), place)
   return { race, step: Math.min(place.step, race.end) }
 }
 
@@ -74,7 +74,7 @@ export const compareBeats: PageBeats = {
   ],
   async facts(rest) {
     const { race, step } = await raceAt(rest)
-    const means = await meansOf(race.networks, rests(UNWATCHED))
+    const means = await meansOf(race.networks, createYieldControl(UNWATCHED))
     return Object.fromEntries(
       race.runs.map((trip, i) => {
         const { name, key, workload, owner, isCorrect } = trip

@@ -1,6 +1,6 @@
-import type { Name } from '../../../experiments/overlays/contenders.ts'
-import type { Outcome, Sent, Testbed } from '../../../experiments/overlays/testbed.ts'
-import type { Lookup, Workload } from '../../../experiments/overlays/workload.ts'
+import type { ComparedDhtName } from '../../../experiments/overlays/contenders.ts'
+import type { DhtLookupOutcome, DhtSentMessage, DhtTestbed } from '../../../experiments/overlays/testbed.ts'
+import type { DhtLookupRequest, DhtWorkload } from '../../../experiments/overlays/workload.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { Field } from './field.ts'
 import { idOfText, type Place } from './place.ts'
@@ -15,17 +15,17 @@ export interface Leg {
 }
 
 /** The lookup in one DHT, as simulated by the kernel. */
-export interface Trip extends Lookup, Outcome {
-  readonly name: Name
-  readonly workload: Workload
-  readonly testbed: Testbed
+export interface Trip extends DhtLookupRequest, DhtLookupOutcome {
+  readonly name: ComparedDhtName
+  readonly workload: DhtWorkload
+  readonly testbed: DhtTestbed
   readonly queries: readonly Leg[]
   /** The step at which the lookup finishes. */
   readonly end: number
 }
 
 /** The same lookup in all five DHTs. */
-export interface Race extends Lookup {
+export interface Race extends DhtLookupRequest {
   readonly networks: Field
   readonly runs: readonly Trip[]
   readonly end: number
@@ -51,7 +51,7 @@ export function raceOf(field: Field, asked: Pick<Place, 'key' | 'from'>): Race {
 /**
  * Assigns each query to a step. A Kademlia query comes one step after the query whose reply or timeout triggered it.
  */
-function legsOf(sent: readonly Sent[], failed: ReadonlySet<DhtId>): Leg[] {
+function legsOf(sent: readonly DhtSentMessage[], failed: ReadonlySet<DhtId>): Leg[] {
   const steps = new Map<number | undefined, number>()
   return sent
     .filter(({ message }) => ['query', 'route', 'find_node'].includes(message.kind))

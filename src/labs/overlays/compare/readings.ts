@@ -1,5 +1,5 @@
-import type { Name } from '../../../experiments/overlays/contenders.ts'
-import type { Workload } from '../../../experiments/overlays/workload.ts'
+import type { ComparedDhtName } from '../../../experiments/overlays/contenders.ts'
+import type { DhtWorkload } from '../../../experiments/overlays/workload.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanState } from '../../../protocols/overlays/can/state.ts'
 import { distanceToZones, getCanPoint } from '../../../protocols/overlays/can/zones.ts'
@@ -14,8 +14,8 @@ interface Reading {
   /** The URL of the DHT's lookup lesson (the part after `#`). */
   readonly lessonPath: string
   readonly measure: string
-  rule(workload: Workload): string
-  keyText(key: DhtId, workload: Workload): string
+  rule(workload: DhtWorkload): string
+  keyText(key: DhtId, workload: DhtWorkload): string
   /** Returns the distance to the key at the end of a step, in this DHT's own metric. */
   distance(trip: Trip, step: number): number
 }
@@ -28,7 +28,7 @@ const BY_PREFIX: Pick<Reading, 'measure' | 'keyText' | 'distance'> = {
   distance: (trip, step) => sharedPrefixLength(holder(trip, step), trip.key, trip.workload),
 }
 
-export const READINGS: Readonly<Record<Name, Reading>> = {
+export const READINGS: Readonly<Record<ComparedDhtName, Reading>> = {
   chord: {
     introduction: 'Chord puts the nodes on a ring and jumps along it toward the key.',
     lessonPath: '/chord/chord-lookup-37',

@@ -1,4 +1,4 @@
-import type { Workload } from '../../../experiments/overlays/workload.ts'
+import type { DhtWorkload } from '../../../experiments/overlays/workload.ts'
 
 export const SIZES = [16, 64, 256, 1000, 4096] as const
 
@@ -15,7 +15,7 @@ export const FAILURES: Readonly<Record<number, string>> = {
  * enough to read. Lists and buckets grow with the network, because with the sizes from the papers, each of 16 nodes
  * would know all the others.
  */
-export function workloadFor(nodes: number): Workload {
+export function workloadFor(nodes: number): DhtWorkload {
   const spare = Math.min(8, Math.sqrt(nodes) / 2)
   return {
     nodes,

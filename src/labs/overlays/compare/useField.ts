@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { Cancelled, rests } from '../../../experiments/experiment.ts'
+import { createYieldControl, ExperimentCanceledError } from '../../../experiments/experiment.ts'
 import { type Field, fieldOf, type Means, meansOf } from './field.ts'
 
 /**
@@ -13,15 +13,15 @@ export function useField(nodes: number, fail: number): { field?: Field; means?: 
     let isOver = false
     const cancelled = () => isOver
     const compute = async () => {
-      const field = await fieldOf(nodes, fail, rests({ progress: setShare, cancelled }))
+      const field = await fieldOf(nodes, fail, createYieldControl({ progress: setShare, cancelled }))
       if (isOver) return
       setDone({ field })
       setShare(0)
-      const means = await meansOf(field, rests({ progress: () => {}, cancelled }))
+      const means = await meansOf(field, createYieldControl({ progress: () => {}, cancelled }))
       if (!isOver) setDone({ field, means })
     }
     compute().catch((error: unknown) => {
-      if (!(error instanceof Cancelled)) throw error
+      if (!(error instanceof ExperimentCanceledError)) throw error
     })
     return () => {
       isOver = true

@@ -1,9 +1,9 @@
 import { errorSegment, keySegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { titleOf } from '../../../experiments/overlays/contenders.ts'
+import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { legsAt, type Race, type Trip } from './race.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
-const titles = (trips: readonly Trip[]): string => LIST.format(trips.map(({ name }) => titleOf(name)))
+const titles = (trips: readonly Trip[]): string => LIST.format(trips.map(({ name }) => comparedDhtTitle(name)))
 
 /** Builds a clause such as "CAN finishes" or "Chord and CAN finish". Returns no clause if the list of runs is empty. */
 function clause(trips: readonly Trip[], ofOne: string, ofMany: string): string[] {

@@ -1,5 +1,5 @@
-import { atLeast } from '../../../experiments/quorum/exponential.ts'
-import { meanOfRank } from '../../../experiments/quorum/orderStatistics.ts'
+import { binomialAtLeast } from '../../../experiments/quorum/exponential.ts'
+import { meanTimeOfKthReply } from '../../../experiments/quorum/orderStatistics.ts'
 import { toleratedFailures, worstMissProbability } from '../../../protocols/quorum/subsets.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 
@@ -114,7 +114,7 @@ export function figureOf(id: FigureId): Figure {
  * precise when it is small.
  */
 function unavailable(n: number, need: number, p: number): number {
-  return atLeast(n - need + 1, n, p)
+  return binomialAtLeast(n - need + 1, n, p)
 }
 
 const waits = new Map<string, number>()
@@ -122,7 +122,7 @@ const waits = new Map<string, number>()
 /** The result is cached, because the integral is slow for 100 replicas and a table shows each value several times. */
 function meanWait(k: number, n: number): number {
   const name = `${k} of ${n}`
-  const known = waits.get(name) ?? meanOfRank(k, n, 2)
+  const known = waits.get(name) ?? meanTimeOfKthReply(k, n, 2)
   waits.set(name, known)
   return known
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { ExperimentResult } from '../../../experiments/experiment.ts'
-import { startInWorker } from '../../../experiments/inWorker.ts'
+import { startExperimentWorker } from '../../../experiments/inWorker.ts'
 import type { System } from './figures.ts'
 
 export const DRAWN_PAIRS = 100_000
@@ -26,7 +26,7 @@ export function useSubsets({ n, w, r, lost }: System): [Drawing, start: () => vo
     const say = (drawing: Drawing) => setDrawn({ key, drawing })
     say({ state: 'running', share: 0 })
     const values = { n, w, r, lost, trials: DRAWN_PAIRS, seed: 1 }
-    end.current = startInWorker({ experiment: 'quorum/subsets', points: [values] }, (report) => {
+    end.current = startExperimentWorker({ experiment: 'quorum/subsets', points: [values] }, (report) => {
       if (report.kind === 'progress') {
         // Ignore the final progress report, which arrives after the result.
         if (report.share < 1) say({ state: 'running', share: report.share })

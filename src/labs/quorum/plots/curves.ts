@@ -1,11 +1,11 @@
-import type { Legs } from '../../../experiments/quorum/fits.ts'
-import { type Sizes, wars } from '../../../experiments/quorum/wars.ts'
-import type { Sample } from '../../../experiments/sample.ts'
+import type { WarsLegLatencies } from '../../../experiments/quorum/fits.ts'
+import { type QuorumSystemSizes, simulateWars } from '../../../experiments/quorum/wars.ts'
+import type { EmpiricalDistribution } from '../../../experiments/sample.ts'
 import type { Point } from '../../../ui/chart/picture.ts'
 
 /** The quorum sizes and delays to simulate. */
-export interface PlotsAsked extends Sizes {
-  readonly legs: Legs
+export interface PlotsAsked extends QuorumSystemSizes {
+  readonly legs: WarsLegLatencies
 }
 
 /** The fraction of gets as a function of time in milliseconds, up to the end of the axis. */
@@ -39,11 +39,12 @@ const SEEN = { answered: 0.97, fresh: 0.98 } as const
 
 /** Simulates puts and gets with a scenario's delays, using the WARS model (Bailis et al. 2012, section 4). */
 export async function plotCurves({ n, w, r, legs }: PlotsAsked, trials: number): Promise<PlotCurves> {
-  const sampled = (sizes: Sizes) => wars({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
+  const sampled = (sizes: QuorumSystemSizes) =>
+    simulateWars({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
   const chosen = await sampled({ n, w, r })
   const least = await sampled({ n, w: 1, r: 1 })
   const all = await sampled({ n, w, r: n })
-  const reads = new Map<number, Sample>([
+  const reads = new Map<number, EmpiricalDistribution>([
     [1, least.read_ms],
     [n, all.read_ms],
     [r, chosen.read_ms],
@@ -72,7 +73,7 @@ const ROUND = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10] as const
  * Returns a round number at least 10% above the given percentile of every sample. The margin keeps the step of a
  * constant delay visible.
  */
-function endOf(samples: readonly Sample[], share: number): number {
+function endOf(samples: readonly EmpiricalDistribution[], share: number): number {
   const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(share)))
   if (!(least > 0)) return 0
   const power = 10 ** Math.floor(Math.log10(least))
@@ -83,7 +84,7 @@ function endOf(samples: readonly Sample[], share: number): number {
  * Returns the cumulative distribution from 0 to `end_ms`. The points are percentiles, so many equal values give a
  * vertical step.
  */
-function pointsOf(sample: Sample, end_ms: number): CurvePoints {
+function pointsOf(sample: EmpiricalDistribution, end_ms: number): CurvePoints {
   const points: Point[] = [[0, sample.fractionAtMost(0)]]
   for (let i = 1; i <= POINTS; i++) {
     const x = sample.percentile(i / POINTS)

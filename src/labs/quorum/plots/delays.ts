@@ -1,14 +1,14 @@
 import type { LatencyDistribution } from '../../../engine/network/latency.ts'
 import type { NetworkConfig } from '../../../engine/network/network.ts'
-import type { Legs } from '../../../experiments/quorum/fits.ts'
-import { delaysOf, FITS } from '../../../experiments/quorum/fits.ts'
+import type { WarsLegLatencies } from '../../../experiments/quorum/fits.ts'
+import { LATENCY_FITS, warsDelaysForFit } from '../../../experiments/quorum/fits.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 
 /**
  * Returns the delays of the four WARS legs. A leg without its own delay uses the network's delay. Message loss is
  * ignored.
  */
-export function legsOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: NetworkConfig): Legs {
+export function legsOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: NetworkConfig): WarsLegLatencies {
   return {
     W: legs.W ?? latency_ms,
     A: legs.A ?? latency_ms,
@@ -49,9 +49,12 @@ export interface MeasuredElsewhere {
 }
 
 /** Returns a link to the staleness experiment with a scenario's sizes and delays. */
-export function measuredElsewhere({ n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>, legs: Legs): MeasuredElsewhere {
+export function measuredElsewhere(
+  { n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>,
+  legs: WarsLegLatencies,
+): MeasuredElsewhere {
   const names = ['W', 'A', 'R', 'S'] as const
-  const fit = FITS.find((name) => name !== 'exponential' && name !== 'WAN' && isFit(name, legs))
+  const fit = LATENCY_FITS.find((name) => name !== 'exponential' && name !== 'WAN' && isFit(name, legs))
   const rates = names.map((leg) => {
     const rate = 1 / meanOf(legs[leg])
     return [`rate${leg}`, Math.max(RATES.least, Math.min(RATES.most, Number(rate.toPrecision(6))))] as const
@@ -70,12 +73,12 @@ export function measuredElsewhere({ n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r
 }
 
 /** Whether the delays have the same parameters as one of the published distributions. */
-function isFit(fit: (typeof FITS)[number], legs: Legs): boolean {
-  const fitted = delaysOf(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
+function isFit(fit: (typeof LATENCY_FITS)[number], legs: WarsLegLatencies): boolean {
+  const fitted = warsDelaysForFit(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
   return JSON.stringify(numbersOf(fitted)) === JSON.stringify(numbersOf(legs))
 }
 
-const numbersOf = ({ W, A, R, S }: Legs) =>
+const numbersOf = ({ W, A, R, S }: WarsLegLatencies) =>
   [W, A, R, S].map((latency) =>
     typeof latency === 'number' || latency.kind !== 'mixture' ? sortedFields(latency) : latency.parts.map(sortedFields),
   )

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { type Crowd, DATA_CENTRE } from '../../../experiments/tiers/crowd.ts'
+import { DATA_CENTER_NETWORK, type TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
 import { createTiersConfig, TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
 
 /** The maximum number of shard reads in one load test. They take one or two seconds. */
@@ -10,7 +10,10 @@ const MOST_WORK = 500_000
  * Returns the load tests for the system in its current state: one without hedging, and one with hedging if the scenario
  * uses it.
  */
-export function crowdsOf({ network, seed, without = [], ...scenario }: Scenario, world: World<unknown>): Crowd[] {
+export function crowdsOf(
+  { network, seed, without = [], ...scenario }: Scenario,
+  world: World<unknown>,
+): TiersLoadTestConfig[] {
   const config = scenario.config as TiersConfig
   const down = world.addresses.filter(
     (name) => world.status(name) !== 'up' && !TIERS_USERS.some((user) => user === name),
@@ -28,13 +31,13 @@ export function crowdsOf({ network, seed, without = [], ...scenario }: Scenario,
 }
 
 /** The two examples from Dean and Barroso 2013, "The Tail at Scale". */
-export const publishedCrowds = (seed: number): Crowd[] =>
+export const publishedCrowds = (seed: number): TiersLoadTestConfig[] =>
   [
     { fanOut: 100, slow: 0.01, requests: 10_000 },
     { fanOut: 2000, slow: 0.0001, requests: 3000 },
   ].map(({ requests, ...values }) => ({
     config: createTiersConfig({ ...values, shards: values.fanOut, replicas: 1, keys: 1 }),
-    network: DATA_CENTRE,
+    network: DATA_CENTER_NETWORK,
     seed,
     requests,
   }))

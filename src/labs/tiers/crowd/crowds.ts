@@ -1,6 +1,6 @@
 import { use } from 'react'
 import { create } from 'zustand'
-import type { Crowd } from '../../../experiments/tiers/crowd.ts'
+import type { TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { OnSide, type SideName } from '../../../store/versus/side.ts'
 import { newsOf, type Played } from './news.ts'
@@ -26,7 +26,7 @@ const TURN_ms = 12
 const endings = new Map<Whose, () => void>()
 
 /** Runs load tests in a worker, replacing any earlier load tests in this slot. */
-export function play(whose: Whose, crowds: readonly Crowd[]): void {
+export function play(whose: Whose, crowds: readonly TiersLoadTestConfig[]): void {
   stop(whose)
   useCrowds.setState({ [whose]: { state: 'playing', tallies: [] } })
   const timer = setTimeout(() => {

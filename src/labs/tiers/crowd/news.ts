@@ -1,13 +1,17 @@
-import { type Crowd, startCrowd, type Tally } from '../../../experiments/tiers/crowd.ts'
+import {
+  startTiersLoadTest,
+  type TiersLoadTestConfig,
+  type TiersLoadTestStats,
+} from '../../../experiments/tiers/crowd.ts'
 
 export interface Played {
   readonly state: 'stopped' | 'playing' | 'done' | 'failed'
-  readonly tallies: readonly Tally[]
+  readonly tallies: readonly TiersLoadTestStats[]
 }
 
 /** Runs several load tests together, and yields their results so far after each slice of real time. */
-export function* newsOf(crowds: readonly Crowd[], turn_ms: number): Generator<Played, undefined> {
-  const playing = crowds.map(startCrowd)
+export function* newsOf(crowds: readonly TiersLoadTestConfig[], turn_ms: number): Generator<Played, undefined> {
+  const playing = crowds.map(startTiersLoadTest)
   const tallies = () => playing.map((one) => one.tally())
   let told = performance.now()
   while (playing.filter((one) => one.next()).length > 0) {

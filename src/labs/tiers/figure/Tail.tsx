@@ -1,4 +1,4 @@
-import { slowByFormula, type Tally } from '../../../experiments/tiers/crowd.ts'
+import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 import { useCrowds, useWhose } from '../crowd/crowds.ts'
@@ -34,7 +34,7 @@ export function Tail({
   const { isTiny } = plan
   const down = frame.addresses.filter((name) => frame.status(name) !== 'up').length
   const aside =
-    down > 0 ? `${down} node${down === 1 ? '' : 's'} down` : `predicted: ${percentText(slowByFormula(config))}`
+    down > 0 ? `${down} node${down === 1 ? '' : 's'} down` : `predicted: ${percentText(slowRequestProbability(config))}`
   return (
     <>
       {hasDots &&
@@ -78,7 +78,7 @@ export function Tail({
 
 /** Returns the summary lines, with the most important line first. */
 function wordsOf(
-  { slow, answered, lost, hits, misses }: Tally,
+  { slow, answered, lost, hits, misses }: TiersLoadTestStats,
   name: string,
   aside: string,
   { isTiny }: Plan,
@@ -106,7 +106,7 @@ function Dots({
   isHedged,
   xOf,
   span_ms,
-}: { tally: Tally; height: number; below: number; isHedged: boolean } & Scale) {
+}: { tally: TiersLoadTestStats; height: number; below: number; isHedged: boolean } & Scale) {
   const width = (xOf(span_ms) - xOf(0)) / BINS
   const across = Math.max(1, Math.round(width / DOT))
   const bins = [

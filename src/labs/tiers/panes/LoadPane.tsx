@@ -1,4 +1,4 @@
-import type { Tally } from '../../../experiments/tiers/crowd.ts'
+import type { TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
 import { crowdsOf } from '../crowd/asked.ts'
 import { useCrowds } from '../crowd/crowds.ts'
@@ -27,7 +27,7 @@ export function LoadPane() {
 function Load({
   tally: { hits, misses, load, databaseReads, sent, answered, incomplete, refused, percentiles_ms },
 }: {
-  tally: Tally
+  tally: TiersLoadTestStats
 }) {
   const asked = hits + misses
   const most = Math.max(...load)

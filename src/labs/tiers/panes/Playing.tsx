@@ -1,11 +1,19 @@
-import type { Crowd } from '../../../experiments/tiers/crowd.ts'
+import type { TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { numberText } from '../../../ui/chart/picture.ts'
 import { play, stop, useCrowds, type Whose } from '../crowd/crowds.ts'
 import styles from './panes.module.css'
 
 /** A button that starts or stops load tests, with their progress. */
-export function Playing({ whose, crowds, label }: { whose: Whose; crowds: readonly Crowd[]; label: string }) {
+export function Playing({
+  whose,
+  crowds,
+  label,
+}: {
+  whose: Whose
+  crowds: readonly TiersLoadTestConfig[]
+  label: string
+}) {
   const { state, tallies } = useCrowds((all) => all[whose])
   const sent = tallies.reduce((sum, one) => sum + one.sent, 0)
   const all = crowds.reduce((sum, one) => sum + one.requests, 0)

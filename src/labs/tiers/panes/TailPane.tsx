@@ -1,5 +1,5 @@
-import { interval95 } from '../../../experiments/statistics.ts'
-import { slowByFormula, type Tally } from '../../../experiments/tiers/crowd.ts'
+import { wilsonInterval95 } from '../../../experiments/statistics.ts'
+import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
 import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
 import { numberText } from '../../../ui/chart/picture.ts'
@@ -33,7 +33,7 @@ export function TailPane() {
             cells={[
               `${numberText(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
               formatOneInN(config.slow),
-              percentText(slowByFormula(config)),
+              percentText(slowRequestProbability(config)),
               measured(tallies[i]),
             ]}
           />
@@ -49,8 +49,8 @@ export function TailPane() {
   )
 }
 
-function measured(tally: Tally | undefined): string {
+function measured(tally: TiersLoadTestStats | undefined): string {
   if (!tally?.answered) return '–'
-  const [low, high] = interval95(tally.slow, tally.answered)
+  const [low, high] = wilsonInterval95(tally.slow, tally.answered)
   return `${((100 * tally.slow) / tally.answered).toFixed(1)} ± ${percentText((high - low) / 2)}`
 }

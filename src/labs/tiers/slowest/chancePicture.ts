@@ -1,4 +1,4 @@
-import { slowByFormula } from '../../../experiments/tiers/crowd.ts'
+import { slowRequestProbability } from '../../../experiments/tiers/crowd.ts'
 import { rangeFromOne } from '../../../protocols/tiers/names.ts'
 import type { Picture } from '../../../ui/chart/picture.ts'
 import { FAN_OUTS } from './address.ts'
@@ -6,7 +6,10 @@ import { SLOW_PROBABILITY } from './sample.ts'
 
 const MAX_FAN_OUT = Math.max(...FAN_OUTS)
 
-const pointAt = (fanOut: number): [number, number] => [fanOut, 100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut })]
+const pointAt = (fanOut: number): [number, number] => [
+  fanOut,
+  100 * slowRequestProbability({ slow: SLOW_PROBABILITY, fanOut }),
+]
 
 /** Returns a chart of the chance of a slow request for every fan-out, with the chosen fan-out marked. */
 export function chancePicture(fanOut: number): Picture {

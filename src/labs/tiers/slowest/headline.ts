@@ -1,10 +1,10 @@
-import { slowByFormula } from '../../../experiments/tiers/crowd.ts'
+import { slowRequestProbability } from '../../../experiments/tiers/crowd.ts'
 import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { SLOW_PROBABILITY } from './sample.ts'
 
 /** Formats the chance that at least one of `fanOut` replies is slow, such as "63%". */
 export const formatSlowChance = (fanOut: number): string =>
-  `${Math.round(100 * slowByFormula({ slow: SLOW_PROBABILITY, fanOut }))}%`
+  `${Math.round(100 * slowRequestProbability({ slow: SLOW_PROBABILITY, fanOut }))}%`
 
 export function headlineOf(fanOut: number): string {
   const outcome = `*${formatSlowChance(fanOut)} of requests are slow*`

@@ -1,6 +1,6 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
-import { DATA_CENTRE } from '../../../experiments/tiers/crowd.ts'
+import { DATA_CENTER_NETWORK } from '../../../experiments/tiers/crowd.ts'
 import { createTiersConfig, type TiersConfig } from '../../../protocols/tiers/config.ts'
 import { rangeFromOne } from '../../../protocols/tiers/names.ts'
 import { tiersProtocol } from '../../../protocols/tiers/protocol.ts'
@@ -56,7 +56,7 @@ function scenarioOf(config: TiersConfig, number: number): Scenario {
     title: `Request ${number} to ${servers}`,
     summary: `A user requests a page that needs ${servers}. Each server stores one shard (one part of the data).`,
     seed: FIRST_SEED + number - 1,
-    network: DATA_CENTRE,
+    network: DATA_CENTER_NETWORK,
     config,
     actions: [{ do: 'request', user: 'u2', key: 1 }],
     expect: [],

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import type { Experiment } from '../../../../src/experiments/experiment.ts'
 import { experimentNames, loadExperiment } from '../../../../src/experiments/registry.ts'
-import { valuesOf } from '../../../../src/experiments/values.ts'
+import { validateCliParameters } from '../../../../src/experiments/values.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
 // Disable the timeout, because a slow machine must run the same number of trials.
@@ -34,7 +34,7 @@ describe.each(names)('%s', (name) => {
       expect(fixed ?? {}).not.toHaveProperty(parameter)
       for (const value of values) {
         const given = { ...fixed, ...FEW, [parameter]: value }
-        expect(valuesOf(await experiment(), given)).toHaveProperty('values')
+        expect(validateCliParameters(await experiment(), given)).toHaveProperty('values')
         const { summary } = await runExperiment(name, given)
         for (const { figure } of figures) expect(Number.isFinite(summary[figure]), figure).toBe(true)
       }

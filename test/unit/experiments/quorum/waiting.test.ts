@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
-import { meanOfSlowest } from '../../../../src/experiments/quorum/fanOut.ts'
-import { meanOfRank } from '../../../../src/experiments/quorum/orderStatistics.ts'
-import { SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
+import { meanSlowestShardLatency } from '../../../../src/experiments/quorum/fanOut.ts'
+import { meanTimeOfKthReply } from '../../../../src/experiments/quorum/orderStatistics.ts'
+import { QUORUM_SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/rejections.ts'
 
@@ -25,12 +25,12 @@ describe('quorum/order-statistics: the k-th of 3 round trips of two exponential 
       [2, 4, 1 / 4 + 1 / 3],
       [3, 3, 11 / 6],
     ] as const) {
-      expect(meanOfRank(k, n, 1)).toBeCloseTo(mean, 9)
+      expect(meanTimeOfKthReply(k, n, 1)).toBeCloseTo(mean, 9)
     }
   })
 
   test('the means of all ranks add up to n times the mean of a single reply', () => {
-    const sum = [1, 2, 3, 4, 5].reduce((total, k) => total + meanOfRank(k, 5, 3), 0)
+    const sum = [1, 2, 3, 4, 5].reduce((total, k) => total + meanTimeOfKthReply(k, 5, 3), 0)
     expect(sum).toBeCloseTo(15, 9)
   })
 
@@ -64,15 +64,15 @@ describe('K4: a request waits for the slowest of k shards (quorum/fan-out)', () 
     async (hedge) => {
       const { summary } = await runExperiment('quorum/fan-out', { shards: 20, hedge })
       expect(Math.abs((summary.extraLoad as number) - (1 - hedge))).toBeLessThan(0.005)
-      expect(Math.abs((summary.mean_ms as number) - meanOfSlowest(20, 0.1, hedge))).toBeLessThan(0.4)
+      expect(Math.abs((summary.mean_ms as number) - meanSlowestShardLatency(20, 0.1, hedge))).toBeLessThan(0.4)
       expect(summary.p99_ms).toBeLessThan(0.8 * (summary.plain99_ms as number))
     },
   )
 
   test('the latency of the slowest of k exponential shards matches the exact curve at every point', async () => {
     const result = await runExperiment('quorum/fan-out', { shards: 8, fit: 'exponential' })
-    const exact = pointsNamed(result, SERIES.exactSlowestShard)
-    pointsNamed(result, SERIES.slowestShard).forEach(([, share], i) => {
+    const exact = pointsNamed(result, QUORUM_SERIES.exactSlowestShard)
+    pointsNamed(result, QUORUM_SERIES.slowestShard).forEach(([, share], i) => {
       expect(Math.abs(share - (exact[i]?.[1] as number))).toBeLessThan(4 * Math.sqrt(0.25 / 20_000))
     })
   })

@@ -1,8 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Sweep } from '../../../../src/experiments/experiment.ts'
-import { aboveLimit, aboveParameter, unmetRequirement } from '../../../../src/experiments/parameterFault.ts'
-import { checkValues, defaultsOf } from '../../../../src/experiments/values.ts'
+import type { ParameterSweep } from '../../../../src/experiments/experiment.ts'
+import {
+  aboveLimitError,
+  aboveParameterError,
+  unmetRequirementError,
+} from '../../../../src/experiments/parameterFault.ts'
+import { defaultParameterValues, validateParameters } from '../../../../src/experiments/values.ts'
 import { addressOf, askedBy } from '../../../../src/labs/experiments/address.ts'
 import { deviation, publishedFor } from '../../../../src/labs/experiments/comparison.ts'
 import { picturesOf, titleOf } from '../../../../src/labs/experiments/pictures.ts'
@@ -66,7 +70,7 @@ describe('the URL state of an experiment', () => {
   test('a few arbitrary texts parse to values that can be run', () => expectRunnableValues(5))
 
   test('an empty state gives the first experiment with its default values, without an error', () => {
-    expect(askedBy('', all)).toEqual({ experiment: coin, values: defaultsOf(coin) })
+    expect(askedBy('', all)).toEqual({ experiment: coin, values: defaultParameterValues(coin) })
   })
 
   test('an invalid value is reported and replaced by its default, and the other values are kept', () => {
@@ -140,7 +144,7 @@ describe('a published value', () => {
   })
 
   test('belongs only to its own metric if a sweep has several', () => {
-    const [sweep] = coin.sweeps as readonly [Sweep]
+    const [sweep] = coin.sweeps as readonly [ParameterSweep]
     const figures = [
       { ...sweep.figures[0], referenceIndex: 0 },
       { figure: 'longest', name: 'longest row' },
@@ -195,10 +199,10 @@ describe('formatting', () => {
 
   test('of each kind of validation error', () => {
     const faults = [
-      ...checkValues(coin, { tosses: 0, side: 'edge', fairCoin: 2 }).faults,
-      aboveLimit('trials', '500 with 3 replicas', 900),
-      aboveParameter('stabilizeMin_s', 45, 'stabilizeMax_s', 60),
-      unmetRequirement('leaves', 'an even number', 3),
+      ...validateParameters(coin, { tosses: 0, side: 'edge', fairCoin: 2 }).faults,
+      aboveLimitError('trials', '500 with 3 replicas', 900),
+      aboveParameterError('stabilizeMin_s', 45, 'stabilizeMax_s', 60),
+      unmetRequirementError('leaves', 'an even number', 3),
     ]
     expect(faults.map(({ requirement }) => requirement.kind)).toEqual([
       'domain',

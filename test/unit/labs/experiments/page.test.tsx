@@ -2,8 +2,8 @@ import { act, render, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { useState } from 'react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import type { Job, Report } from '../../../../src/experiments/job.ts'
-import { checkValues } from '../../../../src/experiments/values.ts'
+import type { ExperimentJob, ExperimentJobReport } from '../../../../src/experiments/job.ts'
+import { validateParameters } from '../../../../src/experiments/values.ts'
 import { askedBy } from '../../../../src/labs/experiments/address.ts'
 import { deviation } from '../../../../src/labs/experiments/comparison.ts'
 import { picturesOf, titleOf } from '../../../../src/labs/experiments/pictures.ts'
@@ -16,9 +16,11 @@ import { COIN_VALUES, coin, coinResult } from '../../../support/coin.ts'
 import { experimentPage as ui } from '../../locators/experiments.ts'
 
 /** The jobs that were started, as a worker would receive them. */
-const jobs = vi.hoisted(() => [] as { job: Job; report: (report: Report) => void; ended: boolean }[])
+const jobs = vi.hoisted(
+  () => [] as { job: ExperimentJob; report: (report: ExperimentJobReport) => void; ended: boolean }[],
+)
 vi.mock('../../../../src/experiments/inWorker.ts', () => ({
-  startInWorker: (job: Job, report: (report: Report) => void) => {
+  startInWorker: (job: ExperimentJob, report: (report: ExperimentJobReport) => void) => {
     const started = { job, report, ended: false }
     jobs.push(started)
     return () => {
@@ -43,10 +45,10 @@ const runTitle = (number: number) => titleOf({ number, sweep: undefined })
 const descriptionOf = (field: HTMLElement) =>
   document.getElementById(field.getAttribute('aria-describedby')).textContent
 const progress = () => screen.getByRole('progressbar').value
-const say = (...reports: readonly Report[]) => act(() => reports.forEach(lastJob().report))
+const say = (...reports: readonly ExperimentJobReport[]) => act(() => reports.forEach(lastJob().report))
 /** Completes the most recently started job. */
 const finish = () =>
-  say(...lastJob().job.points.map((values): Report => ({ kind: 'result', result: coinResult(values) })), {
+  say(...lastJob().job.points.map((values): ExperimentJobReport => ({ kind: 'result', result: coinResult(values) })), {
     kind: 'done',
   })
 const shownChart = () => picturesOf(coin, useRuns.getState().entries.at(-1), [])[0]
@@ -75,7 +77,9 @@ describe('the form', () => {
     open('coin/tosses=20')
     await user.clear(ui.field('tosses'))
     await user.type(ui.field('tosses'), '5000')
-    expect(ui.field('tosses')).toHaveAccessibleDescription(faultText(checkValues(coin, { tosses: 5000 }).faults[0]))
+    expect(ui.field('tosses')).toHaveAccessibleDescription(
+      faultText(validateParameters(coin, { tosses: 5000 }).faults[0]),
+    )
     expect(ui.field('tosses')).toBeInvalid()
     expect(ui.run()).toBeDisabled()
     expect(ui.runSweep(coin.sweeps[0].title)).toBeDisabled()

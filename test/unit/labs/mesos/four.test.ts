@@ -1,12 +1,13 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { loadOf } from '../../../../src/experiments/mesos/utilizationLoads.ts'
-import { ARCHITECTURES, outcomeOf } from '../../../../src/experiments/mesos/utilizationRun.ts'
+import { getSchedulerLoad } from '../../../../src/experiments/mesos/utilizationLoads.ts'
+import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../../../src/experiments/mesos/utilizationRun.ts'
 import { holesOf, momentOf, stopsOf } from '../../../../src/labs/mesos/four/moment.ts'
 import { formatPlace, readPlace } from '../../../../src/labs/mesos/four/place.ts'
 import { sentenceAt, whyOf } from '../../../../src/labs/mesos/four/sentences.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
-const outcomesOf = (load) => ARCHITECTURES.map((scheduler) => outcomeOf(scheduler, { load, nodes: 8, seed: 1 }))
+const outcomesOf = (load) =>
+  SCHEDULER_ARCHITECTURES.map((scheduler) => runSchedulerWorkload(scheduler, { load, nodes: 8, seed: 1 }))
 
 describe('the URL state of the scheduler architectures page', () => {
   test('survives a round trip', () => {
@@ -92,12 +93,12 @@ test('the page explains why offers lose when MPI decides slowly', () => {
 })
 
 test('M4 (CS162 slide 52): splitting the same work into short tasks lets small jobs start sooner, and finishes earlier', () => {
-  const outcomes = ['coarse', 'fine'].map((load) => outcomeOf('mesos', { load, nodes: 8, seed: 1 }))
+  const outcomes = ['coarse', 'fine'].map((load) => runSchedulerWorkload('mesos', { load, nodes: 8, seed: 1 }))
   expect(outcomes.map(({ figures }) => [Math.round(100 * figures.utilization), figures.makespan_s])).toEqual([
     [66, 201],
     [87, 153],
   ])
-  const arrival_us = loadOf('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
+  const arrival_us = getSchedulerLoad('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
   expect(momentOf(outcomes[0], arrival_us).waiting.MPI).toBe(2)
   expect(sentenceAt(outcomes, arrival_us)).toMatchInlineSnapshot(
     `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds."`,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { NO_REST } from '../../../../src/experiments/chord/ring.ts'
+import { NEVER_YIELD } from '../../../../src/experiments/chord/ring.ts'
 import { scenarioOf } from '../../../../src/labs/overlays/compare/asRun.ts'
 import { choiceOf } from '../../../../src/labs/overlays/compare/choices.ts'
 import { percentRight } from '../../../../src/labs/overlays/compare/counts.ts'
@@ -19,7 +19,7 @@ import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
 
 async function races(nodes, fail, count) {
-  const field = await fieldOf(nodes, fail, NO_REST)
+  const field = await fieldOf(nodes, fail, NEVER_YIELD)
   return Array.from({ length: count }, (_, i) => raceOf(field, { key: `key ${i}`, from: `node ${i}` }))
 }
 
@@ -46,7 +46,7 @@ test('with 64 nodes and a third of them failed, each column matches the run in i
 )
 
 test('the default lookup: Pastry goes from node 46 to node 43, and the five overlays name two owners', async () => {
-  const race = raceOf(await fieldOf(FIRST.nodes, FIRST.fail, NO_REST), FIRST)
+  const race = raceOf(await fieldOf(FIRST.nodes, FIRST.fail, NEVER_YIELD), FIRST)
   const pastry = race.runs.find(({ name }) => name === 'pastry')
   expect(legsAt(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
   expect(pastry).toMatchObject({ owner: 43, isRight: true, end: 3 })
@@ -68,8 +68,8 @@ test('the default lookup: Pastry goes from node 46 to node 43, and the five over
 test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups correctly', {
   tags: ['slow'],
 }, async () => {
-  const field = await fieldOf(1000, 50, NO_REST)
-  const [chordMeans] = await meansOf(field, NO_REST)
+  const field = await fieldOf(1000, 50, NEVER_YIELD)
+  const [chordMeans] = await meansOf(field, NEVER_YIELD)
   expect([field.live.length, percentRight(chordMeans)]).toEqual([500, 98])
   expect(sentenceToText(sentenceAt(raceOf(field, FIRST), 0))).toMatchInlineSnapshot(
     `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,

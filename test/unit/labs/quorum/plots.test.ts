@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest'
 import type { LatencyDistribution } from '../../../../src/engine/network/latency.ts'
-import { delaysOf } from '../../../../src/experiments/quorum/fits.ts'
-import { pbs } from '../../../../src/experiments/quorum/pbs.ts'
-import { valuesOf } from '../../../../src/experiments/values.ts'
+import { warsDelaysForFit } from '../../../../src/experiments/quorum/fits.ts'
+import { boundedStalenessExperiment } from '../../../../src/experiments/quorum/pbs.ts'
+import { validateCliParameters } from '../../../../src/experiments/values.ts'
 import { type PlotsAsked, plotCurves } from '../../../../src/labs/quorum/plots/curves.ts'
 import { legsOf, meanOf, measuredElsewhere } from '../../../../src/labs/quorum/plots/delays.ts'
 import { answeredPicture, freshPicture } from '../../../../src/labs/quorum/plots/pictures.ts'
@@ -38,7 +38,7 @@ describe('the delays of the plots', () => {
 
   test.each([
     ['exponential legs', { ...all(exponential(5)), W: exponential(40) }, true, 'fit=exponential&rateW=0.025&rateA=0.2'],
-    ['a published fit', delaysOf('YMMR', { W: 1, A: 1, R: 1, S: 1 }).legs, true, 'fit=YMMR'],
+    ['a published fit', warsDelaysForFit('YMMR', { W: 1, A: 1, R: 1, S: 1 }).legs, true, 'fit=YMMR'],
     ['constant delays', all(10), false, 'fit=exponential&rateW=0.1'],
     ['no delay at all', all(0), false, 'rateW=1000'],
     ['tails without a mean', all({ kind: 'pareto', xm: 1, alpha: 0.5 }), false, 'rateW=0.001'],
@@ -48,7 +48,7 @@ describe('the delays of the plots', () => {
     expect(link.href).toContain(`#/quorum/experiments/pbs/n=5&w=2&r=3&${exact || words.startsWith('fit') ? words : ''}`)
     expect(link.href).toContain(words)
     const given = Object.fromEntries(new URLSearchParams(link.href.replace(/^.*\//, '')))
-    expect(valuesOf(pbs, given)).toHaveProperty('values')
+    expect(validateCliParameters(boundedStalenessExperiment, given)).toHaveProperty('values')
   })
 })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { election } from '../../../../src/experiments/raft/election.ts'
+import { raftElectionExperiment } from '../../../../src/experiments/raft/election.ts'
 import { picturesOf } from '../../../../src/labs/experiments/pictures.ts'
 import { breachWords } from '../../../../src/labs/raft/picture/breach.ts'
 import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
@@ -65,8 +65,10 @@ test('the table of steps names a client’s request', () => {
 })
 
 test('a sweep omits the points of elections that timed out, and says so', async () => {
-  const results = await Promise.all([0, 50].map((spread_ms) => runExperiment(election.name, { spread_ms, trials: 2 })))
-  const [{ curves }] = picturesOf(election, { sweep: 0, results }, [])
+  const results = await Promise.all(
+    [0, 50].map((spread_ms) => runExperiment(raftElectionExperiment.name, { spread_ms, trials: 2 })),
+  )
+  const [{ curves }] = picturesOf(raftElectionExperiment, { sweep: 0, results }, [])
   expect(curves[0].points.map(([x]) => x)).toEqual([50])
   expect(curves.at(-1).points.map(([, y]) => y)).toEqual([10_000, 10_000])
   expect(curves.at(-1).source).toMatchInlineSnapshot(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { pathLength } from '../../../../src/experiments/overlays/pathLength.ts'
-import { state } from '../../../../src/experiments/overlays/state.ts'
-import { defaultsOf } from '../../../../src/experiments/values.ts'
+import { dhtPathLengthExperiment } from '../../../../src/experiments/overlays/pathLength.ts'
+import { dhtTableSizeExperiment } from '../../../../src/experiments/overlays/state.ts'
+import { defaultParameterValues } from '../../../../src/experiments/values.ts'
 import { publishedFor } from '../../../../src/labs/experiments/comparison.ts'
 import { overlayResult } from '../../../support/overlays.ts'
 
@@ -14,8 +14,8 @@ test('5 Tapestry nodes can need one hop for each of 4 digits, although log4 5 is
 
 test.each([16, 4096])("Tapestry's published bounds follow from the namespace of 2^32, with %i nodes", (nodes) => {
   const published = (experiment, figure) =>
-    publishedFor(experiment, { ...defaultsOf(experiment), nodes }, figure).map(({ value }) => value)
-  expect(published(pathLength, 'tapestryHops')).toEqual([16])
-  expect(published(state, 'tapestryEntries')).toEqual([3 * 4 * 16])
-  expect(published(pathLength, 'pastryHops')).toEqual([Math.log2(nodes) / 2])
+    publishedFor(experiment, { ...defaultParameterValues(experiment), nodes }, figure).map(({ value }) => value)
+  expect(published(dhtPathLengthExperiment, 'tapestryHops')).toEqual([16])
+  expect(published(dhtTableSizeExperiment, 'tapestryEntries')).toEqual([3 * 4 * 16])
+  expect(published(dhtPathLengthExperiment, 'pastryHops')).toEqual([Math.log2(nodes) / 2])
 })

@@ -2,7 +2,7 @@ import { expect } from 'vitest'
 import { formatErrorLines, type ValidationError } from '../../../../src/engine/scenario/fault.ts'
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
-import { valuesOf } from '../../../../src/experiments/values.ts'
+import { validateCliParameters } from '../../../../src/experiments/values.ts'
 import { scenarioFormats } from '../../../../src/protocols/registry.ts'
 
 export function scenarioErrors(document: unknown): readonly ValidationError[] {
@@ -11,7 +11,7 @@ export function scenarioErrors(document: unknown): readonly ValidationError[] {
 }
 
 export async function experimentErrors(name: string, given): Promise<readonly ValidationError[]> {
-  const checked = valuesOf(await loadExperiment(name), given)
+  const checked = validateCliParameters(await loadExperiment(name), given)
   return 'faults' in checked ? checked.faults : []
 }
 
