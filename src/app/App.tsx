@@ -2,7 +2,7 @@ import { lazy, Suspense } from 'react'
 import { labs } from '../labs/registry.ts'
 import { isEmbedded } from '../store/embedded.ts'
 import { useSession } from '../store/session.ts'
-import { type Page as ShownPage, useView } from '../store/view.ts'
+import { type PageRoute, useView } from '../store/view.ts'
 import styles from './App.module.css'
 import { DropZone } from './DropZone.tsx'
 import { type DialogName, useDialogs } from './dialogs.ts'
@@ -120,6 +120,6 @@ function Page() {
 }
 
 /** Returns the ID of the lab that the page belongs to. While a run is shown, returns the run's lab. */
-function labOf(page: ShownPage | undefined, opened: string | undefined): string | undefined {
+function labOf(page: PageRoute | undefined, opened: string | undefined): string | undefined {
   return page === undefined ? opened : page.kind === 'lab' ? page.lab : undefined
 }

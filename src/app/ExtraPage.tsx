@@ -2,11 +2,11 @@ import { type ComponentType, useEffect, useState } from 'react'
 import type { Sentence } from '../engine/kernel/role.ts'
 import { claimChecksPass } from '../engine/run/claim.ts'
 import type { ListedLab, PageEntry, PageProps } from '../labs/lab.ts'
-import { claimSentence } from '../scene/beats.ts'
+import { parseClaim } from '../scene/beats.ts'
 import { isInLecture } from '../store/lecture.ts'
 import { useNotices } from '../store/notices.ts'
 import { usePlayer } from '../store/player.ts'
-import type { Page } from '../store/view.ts'
+import type { PageRoute } from '../store/view.ts'
 import { FigureDefs } from '../ui/FigureDefs.tsx'
 import { PageClaim } from '../ui/Narration.tsx'
 import styles from './ExtraPage.module.css'
@@ -15,7 +15,7 @@ import { keepInAddress } from './useLink.ts'
 const loadVersus = async (): Promise<ComponentType<PageProps>> => (await import('./versus/VersusPage.tsx')).VersusPage
 
 /** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
-export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<Page, { kind: 'lab' }> }) {
+export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<PageRoute, { kind: 'lab' }> }) {
   const entry = lab.pages.find(({ id }) => id === page.id)
   const [Content, setContent] = useState<ComponentType<PageProps>>()
   useEffect(() => {
@@ -74,7 +74,7 @@ function useClaim(entry: PageEntry | undefined, rest: string): Sentence | undefi
       const beat = page?.beats.find((one) => one.rest === rest)
       if (!wanted || page === undefined || beat === undefined) return
       const holds = claimChecksPass(beat, await page.facts(rest))
-      if (wanted && holds) setJudged({ rest, claim: claimSentence(beat.claim, []) })
+      if (wanted && holds) setJudged({ rest, claim: parseClaim(beat.claim, []) })
     }
     // If the key steps fail to load, the page still shows its own description.
     judge().catch(() => undefined)

@@ -1,5 +1,5 @@
 import { GLOSSARY_TOPICS } from '../scene/glossary/topics.ts'
-import { nameOfTerm } from '../scene/terms.ts'
+import { glossaryTermName } from '../scene/terms.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogs.ts'
 import styles from './GlossaryDialog.module.css'
@@ -16,7 +16,7 @@ export function GlossaryDialog() {
           <dl>
             {Object.entries(terms).map(([term, meaning]) => (
               <div key={term}>
-                <dt>{nameOfTerm(term)}</dt>
+                <dt>{glossaryTermName(term)}</dt>
                 <dd>{meaning}</dd>
               </div>
             ))}

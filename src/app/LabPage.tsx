@@ -1,12 +1,12 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
 import type { Lab, LabContents, LabViews } from '../labs/lab.ts'
-import { useAsked } from '../store/futures/asked.ts'
+import { useWhatIfStore } from '../store/futures/asked.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
-import { useWhy } from '../store/why.ts'
-import { useZoom } from '../store/zoom.ts'
+import { useWhyStore } from '../store/why.ts'
+import { usePresenterZoom } from '../store/zoom.ts'
 import { FigureDefs } from '../ui/FigureDefs.tsx'
 import { FigureZoom } from '../ui/figureZoom.ts'
 import { FUTURES } from '../ui/futures/pane.ts'
@@ -57,12 +57,12 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
   const pane = useView((view) => view.pane)
   // In presenter mode, a key step shows only its headline. The stuck notice is for All messages mode.
   const byBeats = usePlayer((player) => player.steppingMode === 'beats')
-  const pageZoom = useZoom()
+  const pageZoom = usePresenterZoom()
   const figure = useRef<HTMLDivElement>(null)
   usePrint(figure)
   const run = useInertWhileAwaited()
-  const asksFutures = useAsked((asked) => asked.isOpen)
-  const asksWhy = useWhy((why) => why.questions.length > 0)
+  const asksFutures = useWhatIfStore((asked) => asked.isOpen)
+  const asksWhy = useWhyStore((why) => why.questions.length > 0)
   const isLayer = WholeRunScope !== Fragment
   // A single layer of the stack has only some of the milestones.
   useKeyStepNotice(isLayer ? undefined : opened)

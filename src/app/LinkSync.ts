@@ -1,14 +1,14 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { Lab } from '../labs/lab.ts'
-import { type Deed, lastDeed } from '../store/deeds.ts'
-import { formatLink, MAX_LINK } from '../store/link.ts'
-import { mendPath } from '../store/mendPath.ts'
+import { entryToUndo, type UndoEntry } from '../store/deeds.ts'
+import { formatLink, MAX_LINK_LENGTH } from '../store/link.ts'
+import { repairLinkPath } from '../store/mendPath.ts'
 import { useNotices } from '../store/notices.ts'
-import type { Opened } from '../store/opened.ts'
+import type { OpenRun } from '../store/opened.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
-import { paceForLink } from '../store/steppingMode.ts'
-import { type Page, useView } from '../store/view.ts'
+import { steppingModeForLink } from '../store/steppingMode.ts'
+import { type PageRoute, useView } from '../store/view.ts'
 import { askFor } from './asked.ts'
 import { listLab } from './labParts.ts'
 import { loadTarget } from './linkTarget.ts'
@@ -31,7 +31,7 @@ export class LinkSync {
   /** The last valid path that was written to the URL or opened from it. */
   #writtenPath: string | undefined
   /** The run that `#writtenPath` refers to, or that the pending write will refer to. */
-  #syncedRun: Opened | undefined
+  #syncedRun: OpenRun | undefined
   /** The ID of the layer that is shown, or undefined for the whole run. */
   #layer: string | undefined
   #writeTimer: ReturnType<typeof setTimeout> | undefined
@@ -46,7 +46,7 @@ export class LinkSync {
   /** The path that was most recently requested. */
   #requestedPath: string | undefined
   /** The latest undo entry at the time of the last URL write. */
-  #lastUndoEntry: Deed | undefined
+  #lastUndoEntry: UndoEntry | undefined
 
   constructor(labs: readonly Lab[]) {
     this.#labs = labs
@@ -123,7 +123,7 @@ export class LinkSync {
     this.#requestedPath = found
     clearTimeout(this.#writeTimer)
     this.#writeTimer = undefined
-    const path = found.length > MAX_LINK ? found : mendPath(found)
+    const path = found.length > MAX_LINK_LENGTH ? found : repairLinkPath(found)
     if (path === HOME) return this.#openHome()
     const lecture = LECTURE.exec(path)?.[1]
     if (lecture !== undefined) return this.#openPage({ kind: 'lecture', id: lecture }, path)
@@ -170,7 +170,7 @@ export class LinkSync {
   }
 
   /** The current run stays open behind the page. */
-  #openPage(page: Page, path: string): void {
+  #openPage(page: PageRoute, path: string): void {
     this.#loading = false
     stopMotion()
     useView.getState().showPage(page)
@@ -184,8 +184,8 @@ export class LinkSync {
   }
 
   /** Returns the lab page for a path of the form `/LAB/PAGE/…`. */
-  async #findLabPage(path: string): Promise<Page | undefined> {
-    if (path.length > MAX_LINK) return undefined
+  async #findLabPage(path: string): Promise<PageRoute | undefined> {
+    if (path.length > MAX_LINK_LENGTH) return undefined
     const [, lab = '', id = '', ...rest] = path.split('/')
     const named = this.#labs.find((one) => one.id === lab)
     // Ignore a load error here. The code that loads the rest of the lab reports it.
@@ -226,7 +226,7 @@ export class LinkSync {
 
   // ---- From the session to the URL
 
-  #onRunChange(opened: Opened | undefined): void {
+  #onRunChange(opened: OpenRun | undefined): void {
     if (opened === undefined || this.#isApplyingUrl) return
     const before = this.#syncedRun
     const isOther =
@@ -270,13 +270,13 @@ export class LinkSync {
 
   /** Edits in quick succession, such as a slider drag, form one undo entry and therefore one history entry. */
   #isStillEditing(): boolean {
-    const last = lastDeed(useSession.getState().undoHistory)
+    const last = entryToUndo(useSession.getState().undoHistory)
     return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before
   }
 
-  #write(how: 'push' | 'replace', opened: Opened): void {
+  #write(how: 'push' | 'replace', opened: OpenRun): void {
     const path = this.#pathOf(opened)
-    this.#lastUndoEntry = lastDeed(useSession.getState().undoHistory)
+    this.#lastUndoEntry = entryToUndo(useSession.getState().undoHistory)
     try {
       if (how === 'push' && path !== pathInAddress()) history.pushState(null, '', `#${path}`)
       this.#replace(path)
@@ -287,8 +287,8 @@ export class LinkSync {
     }
   }
 
-  #pathOf(opened: Opened): string {
-    const path = formatLink(opened, this.#layer, paceForLink(opened))
+  #pathOf(opened: OpenRun): string {
+    const path = formatLink(opened, this.#layer, steppingModeForLink(opened))
     if (path !== undefined) return path
     if (this.#warned !== opened.scenario) {
       this.#warned = opened.scenario
@@ -310,7 +310,7 @@ function pathInAddress(): string {
 }
 
 /** Identifies a page, ignoring its URL state. Returns undefined while a run is shown. */
-function nameOf(page: Page | undefined): string | undefined {
+function nameOf(page: PageRoute | undefined): string | undefined {
   if (page === undefined || page.kind === 'home') return page?.kind
   return page.kind === 'lab' ? `${page.lab}/${page.id}` : page.id
 }

@@ -5,13 +5,13 @@ import type { ListedLab } from '../labs/lab.ts'
 import { topicOf } from '../labs/topics.ts'
 import { useNotices } from '../store/notices.ts'
 import { useSession } from '../store/session.ts'
-import type { Page } from '../store/view.ts'
+import type { PageRoute } from '../store/view.ts'
 import { Button } from '../ui/Button.tsx'
 import type { ScenarioMenuProps } from './ScenarioMenu.tsx'
 import styles from './ScenarioPicker.module.css'
 
 /** The header's button with the title of the open scenario or page. Its menu is loaded when it is first opened. */
-export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: Page | undefined }) {
+export function ScenarioPicker({ lab, page }: { lab: ListedLab; page: PageRoute | undefined }) {
   const opened = useSession((session) => session.opened?.scenario.title)
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
   const basedOn = useSession((session) => session.opened?.scenario.basedOn)

@@ -1,8 +1,8 @@
 import { type ComponentType, Fragment, useEffect, useMemo, useState } from 'react'
 import type { Pane } from '../labs/lab.ts'
-import { useCanBreak } from '../store/explore/canBreak.ts'
+import { useModelCheckStore } from '../store/explore/canBreak.ts'
 import type { PaneId } from '../store/paneId.ts'
-import { tabOf, useSidebar } from '../store/sidebar.ts'
+import { sidebarTabOf, useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
 import { InvariantSlots } from '../ui/invariants/InvariantSummary.tsx'
 import { WhyThisStep } from '../ui/why/WhyThisStep.tsx'
@@ -25,7 +25,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   // The model checker's result appears in the invariants pane, wherever the user started the search.
   useEffect(
     () =>
-      useCanBreak.subscribe(({ target }, before) => {
+      useModelCheckStore.subscribe(({ target }, before) => {
         if (target && !before.target) useSidebar.getState().reveal('Checks')
       }),
     [],
@@ -34,11 +34,11 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const [alert, setAlert] = useState<HTMLElement | null>(null)
   const slots = useMemo(() => ({ badge, alert }), [badge, alert])
   // Why? and What if? take over the whole sidebar.
-  const tabs = [...new Set(panes.map(({ id }) => tabOf(id)))]
+  const tabs = [...new Set(panes.map(({ id }) => sidebarTabOf(id)))]
   const openTab = presenting || !has('Checks') ? undefined : tabs.includes(chosenTab) ? chosenTab : 'step'
-  const tabPanes = openTab === undefined ? panes : panes.filter(({ id }) => tabOf(id) === openTab)
+  const tabPanes = openTab === undefined ? panes : panes.filter(({ id }) => sidebarTabOf(id) === openTab)
   const tab = tabPanes.some(({ id }) => id === chosen) ? chosen : tabPanes[0]?.id
-  const sharing = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && tabOf(id) === 'step')
+  const sharing = presenting ? [] : panes.filter(({ id, tabbed }) => tabbed && sidebarTabOf(id) === 'step')
   const inFront = useInFront(sharing)
   const heightOf = (pane: Pane) =>
     sharing.includes(pane) ? 'tabbed' : TALL_PANES.includes(pane.id) ? 'full' : pane.kind
@@ -66,7 +66,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
         {panes.map((pane) => {
           const { id, Content, kind, onlyNarrow } = pane
           const sharesPlace = sharing.includes(pane)
-          const isInClosedTab = openTab !== undefined && tabOf(id) !== openTab
+          const isInClosedTab = openTab !== undefined && sidebarTabOf(id) !== openTab
           return (
             <Fragment key={id}>
               {pane === sharing[0] && !isInClosedTab && <SharedPlace panes={sharing} inFront={inFront} />}

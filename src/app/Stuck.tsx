@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import { sentenceToText } from '../engine/kernel/role.ts'
 import type { LabViews } from '../labs/lab.ts'
-import type { Opened } from '../store/opened.ts'
-import { perform } from '../store/perform.ts'
+import type { OpenRun } from '../store/opened.ts'
+import { performAction } from '../store/perform.ts'
 import { usePlayer } from '../store/player.ts'
 import { Button } from '../ui/Button.tsx'
 import styles from './Stuck.module.css'
@@ -12,7 +12,7 @@ import { useBreach } from './useBreach.ts'
  * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
  * nothing if all work finished. An error in the user's own part of the scenario is shown at every step.
  */
-export function Stuck({ opened, views, presenting }: { opened: Opened; views: LabViews; presenting: boolean }) {
+export function Stuck({ opened, views, presenting }: { opened: OpenRun; views: LabViews; presenting: boolean }) {
   const { frame, recording, protocol, tree, branch, cursor } = opened
   const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
   const { scenario } = tree.branch(branch)
@@ -32,7 +32,7 @@ export function Stuck({ opened, views, presenting }: { opened: Opened; views: La
   const doIt = () => {
     if (labRemedy) return labRemedy.run()
     // Start playback, because the user wants to see the effect of the fix.
-    if (first?.remedy && perform(first.remedy.actions)) usePlayer.getState().play()
+    if (first?.remedy && performAction(first.remedy.actions)) usePlayer.getState().play()
   }
   return (
     // Always mounted, because screen readers announce only additions to an existing live region.

@@ -1,10 +1,10 @@
 import type { Lessons } from '../labs/lesson.ts'
 import { topicOf } from '../labs/topics.ts'
-import { builtInNameOf, type Opened } from '../store/opened.ts'
+import { builtInNameOf, type OpenRun } from '../store/opened.ts'
 import styles from './TopicLine.module.css'
 
 /** The line above the narration, such as "Chord · Finger tables · slide 29". */
-export function TopicLine({ opened, lessons }: { opened: Opened; lessons: Lessons | undefined }) {
+export function TopicLine({ opened, lessons }: { opened: OpenRun; lessons: Lessons | undefined }) {
   const { lab, title } = opened.scenario
   const name = builtInNameOf(opened)
   const lesson = name === undefined ? undefined : lessons?.byScenario[name]

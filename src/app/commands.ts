@@ -1,6 +1,6 @@
 import type { LabCommand, ListedLab } from '../labs/lab.ts'
 import { TOPICS, topicOf } from '../labs/topics.ts'
-import type { Opened } from '../store/opened.ts'
+import type { OpenRun } from '../store/opened.ts'
 import { usePreferences } from '../store/preferences.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
@@ -202,7 +202,7 @@ function openCommands(lab: ListedLab): Command[] {
 }
 
 /** Returns one command per branch, labeled as in the branch picker: "Branch 2: after step 8: crash 58". */
-function branchCommands({ tree, branch: current, protocol, recording }: Opened): Command[] {
+function branchCommands({ tree, branch: current, protocol, recording }: OpenRun): Command[] {
   if (tree.branches.length === 1) return []
   return tree.branches.map((branch) => {
     const past = branch.origin && (tree.recording(branch.origin.parent) ?? recording)

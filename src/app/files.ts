@@ -6,7 +6,7 @@ import { readScenario } from '../protocols/readScenario.ts'
 import { loadProtocol, scenarioFormats } from '../protocols/registry.ts'
 import { useNotices } from '../store/notices.ts'
 import { readTextFile } from '../store/readTextFile.ts'
-import { attachFiles } from '../store/scenarioFiles.ts'
+import { attachScenarioFiles } from '../store/scenarioFiles.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { download } from '../ui/download.ts'
@@ -71,7 +71,7 @@ async function openFile(file: File, others: readonly File[], isWanted: () => boo
   if ('page' in parsed) openPage(parsed.lab, parsed.page, parsed.rest)
   else {
     if (!parsed.ok) return refuse(formatErrorLines(parsed.faults))
-    const attached = await attachFiles(parsed.scenario)
+    const attached = await attachScenarioFiles(parsed.scenario)
     if (!isWanted()) return
     if (!attached.ok) return refuse(attached.lines)
     const isEdit = !isScenarioFile(file, text) && replaceInput(attached.scenario)

@@ -1,19 +1,25 @@
-import { beatsOf } from '../store/beats.ts'
-import { CLOSER, useCamera } from '../store/camera.ts'
-import { lastDeed, nextDeed } from '../store/deeds.ts'
+import { keyStepsOfRun } from '../store/beats.ts'
+import { useCamera, ZOOM_STEP_FACTOR } from '../store/camera.ts'
+import { entryToRedo, entryToUndo } from '../store/deeds.ts'
 import { isEmbedded } from '../store/embedded.ts'
-import { canAsk, useAsked } from '../store/futures/asked.ts'
-import { goInside, shownRun } from '../store/inside.ts'
-import { besidePageBeat, besideStop, goOn, isLastStop, pageBeats } from '../store/lecture.ts'
-import { pageSteps, type StepMove } from '../store/pageSteps.ts'
+import { isWhatIfAvailable, useWhatIfStore } from '../store/futures/asked.ts'
+import { getVisibleRun, setActiveLayer } from '../store/inside.ts'
+import {
+  adjacentLectureStop,
+  adjacentPageKeyStep,
+  currentPageKeySteps,
+  isLastLectureStop,
+  stepThroughLecture,
+} from '../store/lecture.ts'
+import { getPageStepHandlers, type TimelineMove } from '../store/pageSteps.ts'
 import { usePlayer } from '../store/player.ts'
-import { LETTERS, useAsking } from '../store/predict/asking.ts'
+import { CHOICE_LETTERS, useQuizControls } from '../store/predict/asking.ts'
 import { useSession } from '../store/session.ts'
-import { nextStop } from '../store/stops.ts'
+import { nextPlaybackStop } from '../store/stops.ts'
 import { canShowSummary, showSummary } from '../store/summary.ts'
-import { compareIn } from '../store/versus/side.ts'
+import { openComparePage } from '../store/versus/side.ts'
 import { useView } from '../store/view.ts'
-import { closeWhy, isAskingWhy, toggleWhy } from '../store/why.ts'
+import { closeWhyPanel, isWhyPanelOpen, toggleWhyPanel } from '../store/why.ts'
 import { redo, undo } from '../ui/timeline/undo.ts'
 import { isAwaited } from './asked.ts'
 import type { CommandGroup } from './commandGroups.ts'
@@ -37,7 +43,7 @@ export interface Command {
 }
 
 /** Returns the run on screen, or undefined if a page is shown or a navigation is about to replace the run. */
-export const opened = () => (useView.getState().page || isAwaited() ? undefined : shownRun())
+export const opened = () => (useView.getState().page || isAwaited() ? undefined : getVisibleRun())
 const player = () => usePlayer.getState()
 export const isOpen = () => opened() !== undefined
 const cursor = () => opened()?.cursor ?? 0
@@ -46,12 +52,12 @@ export const length = () => opened()?.length ?? 0
 /** Returns whether the run on screen has key steps. */
 const hasBeats = () => {
   const run = opened()
-  return run !== undefined && beatsOf(run).length > 0
+  return run !== undefined && keyStepsOfRun(run).length > 0
 }
 
 const canStepForward = () => {
   const run = opened()
-  return run !== undefined && nextStop(run) > run.cursor
+  return run !== undefined && nextPlaybackStop(run) > run.cursor
 }
 const canStepBack = () => isOpen() && !player().isAtStart()
 
@@ -66,15 +72,19 @@ export function seek(step: number | undefined): void {
 }
 
 /** Applies a move to the timeline of the current lab page if it has one, and otherwise to the timeline of the run. */
-function stepping(move: StepMove | 'play', run: () => void, enabled: () => boolean): Pick<Command, 'run' | 'enabled'> {
+function stepping(
+  move: TimelineMove | 'play',
+  run: () => void,
+  enabled: () => boolean,
+): Pick<Command, 'run' | 'enabled'> {
   return {
     run() {
-      const page = pageSteps()
+      const page = getPageStepHandlers()
       if (page === undefined) run()
       else page[move]?.()
     },
     enabled() {
-      const page = pageSteps()
+      const page = getPageStepHandlers()
       return page === undefined ? enabled() : page[move] !== undefined
     },
   }
@@ -86,12 +96,13 @@ function stepping(move: StepMove | 'play', run: () => void, enabled: () => boole
  */
 function inLecture(side: -1 | 1, steps: Pick<Command, 'run' | 'enabled'>): Pick<Command, 'run' | 'enabled'> {
   const leads = () =>
-    !isAwaited() && ((besidePageBeat(side) ?? besideStop(side)) !== undefined || (side > 0 && isLastStop()))
+    !isAwaited() &&
+    ((adjacentPageKeyStep(side) ?? adjacentLectureStop(side)) !== undefined || (side > 0 && isLastLectureStop()))
   const isOver = () =>
-    pageBeats() !== undefined ||
+    currentPageKeySteps() !== undefined ||
     (side > 0 ? !player().isWaitingForRecording() && (!steps.enabled() || player().isPastKeySteps()) : !steps.enabled())
   return {
-    run: () => (isOver() && leads() ? goOn(side) : steps.run()),
+    run: () => (isOver() && leads() ? stepThroughLecture(side) : steps.run()),
     // If the run is still being recorded, the command waits for the next step.
     enabled: () => steps.enabled() || leads() || (side > 0 && player().isWaitingForRecording()),
   }
@@ -131,14 +142,14 @@ export const keyCommands: readonly Command[] = [
     enabled: () => isOpen() && canShowSummary(),
   },
   // These commands come first, so they take priority over other commands with the same keys.
-  ...LETTERS.map(
+  ...CHOICE_LETTERS.map(
     (letter, place): Command => ({
       id: `answer-${letter}`,
       title: `Choose answer ${letter} in Predict`,
       group: 'steps',
       keys: [letter.toLowerCase()],
-      run: () => useAsking.getState().choose?.(place),
-      enabled: () => useAsking.getState().choose !== undefined,
+      run: () => useQuizControls.getState().choose?.(place),
+      enabled: () => useQuizControls.getState().choose !== undefined,
     }),
   ),
   {
@@ -146,8 +157,8 @@ export const keyCommands: readonly Command[] = [
     title: 'Next question',
     group: 'steps',
     keys: ['n'],
-    run: () => useAsking.getState().goToNextQuestion?.(),
-    enabled: () => useAsking.getState().goToNextQuestion !== undefined,
+    run: () => useQuizControls.getState().goToNextQuestion?.(),
+    enabled: () => useQuizControls.getState().goToNextQuestion !== undefined,
   },
   {
     id: 'pace',
@@ -254,7 +265,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Mod+z'],
     repeats: true,
     run: undo,
-    enabled: () => isOpen() && lastDeed(useSession.getState().undoHistory) !== undefined,
+    enabled: () => isOpen() && entryToUndo(useSession.getState().undoHistory) !== undefined,
   },
   {
     id: 'redo',
@@ -263,7 +274,7 @@ export const keyCommands: readonly Command[] = [
     keys: ['Mod+Shift+z', 'Mod+y'],
     repeats: true,
     run: redo,
-    enabled: () => isOpen() && nextDeed(useSession.getState().undoHistory) !== undefined,
+    enabled: () => isOpen() && entryToRedo(useSession.getState().undoHistory) !== undefined,
   },
   {
     id: 'futures',
@@ -271,10 +282,11 @@ export const keyCommands: readonly Command[] = [
     group: 'actions',
     keys: ['w'],
     keywords: 'futures could happen arrive permute race',
-    run: () => (useAsked.getState().isOpen ? useAsked.getState().close() : useAsked.getState().open()),
+    run: () =>
+      useWhatIfStore.getState().isOpen ? useWhatIfStore.getState().close() : useWhatIfStore.getState().open(),
     enabled: () => {
       const run = opened()
-      return run !== undefined && canAsk(run)
+      return run !== undefined && isWhatIfAvailable(run)
     },
   },
   {
@@ -282,8 +294,8 @@ export const keyCommands: readonly Command[] = [
     title: 'Close “What if?”',
     group: 'actions',
     keys: ['Escape'],
-    run: () => useAsked.getState().close(),
-    enabled: () => isOpen() && useAsked.getState().isOpen,
+    run: () => useWhatIfStore.getState().close(),
+    enabled: () => isOpen() && useWhatIfStore.getState().isOpen,
   },
   {
     id: 'versus',
@@ -291,7 +303,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['d'],
     keywords: 'difference versus',
-    run: () => compareIn(opened()?.scenario.lab ?? ''),
+    run: () => openComparePage(opened()?.scenario.lab ?? ''),
     enabled: () => isOpen() && !isEmbedded,
   },
   {
@@ -300,7 +312,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['y'],
     keywords: 'terms explain',
-    run: toggleWhy,
+    run: toggleWhyPanel,
     enabled: () => isOpen() && !isEmbedded,
   },
   {
@@ -308,8 +320,8 @@ export const keyCommands: readonly Command[] = [
     title: 'Close “Why?”',
     group: 'actions',
     keys: ['Escape'],
-    run: closeWhy,
-    enabled: () => isOpen() && isAskingWhy(),
+    run: closeWhyPanel,
+    enabled: () => isOpen() && isWhyPanelOpen(),
   },
   {
     id: 'present',
@@ -320,7 +332,7 @@ export const keyCommands: readonly Command[] = [
       const { page, presenting, present } = useView.getState()
       present(!presenting)
       // A lecture's overview page is not meant for an audience, so go on to the next lecture stop.
-      if (page?.kind === 'lecture') pageSteps()?.forward?.()
+      if (page?.kind === 'lecture') getPageStepHandlers()?.forward?.()
     },
     // A page declares presenter support with `data-projected`. A key press while a run is loading also counts.
     enabled: () =>
@@ -367,7 +379,7 @@ export const keyCommands: readonly Command[] = [
     title: 'Leave this layer and show all layers',
     group: 'view',
     keys: ['Escape'],
-    run: () => goInside(undefined),
+    run: () => setActiveLayer(undefined),
     enabled: () => isOpen() && useView.getState().lens !== undefined,
   },
   {
@@ -409,7 +421,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['+', '='],
     repeats: true,
-    run: () => useCamera.getState().controls?.zoomBy(CLOSER),
+    run: () => useCamera.getState().controls?.zoomBy(ZOOM_STEP_FACTOR),
     enabled: canZoom,
   },
   {
@@ -418,7 +430,7 @@ export const keyCommands: readonly Command[] = [
     group: 'view',
     keys: ['-'],
     repeats: true,
-    run: () => useCamera.getState().controls?.zoomBy(1 / CLOSER),
+    run: () => useCamera.getState().controls?.zoomBy(1 / ZOOM_STEP_FACTOR),
     enabled: canZoom,
   },
   {

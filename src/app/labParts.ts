@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { Lab, LabViews, ListedLab } from '../labs/lab.ts'
 import { useNotices } from '../store/notices.ts'
-import { VERSUS } from '../store/versus/side.ts'
+import { COMPARE_PAGE_ID } from '../store/versus/side.ts'
 
 /** Loads the run page that all labs share. */
 export const loadLabPage = () => import('./LabPage.tsx')
@@ -32,7 +32,7 @@ const views = new LatePart<LabViews>(async (lab) => {
   return { ...loaded, panes: [challengePane, ...loaded.panes] }
 })
 const ANY_TWO = {
-  id: VERSUS,
+  id: COMPARE_PAGE_ID,
   title: 'Compare two runs',
   hint: 'Any two scenarios, branches or settings, side by side',
 }

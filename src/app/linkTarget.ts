@@ -2,23 +2,23 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import { findSimilarNames, formatSuggestions } from '../engine/text/alike.ts'
 import type { Lab, ListedLab } from '../labs/lab.ts'
 import { loadProtocol } from '../protocols/registry.ts'
-import { loadBuiltIn } from '../store/builtIn.ts'
+import { loadBuiltInScenario } from '../store/builtIn.ts'
 import { isEmbedded } from '../store/embedded.ts'
-import type { Lens } from '../store/lens.ts'
-import { type Link, parseLink } from '../store/link.ts'
-import type { Source } from '../store/opened.ts'
-import { attachFiles } from '../store/scenarioFiles.ts'
-import { alwaysInKeySteps } from '../store/steppingMode.ts'
+import type { LayerLens } from '../store/lens.ts'
+import { type ParsedLink, parseLink } from '../store/link.ts'
+import type { ScenarioSource } from '../store/opened.ts'
+import { attachScenarioFiles } from '../store/scenarioFiles.ts'
+import { scenariosAlwaysInKeySteps } from '../store/steppingMode.ts'
 import { listLab, loadLabViews } from './labParts.ts'
 
 /** The loaded scenario and layer that a link points to. */
 export interface Target {
-  readonly link: Link
+  readonly link: ParsedLink
   readonly scenario: Scenario
-  readonly source: Source
+  readonly source: ScenarioSource
   /** False if the link names only a lab or a scenario. The run then opens at the start of the lesson. */
   readonly hasStep: boolean
-  readonly lens?: Lens
+  readonly lens?: LayerLens
 }
 
 /** The reason why a link cannot be opened, as text for a notice. */
@@ -69,10 +69,10 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
     const titles = labs.map(({ id, title }) => `${title} (${id})`)
     return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
   }
-  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) alwaysInKeySteps.add(name)
+  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosAlwaysInKeySteps.add(name)
   const hasStep = Boolean(path.split('/')[3])
   if (link.scenario.kind === 'own') {
-    const own = await attachFiles(await withBeats(link.scenario.scenario))
+    const own = await attachScenarioFiles(await withBeats(link.scenario.scenario))
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
     return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
   }
@@ -80,7 +80,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
   const name = link.scenario.kind === 'first' ? first : link.scenario.name
   const file = lab.scenarios.find((one) => one.name === name)
   if (file === undefined) return unknownScenario(lab, name)
-  const loaded = await loadBuiltIn(file.name)
+  const loaded = await loadBuiltInScenario(file.name)
   if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
   return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file.name } }
 }
@@ -88,7 +88,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<Target | Wro
 /** An edited scenario from a link inherits the key steps of the built-in scenario that it is based on. */
 async function withBeats(scenario: Scenario): Promise<Scenario> {
   if (scenario.basedOn === undefined) return scenario
-  const original = await loadBuiltIn(scenario.basedOn)
+  const original = await loadBuiltInScenario(scenario.basedOn)
   const beats = scenario.beats ?? (original.ok ? original.scenario.beats : undefined)
   return beats ? { ...scenario, beats } : scenario
 }

@@ -1,5 +1,5 @@
 import type { LabContents } from '../labs/lab.ts'
-import { loadBuiltIn } from '../store/builtIn.ts'
+import { loadBuiltInScenario } from '../store/builtIn.ts'
 import { useNotices } from '../store/notices.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
@@ -9,7 +9,7 @@ import { openScenario } from './openScenario.ts'
 /** Opens an almost empty custom scenario. Actions that the user performs at the end of the run are added to it. */
 export function newScenario({ blankScenario }: Pick<LabContents, 'blankScenario'>): Promise<void> {
   return askFor(async (isWanted) => {
-    const loaded = await loadBuiltIn(blankScenario)
+    const loaded = await loadBuiltInScenario(blankScenario)
     if (!isWanted()) return
     if (!loaded.ok) {
       useNotices.getState().show({ kind: 'error', title: 'Could not create a new scenario', lines: loaded.lines })

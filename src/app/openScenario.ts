@@ -1,11 +1,11 @@
 import { realignUserActions } from '../engine/run/placeActions.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
-import { goInside } from '../store/inside.ts'
+import { setActiveLayer } from '../store/inside.ts'
 import { useNotices } from '../store/notices.ts'
-import type { Source } from '../store/opened.ts'
+import type { ScenarioSource } from '../store/opened.ts'
 import { usePlayer } from '../store/player.ts'
-import { type Place, useSession } from '../store/session.ts'
+import { type SessionPosition, useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { arrive } from './asked.ts'
 
@@ -33,8 +33,8 @@ export async function showWarnings(source?: string): Promise<void> {
  */
 export async function openScenario(
   scenario: Scenario,
-  source: Source,
-  place?: Place,
+  source: ScenarioSource,
+  place?: SessionPosition,
 ): Promise<{ readonly stepExists: boolean } | undefined> {
   stopMotion()
   try {
@@ -43,7 +43,7 @@ export async function openScenario(
       ? { scenario, strays: [] }
       : realignUserActions(getLoadedProtocol(scenario.lab), scenario)
     // A layer applies only to the runs of one lab, so leave it.
-    goInside(undefined)
+    setActiveLayer(undefined)
     const opening = useSession.getState().open(placed.scenario, source, place)
     // The selected node and the followed word belong to the previous scenario.
     useView.getState().select(undefined)

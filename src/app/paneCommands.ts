@@ -1,5 +1,5 @@
 import type { LabCommand, Pane } from '../labs/lab.ts'
-import { shownRun } from '../store/inside.ts'
+import { getVisibleRun } from '../store/inside.ts'
 import { useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
 
@@ -11,7 +11,7 @@ const view = () => useView.getState()
 /** Returns commands that bring a pane to the front or, in presenter mode, show it beside the figure. */
 export function paneCommands(panes: readonly Pane[]): readonly LabCommand[] {
   const canShow = ({ appliesTo }: Pane) => {
-    const opened = shownRun()
+    const opened = getVisibleRun()
     const isMeant = opened !== undefined && (appliesTo?.(opened.scenario) ?? true)
     return isMeant && view().page === undefined && window.innerWidth >= WIDE
   }

@@ -1,14 +1,14 @@
 import type { Recording } from '../engine/record/recording.ts'
 import { formatStepNumber } from '../scene/stepNumber.ts'
-import { stepWithMark } from '../store/eventMark.ts'
-import { goInside } from '../store/inside.ts'
+import { findStepByEventHash } from '../store/eventMark.ts'
+import { setActiveLayer } from '../store/inside.ts'
 import { isInLecture } from '../store/lecture.ts'
-import { placeOf, withNames } from '../store/linkedPlace.ts'
+import { resolveLink, upgradeV1Link } from '../store/linkedPlace.ts'
 import { useNotices } from '../store/notices.ts'
-import type { Snapshot } from '../store/opened.ts'
+import type { SessionSnapshot } from '../store/opened.ts'
 import { usePlayer } from '../store/player.ts'
 import { useSession } from '../store/session.ts'
-import { applyLinkedPace, goToLessonStart, openLesson } from '../store/steppingMode.ts'
+import { applyLinkedSteppingMode, goToLessonStart, openLesson } from '../store/steppingMode.ts'
 import { useView } from '../store/view.ts'
 import { arrive } from './asked.ts'
 import type { Target, Wrong } from './linkTarget.ts'
@@ -27,14 +27,14 @@ export interface Followed {
  */
 export async function showTarget(target: Target, change: (show: () => void) => boolean): Promise<Followed | Wrong> {
   const { link, scenario, source } = target
-  const isMeant = (state: Snapshot) => isPartOf(target, state)
+  const isMeant = (state: SessionSnapshot) => isPartOf(target, state)
   const { opened, undoHistory } = useSession.getState()
   const isOpen = opened !== undefined && isMeant(opened)
   const isKept = opened && undoHistory.entries.some(({ before, after }) => isMeant(before) || isMeant(after))
   const place =
     isOpen || isKept
-      ? { ...(await withNames(link, source.builtIn, scenario)), hasUnmatchedActions: false }
-      : await placeOf(link, scenario, source.builtIn)
+      ? { ...(await upgradeV1Link(link, source.builtIn, scenario)), hasUnmatchedActions: false }
+      : await resolveLink(link, scenario, source.builtIn)
   if ('kind' in place) return place
   const { cursor, event, hasUnmatchedActions } = place
   let opening: ReturnType<typeof openScenario> | undefined
@@ -49,7 +49,7 @@ export async function showTarget(target: Target, change: (show: () => void) => b
       arrive()
     }
     // If the run fails to open, the previous run stays on screen, and that run may have no layers.
-    if (useSession.getState().opened?.scenario.lab === scenario.lab) goInside(target.lens)
+    if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveLayer(target.lens)
   })
   const isRefused = opening !== undefined && (await opening) === undefined
   const { recording, cursor: reached } = useSession.getState().opened ?? {}
@@ -68,7 +68,7 @@ export async function showTarget(target: Target, change: (show: () => void) => b
 }
 
 async function setMode({ link, hasStep }: Target): Promise<void> {
-  if (hasStep) return applyLinkedPace(link.pace)
+  if (hasStep) return applyLinkedSteppingMode(link.pace)
   // A presenter in Key steps mode keeps that mode even in a short run. A lecture keeps either mode.
   const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
   return isInLecture() || isPresentingKeySteps ? goToLessonStart() : openLesson()
@@ -85,10 +85,10 @@ async function find(
 ): Promise<number | undefined> {
   await recorded(recording, expected)
   if (event === undefined || event === 'x') return expected
-  const found = stepWithMark(recording, event, expected)
+  const found = findStepByEventHash(recording, event, expected)
   if (found !== undefined) return found
   await recorded(recording, Number.POSITIVE_INFINITY)
-  return stepWithMark(recording, event, expected)
+  return findStepByEventHash(recording, event, expected)
 }
 
 /** Waits until the recording reaches the step, stops, or is replaced by another run. */
@@ -108,7 +108,7 @@ function recorded(recording: Recording<unknown>, step: number): Promise<void> {
 }
 
 /** Returns whether the link points into the snapshot's branch tree. */
-function isPartOf({ link, scenario, source }: Target, state: Snapshot): boolean {
+function isPartOf({ link, scenario, source }: Target, state: SessionSnapshot): boolean {
   if (source.builtIn !== state.source.builtIn) return false
   if (source.builtIn === undefined && !isSame(scenario, state.scenario)) return false
   return isSame(link.branches, state.tree.origins.slice(0, link.branches.length))

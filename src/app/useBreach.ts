@@ -1,18 +1,18 @@
 import { useMemo } from 'react'
 import type { LabViews } from '../labs/lab.ts'
-import { breachesOf } from '../scene/breaches.ts'
+import { findFirstViolations } from '../scene/breaches.ts'
 import { formatStepNumber } from '../scene/stepNumber.ts'
-import type { Opened } from '../store/opened.ts'
+import type { OpenRun } from '../store/opened.ts'
 
 /** Returns a sentence about a violated invariant, at the step of the violation and again at the end of the run. */
 export function useBreach(
-  { recording, protocol, cursor, tree, branch }: Opened,
+  { recording, protocol, cursor, tree, branch }: OpenRun,
   isAtEnd: boolean,
   breachWords: LabViews['describeViolation'],
 ): { says: string; isBroken: boolean } | undefined {
   const isJudged = recording.complete && breachWords !== undefined
   const breaches = useMemo(
-    () => (isJudged ? breachesOf(recording, protocol.suite.properties) : []),
+    () => (isJudged ? findFirstViolations(recording, protocol.suite.properties) : []),
     [isJudged, recording, protocol],
   )
   if (!isJudged) return undefined

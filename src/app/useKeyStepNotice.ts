@@ -2,13 +2,13 @@ import { useEffect } from 'react'
 import { unresolvedKeyStepWarnings } from '../engine/record/keySteps.ts'
 import { inheritsKeySteps } from '../store/builtIn.ts'
 import { useNotices } from '../store/notices.ts'
-import type { Opened } from '../store/opened.ts'
+import type { OpenRun } from '../store/opened.ts'
 
 /**
  * Warns the author of a scenario about key steps that do not occur in its run. A branch or an edited built-in scenario
  * is expected to miss some, and gets derived key steps instead.
  */
-export function useKeyStepNotice(opened: Opened | undefined): void {
+export function useKeyStepNotice(opened: OpenRun | undefined): void {
   const isChecked = opened !== undefined && opened.branch === 0 && opened.recording.complete
   const recording = isChecked ? opened.recording : undefined
   const scenario = opened?.scenario

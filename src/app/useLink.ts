@@ -3,10 +3,10 @@ import type { Lab } from '../labs/lab.ts'
 import { formatStepNumber } from '../scene/stepNumber.ts'
 import { formatLink } from '../store/link.ts'
 import { useNotices } from '../store/notices.ts'
-import type { Opened } from '../store/opened.ts'
+import type { OpenRun } from '../store/opened.ts'
 import { useSession } from '../store/session.ts'
-import { paceForLink } from '../store/steppingMode.ts'
-import { type Page, useView } from '../store/view.ts'
+import { steppingModeForLink } from '../store/steppingMode.ts'
+import { type PageRoute, useView } from '../store/view.ts'
 import { LinkSync } from './LinkSync.ts'
 import { openPath, setLinkFlush } from './openPath.ts'
 
@@ -45,11 +45,11 @@ export function keepInAddress(lab: string, id: string, rest: string): void {
 export function currentLink(): string | undefined {
   const { page, lens } = useView.getState()
   const { opened } = useSession.getState()
-  const path = page === undefined ? opened && formatLink(opened, lens?.id, paceForLink(opened)) : pathOf(page)
+  const path = page === undefined ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened)) : pathOf(page)
   return path === undefined ? undefined : linkTo(path)
 }
 
-function pathOf(page: Page): string {
+function pathOf(page: PageRoute): string {
   if (page.kind === 'lab') return ['', page.lab, page.id, ...(page.rest === '' ? [] : [page.rest])].join('/')
   return page.kind === 'home' ? '/' : `/${page.id}`
 }
@@ -74,7 +74,7 @@ export const copyLink = () => copyPlace('link', (link) => link)
 /** Copies an iframe tag that embeds the current step to the clipboard and shows a confirmation. */
 export const copyEmbedCode = () => copyPlace('embed code', embedCode)
 
-function embedCode(link: string, { scenario }: Opened): string {
+function embedCode(link: string, { scenario }: OpenRun): string {
   const address = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
   const [src, title] = [address, `Clusterscope: ${scenario.title}`].map((text) =>
     text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
@@ -82,7 +82,7 @@ function embedCode(link: string, { scenario }: Opened): string {
   return `<iframe src="${src}" title="${title}" width="800" height="500" style="border: 0"></iframe>`
 }
 
-async function copyPlace(what: string, textOf: (link: string, opened: Opened) => string): Promise<void> {
+async function copyPlace(what: string, textOf: (link: string, opened: OpenRun) => string): Promise<void> {
   const { show } = useNotices.getState()
   const { opened } = useSession.getState()
   const link = currentLink()

@@ -1,7 +1,7 @@
 import { useEffect, useSyncExternalStore } from 'react'
 import { usePreferences } from '../store/preferences.ts'
 import { useView } from '../store/view.ts'
-import { useZoom } from '../store/zoom.ts'
+import { usePresenterZoom } from '../store/zoom.ts'
 
 const DARK = '(prefers-color-scheme: dark)'
 
@@ -26,7 +26,7 @@ function useShownTheme(): 'light' | 'dark' {
 export function useTheme(): void {
   const theme = useShownTheme()
   const presenting = useView((view) => view.presenting)
-  const zoom = useZoom()
+  const zoom = usePresenterZoom()
   useEffect(() => {
     document.documentElement.dataset.theme = theme
   }, [theme])

@@ -2,10 +2,10 @@ import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
 import type { RunFacts } from '../engine/run/claim.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import type { Asker } from '../scene/predict/question.ts'
+import type { QuestionGenerator } from '../scene/predict/question.ts'
 import type { LaneSource } from '../scene/spaceTime.ts'
-import type { Lens } from '../store/lens.ts'
-import type { Opened } from '../store/opened.ts'
+import type { LayerLens } from '../store/lens.ts'
+import type { OpenRun } from '../store/opened.ts'
 import type { PaneId } from '../store/paneId.ts'
 import type { Explaining } from '../ui/why/explaining.ts'
 import type { Lessons } from './lesson.ts'
@@ -92,7 +92,7 @@ export interface Lab {
   /** Loads the components that show a run of the lab. */
   load(): Promise<LabViews>
   /** Loads the lenses, which show one layer of this lab's runs with the views of another lab. */
-  loadLenses?(): Promise<readonly Lens[]>
+  loadLenses?(): Promise<readonly LayerLens[]>
 }
 
 /** The scenarios and pages of a lab. */
@@ -160,14 +160,14 @@ export interface LabViews extends Explaining, LaneSource {
     readonly examples?: Readonly<Partial<Record<'disable', string>>>
   }
   /** A remedy for a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
-  readonly remedy?: (opened: Opened) => LabRemedy | undefined
+  readonly remedy?: (opened: OpenRun) => LabRemedy | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
   readonly intro?: {
-    isFor(opened: Opened): boolean
+    isFor(opened: OpenRun): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
   /** Loads the lab's own Predict questions, which take precedence over the generic questions. */
-  readonly loadQuestions?: () => Promise<{ askers: readonly Asker[] }>
+  readonly loadQuestions?: () => Promise<{ askers: readonly QuestionGenerator[] }>
   /**
    * Returns a clause that explains a property violation, for a lab whose figure does not show the violation. It appears
    * below the narration.

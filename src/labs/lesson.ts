@@ -1,4 +1,4 @@
-import type { Opened } from '../store/opened.ts'
+import type { OpenRun } from '../store/opened.ts'
 
 /** A link to a scenario or page. */
 export interface Destination {
@@ -29,9 +29,9 @@ export interface Lessons {
   /** The lessons by built-in scenario name. */
   readonly byScenario: Readonly<Record<string, Lesson>>
   /** Returns the lesson for an edited scenario, if the lab can confirm that the lesson is still true of that run. */
-  readonly forEdited?: (opened: Opened) => Lesson | undefined
+  readonly forEdited?: (opened: OpenRun) => Lesson | undefined
   /** Replaces `fallback` for the runs of a second topic in the same lab. */
-  readonly fallbackFor?: (opened: Opened) => Lessons['fallback'] | undefined
+  readonly fallbackFor?: (opened: OpenRun) => Lessons['fallback'] | undefined
   /**
    * Used for the user's own scenarios, edited scenarios and branches. Edited scenarios and branches keep their
    * original's `next`.

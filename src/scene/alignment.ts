@@ -6,13 +6,13 @@ import type { ScenarioAction } from '../engine/scenario/scenario.ts'
  * A run, split at its scripted actions. Part 0 precedes the first action, and part k begins with the k-th action. Each
  * part lists its stops (the steps that are not background events) in order.
  */
-export type Parts = readonly (readonly number[])[]
+export type RunParts = readonly (readonly number[])[]
 
 /**
  * Splits a run at its scripted actions. User actions (`at_step`) do not begin a part, because they occur at different
  * points in each run. An action that causes no step has an empty part.
  */
-export function partsOf(recording: Recording<unknown>, actions: readonly ScenarioAction[]): Parts {
+export function splitRunByActions(recording: Recording<unknown>, actions: readonly ScenarioAction[]): RunParts {
   const partOf = new Map<number, number>()
   actions.forEach((action, index) => {
     if (action.at_step === undefined) partOf.set(index, partOf.size + 1)
@@ -31,7 +31,7 @@ export function partsOf(recording: Recording<unknown>, actions: readonly Scenari
  * A shared timeline for several runs of the same script. A position identifies an action and a number of stops within
  * that action. A run that finishes an action first waits for the other runs. Position 0 is the start.
  */
-export interface Alignment {
+export interface RunAlignment {
   /** The last position. */
   readonly length: number
   /** For each part, the position just before the part begins. */
@@ -54,10 +54,10 @@ export interface Alignment {
 }
 
 /** Aligns runs of the same script on one timeline. All runs must have the same number of parts. */
-export function align(runs: readonly Parts[]): Alignment {
+export function alignRuns(runs: readonly RunParts[]): RunAlignment {
   const parts = Math.max(0, ...runs.map((run) => run.length))
   const widths = Array.from({ length: parts }, (_, part) =>
-    runs.reduce((most, run) => Math.max(most, run[part]?.length ?? 0), 0),
+    runs.reduce((max, run) => Math.max(max, run[part]?.length ?? 0), 0),
   )
   const starts: number[] = []
   let length = 0
@@ -65,8 +65,8 @@ export function align(runs: readonly Parts[]): Alignment {
     starts.push(length)
     length += width
   }
-  const before = runs.map(stopsBefore)
-  const partAt = (position: number) => Math.max(0, firstWhere(parts, (p) => (starts[p] ?? 0) >= position) - 1)
+  const before = runs.map(lastStopsBeforeParts)
+  const partAt = (position: number) => Math.max(0, findFirstIndex(parts, (p) => (starts[p] ?? 0) >= position) - 1)
   const cursorAt = (run: number, position: number) => {
     const part = partAt(position)
     const stops = runs[run]?.[part] ?? []
@@ -81,7 +81,7 @@ export function align(runs: readonly Parts[]): Alignment {
       const part = partAt(position)
       return position - (starts[part] ?? 0) > (runs[run]?.[part]?.length ?? 0)
     },
-    positionOf: (run, cursor) => firstWhere(length, (position) => cursorAt(run, position) >= cursor),
+    positionOf: (run, cursor) => findFirstIndex(length, (position) => cursorAt(run, position) >= cursor),
     partAt,
     widthOf: (part) => widths[part] ?? 0,
     stopsIn: (run, part) => runs[run]?.[part]?.length ?? 0,
@@ -89,7 +89,7 @@ export function align(runs: readonly Parts[]): Alignment {
 }
 
 /** Returns the last stop before each part, or 0 (the start) if there is no earlier stop. */
-function stopsBefore(run: Parts): number[] {
+function lastStopsBeforeParts(run: RunParts): number[] {
   let last = 0
   return run.map((stops) => {
     const found = last
@@ -102,12 +102,12 @@ function stopsBefore(run: Parts): number[] {
  * Binary search: returns the first index below `count` that satisfies the predicate, or `count` if none does. The
  * predicate must also be true for all later indices.
  */
-function firstWhere(count: number, holds: (index: number) => boolean): number {
+function findFirstIndex(count: number, predicate: (index: number) => boolean): number {
   let low = 0
   let high = count
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (holds(middle)) high = middle
+    if (predicate(middle)) high = middle
     else low = middle + 1
   }
   return low

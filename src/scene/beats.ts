@@ -5,7 +5,7 @@ import type { Recording } from '../engine/record/recording.ts'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 
 /** A key step together with its step number in a recorded run. */
-export interface PlacedBeat {
+export interface LocatedKeyStep {
   readonly step: number
   readonly beat: ScenarioKeyStep
   /**
@@ -20,11 +20,11 @@ export interface PlacedBeat {
  *
  * @param byEvent whether to also search by event name, which requires naming every event of the run.
  */
-export function placeBeats(
+export function locateKeySteps(
   recording: Recording<unknown>,
   beats: readonly ScenarioKeyStep[],
   byEvent: boolean,
-): PlacedBeat[] {
+): LocatedKeyStep[] {
   const steps = resolveKeySteps(recording, beats, byEvent)
   return beats
     .flatMap((beat, i) => {
@@ -37,7 +37,7 @@ export function placeBeats(
 /**
  * Parses the claim (headline) of a key step into a sentence: `*text*` is highlighted, and `[name]` refers to a node.
  */
-export function claimSentence(claim: string, addresses: readonly Address[]): Sentence {
+export function parseClaim(claim: string, addresses: readonly Address[]): Sentence {
   return claim.split(/(\*[^*]+\*|\[[^\]]+\])/).flatMap((part): SentenceSegment[] => {
     if (part === '') return []
     const inner = part.slice(1, -1)
@@ -48,11 +48,11 @@ export function claimSentence(claim: string, addresses: readonly Address[]): Sen
 }
 
 /** Removes the asterisks and square brackets from a key step's claim. */
-export function plainClaim(claim: string): string {
+export function stripClaimMarkup(claim: string): string {
   return claim.replace(/[*[\]]/g, '')
 }
 
 /** Returns the plain text of a key step's claim up to its first colon. */
-export function shortClaim(claim: string): string {
-  return plainClaim(claim).replace(/:\s.*$|\.$/s, '')
+export function shortenClaim(claim: string): string {
+  return stripClaimMarkup(claim).replace(/:\s.*$|\.$/s, '')
 }

@@ -1,9 +1,9 @@
-import { branchRows, type ForkedBranch } from './forks.ts'
+import { branchTreeRows, type ForkedBranch } from './forks.ts'
 
 /**
  * A branch, drawn as a horizontal line in its own row. Horizontal positions are in 0..1, with forks ordered by step.
  */
-export interface Twig {
+export interface BranchLine {
   readonly id: number
   /** The position at which the line begins. */
   readonly from: number
@@ -16,25 +16,25 @@ export interface Twig {
 /**
  * Lays out the branch tree, one row per branch. The latest fork is placed next to its parent so that no lines cross.
  */
-export function twigsOf(branches: readonly ForkedBranch[]): Twig[] {
+export function layOutBranchTree(branches: readonly ForkedBranch[]): BranchLine[] {
   const stepOf = ({ origin }: ForkedBranch) => (origin ? (origin.action.at_step ?? 0) : -1)
   // A branch that forks before its parent begins is attached to an ancestor instead.
-  const hung = branches.map((branch) => {
+  const reparented = branches.map((branch) => {
     let parent = branches[branch.origin?.parent ?? -1]
     while (parent?.origin && stepOf(parent) >= stepOf(branch)) parent = branches[parent.origin.parent]
     return { id: branch.id, origin: branch.origin && parent && { ...branch.origin, parent: parent.id } }
   })
-  const steps = [...new Set(hung.map(stepOf))].sort((a, b) => a - b)
-  const rows = branchRows(hung.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
-    const branch = hung[id] as ForkedBranch
+  const steps = [...new Set(reparented.map(stepOf))].sort((a, b) => a - b)
+  const rows = branchTreeRows(reparented.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
+    const branch = reparented[id] as ForkedBranch
     const parentRow = all.findIndex((row) => row.id === branch.origin?.parent)
     return { id, from: steps.indexOf(stepOf(branch)) / steps.length, parentRow }
   })
-  const places = (some: typeof rows) => [...new Set(some.map(({ from }) => from))]
+  const positions = (some: typeof rows) => [...new Set(some.map(({ from }) => from))]
   return rows.map(({ id, from }, row) => ({
     id,
     from,
-    forks: places(rows.filter(({ parentRow }) => parentRow === row)),
-    passing: places(rows.slice(row + 1).filter(({ parentRow }) => parentRow < row)),
+    forks: positions(rows.filter(({ parentRow }) => parentRow === row)),
+    passing: positions(rows.slice(row + 1).filter(({ parentRow }) => parentRow < row)),
   }))
 }

@@ -1,18 +1,20 @@
 import type { Property } from '../engine/explore/property.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import { turnsOf } from './propertyHistory.ts'
+import { findPropertyChanges } from './propertyHistory.ts'
 
-export interface Breach {
+export interface FirstViolation {
   readonly property: Property
   readonly step: number
 }
 
 /** Returns the first violation of each safety (`always`) property, ordered by step. */
-export const breachesOf = (recording: Recording<unknown>, properties: readonly Property[]): Breach[] =>
+export const findFirstViolations = (recording: Recording<unknown>, properties: readonly Property[]): FirstViolation[] =>
   properties
     .flatMap((property, i) => {
       if (property.kind !== 'always') return []
-      const turn = turnsOf(recording, property, i).find(({ holds, isUndecided }) => !holds && !isUndecided)
-      return turn ? { property, step: turn.step } : []
+      const change = findPropertyChanges(recording, property, i).find(
+        ({ holds, isUndecided }) => !holds && !isUndecided,
+      )
+      return change ? { property, step: change.step } : []
     })
     .sort((a, b) => a.step - b.step)

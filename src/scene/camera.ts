@@ -1,5 +1,5 @@
-import type { Curve, Point } from './geometry.ts'
-import { pointAt, section } from './geometry.ts'
+import type { BezierCurve, Point } from './geometry.ts'
+import { curveSection, pointOnCurve } from './geometry.ts'
 
 /**
  * The zoom and pan of a figure: positions are scaled by `k` and shifted by `x` and `y` pixels. Shapes and text keep
@@ -12,10 +12,10 @@ export interface Camera {
 }
 
 /** Shows the whole figure, without zoom or pan. */
-export const HOME: Camera = { k: 1, x: 0, y: 0 }
+export const DEFAULT_CAMERA: Camera = { k: 1, x: 0, y: 0 }
 
 /** A rectangle given by its four edges, in pixels. */
-export interface Box {
+export interface PixelBounds {
   readonly left: number
   readonly top: number
   readonly right: number
@@ -23,11 +23,11 @@ export interface Box {
 }
 
 /** Returns the visible area of a figure of this size, extended by `margin` pixels on each side. */
-export function boxOf({ width, height }: { width: number; height: number }, margin = 0): Box {
+export function viewportBounds({ width, height }: { width: number; height: number }, margin = 0): PixelBounds {
   return { left: -margin, top: -margin, right: width + margin, bottom: height + margin }
 }
 
-export function contains({ left, top, right, bottom }: Box, { x, y }: Point): boolean {
+export function boundsContain({ left, top, right, bottom }: PixelBounds, { x, y }: Point): boolean {
   return x >= left && x <= right && y >= top && y <= bottom
 }
 
@@ -35,7 +35,7 @@ export function contains({ left, top, right, bottom }: Box, { x, y }: Point): bo
  * Returns the part of a quadratic curve from where it first enters `box` to where it last leaves, or undefined if the
  * curve never enters. With this, a message between off-screen nodes moves across the visible area.
  */
-export function clipped(curve: Curve, box: Box): Curve | undefined {
+export function clipCurve(curve: BezierCurve, box: PixelBounds): BezierCurve | undefined {
   const cuts = [
     ...crossings(curve, 'x', box.left),
     ...crossings(curve, 'x', box.right),
@@ -45,25 +45,25 @@ export function clipped(curve: Curve, box: Box): Curve | undefined {
   const ts = [0, ...cuts, 1]
   const inside = ts.flatMap((t, i) => {
     const next = ts[i + 1]
-    return next !== undefined && contains(box, pointAt(curve, (t + next) / 2)) ? [[t, next] as const] : []
+    return next !== undefined && boundsContain(box, pointOnCurve(curve, (t + next) / 2)) ? [[t, next] as const] : []
   })
   const [first, last] = [inside[0], inside.at(-1)]
   if (first === undefined || last === undefined) return undefined
-  return first[0] === 0 && last[1] === 1 ? curve : section(curve, first[0], last[1])
+  return first[0] === 0 && last[1] === 1 ? curve : curveSection(curve, first[0], last[1])
 }
 
 /** Returns the parameters t in (0, 1) at which the curve has the coordinate `at` on `axis`. */
-function crossings({ from, control, to }: Curve, axis: 'x' | 'y', at: number): number[] {
+function crossings({ from, control, to }: BezierCurve, axis: 'x' | 'y', at: number): number[] {
   const a = from[axis] - 2 * control[axis] + to[axis]
   const b = 2 * (control[axis] - from[axis])
   const c = from[axis] - at
-  const roots = Math.abs(a) < 1e-9 ? [-c / b] : rootsOf(a, b, c)
+  const roots = Math.abs(a) < 1e-9 ? [-c / b] : quadraticRoots(a, b, c)
   return roots.filter((t) => t > 0 && t < 1)
 }
 
-function rootsOf(a: number, b: number, c: number): number[] {
-  const square = b * b - 4 * a * c
-  if (square < 0) return []
-  const root = Math.sqrt(square)
+function quadraticRoots(a: number, b: number, c: number): number[] {
+  const discriminant = b * b - 4 * a * c
+  if (discriminant < 0) return []
+  const root = Math.sqrt(discriminant)
   return [(-b - root) / (2 * a), (-b + root) / (2 * a)]
 }

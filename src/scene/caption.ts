@@ -3,10 +3,10 @@ import type { Frame } from '../engine/record/frame.ts'
 import { type NarrationLabels, narrateStep } from '../engine/record/narrate.ts'
 
 /** The approximate number of characters that fit into two lines of narration. */
-const TWO_LINES = 140
+const MAX_CAPTION_LENGTH = 140
 
 /** In Predict mode, appends a question about the next step if the question fits. */
-function withQuestion(told: Sentence, { next }: Frame<unknown>): Sentence {
+function withQuestion(narration: Sentence, { next }: Frame<unknown>): Sentence {
   const question: Sentence =
     next?.kind === 'message'
       ? [
@@ -17,18 +17,18 @@ function withQuestion(told: Sentence, { next }: Frame<unknown>): Sentence {
       : next === undefined
         ? []
         : [' What happens next?']
-  const both = [...told, ...question]
-  return sentenceToText(both).length <= TWO_LINES ? both : told
+  const both = [...narration, ...question]
+  return sentenceToText(both).length <= MAX_CAPTION_LENGTH ? both : narration
 }
 
 /**
  * Returns the caption for step 0: as many sentences of the scenario's summary as fit into two lines, or else the title.
  */
-export function openingOf({ summary, title }: { readonly summary: string; readonly title: string }): string {
+export function openingCaption({ summary, title }: { readonly summary: string; readonly title: string }): string {
   let opening = ''
   for (const sentence of summary.split(/(?<=[.!?])\s+/)) {
     const longer = opening === '' ? sentence : `${opening} ${sentence}`
-    if (longer.length > TWO_LINES) break
+    if (longer.length > MAX_CAPTION_LENGTH) break
     opening = longer
   }
   return opening === '' ? title : opening
@@ -39,7 +39,7 @@ export function openingOf({ summary, title }: { readonly summary: string; readon
  *
  * @param opening the sentence to show before the first step.
  */
-export function captionOf(frame: Frame<unknown>, names: NarrationLabels, opening: string): Sentence {
+export function frameCaption(frame: Frame<unknown>, names: NarrationLabels, opening: string): Sentence {
   if (frame.last === undefined) return [opening]
   const narration = narrateStep(frame.last, names)
   return frame.revealsFuture ? narration : withQuestion(narration, frame)

@@ -20,11 +20,11 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan)
   const firstOfKind = new Map(milestones.toReversed().map(({ kind, step }) => [kind, step]))
   const all = milestones.map(({ step }) => step)
   const addMostDistant = (candidates: readonly number[]): boolean => {
-    const places = [...chosen].map((step) => recording.timelinePositionOf(step))
+    const positions = [...chosen].map((step) => recording.timelinePositionOf(step))
     let best = { step: start, distance: 0 }
     for (const step of candidates) {
-      const place = recording.timelinePositionOf(step)
-      const distance = Math.min(...places.map((other) => Math.abs(other - place)))
+      const position = recording.timelinePositionOf(step)
+      const distance = Math.min(...positions.map((other) => Math.abs(other - position)))
       if (step > start && distance > best.distance) best = { step, distance }
     }
     chosen.add(best.step)
@@ -47,7 +47,7 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan)
 }
 
 /** The steps that show the effect of an action: the action, the next two milestones, and its operation's return. */
-export function effectSteps(recording: Recording<unknown>, action: number): number[] {
+export function actionEffectSteps(recording: Recording<unknown>, action: number): number[] {
   const milestones = recording.milestones.filter(({ step }) => step > action).slice(0, 2)
   const returned = recording.operationRecords.find(({ invokedStep }) => invokedStep === action)?.returnedStep
   return [action, ...milestones.map(({ step }) => step), returned ?? action].filter((step) => step <= recording.length)

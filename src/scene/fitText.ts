@@ -2,7 +2,7 @@
  * Approximate widths of bold characters in the UI font, as fractions of the font size. Other characters have
  * `DEFAULT_CHARACTER_WIDTH`.
  */
-const WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
+const CHARACTER_WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
   [/[\p{M}\u200b-\u200f\u2066-\u2069]/u, 0],
   [/[ijlI.,:;'|!/()[\]· ]/, 0.3],
   [/[frt"*-]/, 0.42],
@@ -11,23 +11,24 @@ const WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
   [/[A-HJ-LN-VX-Z]/, 0.71],
   [/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u, 1.05],
 ]
-const USUAL = 0.61
+const DEFAULT_CHARACTER_WIDTH = 0.61
 
-const widthOf = (character: string) => WIDTHS.find(([one]) => one.test(character))?.[1] ?? USUAL
+const widthOf = (character: string) =>
+  CHARACTER_WIDTHS.find(([pattern]) => pattern.test(character))?.[1] ?? DEFAULT_CHARACTER_WIDTH
 
 /** Estimates the width of a text in any writing system, without measuring it in the DOM. */
-export function textWidth(text: string, fontSize: number): number {
+export function estimateTextWidth(text: string, fontSize: number): number {
   return Array.from(text).reduce((sum, character) => sum + widthOf(character), 0) * fontSize
 }
 
 /** Truncates a text with an ellipsis so that it fits into `width`. */
 export function fitText(text: string, width: number, fontSize: number): string {
-  if (textWidth(text, fontSize) <= width) return text
-  let left = width / fontSize - widthOf('…')
+  if (estimateTextWidth(text, fontSize) <= width) return text
+  let remaining = width / fontSize - widthOf('…')
   let shown = ''
   for (const character of text) {
-    left -= widthOf(character)
-    if (left < 0 && shown !== '') break
+    remaining -= widthOf(character)
+    if (remaining < 0 && shown !== '') break
     shown += character
   }
   return `${shown.trimEnd()}…`

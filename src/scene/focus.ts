@@ -3,7 +3,7 @@ import type { Frame, FrameSource } from '../engine/record/frame.ts'
 import { type StateFieldChange, type Step, stateChangesOf } from '../engine/record/step.ts'
 
 /** The event that a frame is about: its last step. The figure, the sentence and the code all describe this step. */
-export interface Focus {
+export interface FrameFocus {
   /** The step that produced this frame. */
   readonly lastStep: Step<unknown> | undefined
   /** The next step, if it is the arrival of a message and the user is not predicting it. */
@@ -17,7 +17,7 @@ export interface Focus {
   readonly nodes: readonly Address[]
 }
 
-export function focusOf(frame: Frame<unknown>): Focus {
+export function frameFocus(frame: Frame<unknown>): FrameFocus {
   const { last: done, next } = frame
   const arrives = next !== undefined && (next.kind === 'message' || next.kind === 'lost')
   const coming = arrives && frame.revealsFuture ? next : undefined
@@ -25,7 +25,7 @@ export function focusOf(frame: Frame<unknown>): Focus {
   const changes =
     done === undefined
       ? []
-      : shownChanges(done, frame.recording).filter((change) => change.before !== null || change.field !== 'status')
+      : visibleChanges(done, frame.recording).filter((change) => change.before !== null || change.field !== 'status')
   const nodes = new Set<Address>()
   const add = (value: unknown) => {
     if ((typeof value === 'number' || typeof value === 'string') && frame.status(value) !== undefined) nodes.add(value)
@@ -45,7 +45,7 @@ export function focusOf(frame: Frame<unknown>): Focus {
 /**
  * Returns the state changes of a step, except changes to the protocol's bookkeeping fields (such as pending requests).
  */
-export function shownChanges(
+export function visibleChanges(
   step: Step<unknown>,
   { bookkeeping }: Pick<FrameSource<unknown>, 'bookkeeping'>,
 ): StateFieldChange[] {
@@ -53,6 +53,6 @@ export function shownChanges(
 }
 
 /** Returns the change to one field of a node, if the focused step changed that field. */
-export function changeOf(focus: Focus, node: Address, field: string): StateFieldChange | undefined {
+export function findFocusedChange(focus: FrameFocus, node: Address, field: string): StateFieldChange | undefined {
   return focus.changes.find((change) => change.node === node && change.field === field)
 }

@@ -5,7 +5,7 @@ export interface ForkedBranch {
 }
 
 /** A step of the current branch at which other branches, or the current branch itself, begin. */
-export interface Fork {
+export interface ForkPoint {
   readonly step: number
   /** The branches that begin here. */
   readonly branches: readonly number[]
@@ -14,7 +14,7 @@ export interface Fork {
 /**
  * Returns the fork points of a branch in step order, including those in the history that it shares with its ancestors.
  */
-export function forksAlong(branches: readonly ForkedBranch[], current: number): Fork[] {
+export function findForkPoints(branches: readonly ForkedBranch[], current: number): ForkPoint[] {
   const sharedUntil = new Map<number, number>()
   let until = Number.POSITIVE_INFINITY
   for (let branch = branches[current]; branch !== undefined; ) {
@@ -41,7 +41,7 @@ export interface BranchRow {
 }
 
 /** Returns the branches in depth-first order, with siblings in order of creation. */
-export function branchRows(branches: readonly ForkedBranch[]): BranchRow[] {
+export function branchTreeRows(branches: readonly ForkedBranch[]): BranchRow[] {
   const children = new Map<number | undefined, number[]>()
   for (const { id, origin } of branches) {
     const siblings = children.get(origin?.parent)

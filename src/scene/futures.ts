@@ -3,7 +3,7 @@ import type { Property } from '../engine/explore/property.ts'
 import { errorSegment, type Sentence, type SentenceSegment } from '../engine/kernel/role.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
-export interface Outcome {
+export interface WhatIfOutcome {
   readonly results: readonly DeliveryOrderOutcome[]
   /** The labels of the milestones that this outcome reaches and at least one other outcome does not. */
   readonly milestones: readonly string[]
@@ -17,25 +17,25 @@ export interface Outcome {
  *
  * @param hidden the names of properties that do not apply to this scenario.
  */
-export function outcomesOf(
-  futures: readonly DeliveryOrderOutcome[],
+export function groupByOutcome(
+  results: readonly DeliveryOrderOutcome[],
   properties: readonly Property[],
   hidden: readonly string[] = [],
-): readonly Outcome[] {
+): readonly WhatIfOutcome[] {
   const labels = new Map(properties.map(({ name, label }) => [name, label]))
   // An `eventually` property that is false after every order does not distinguish the outcomes, so it is ignored.
-  const undone = properties
-    .filter(({ name, kind }) => kind === 'eventually' && futures.every(({ broken }) => broken.includes(name)))
+  const neverSatisfied = properties
+    .filter(({ name, kind }) => kind === 'eventually' && results.every(({ broken }) => broken.includes(name)))
     .map(({ name }) => name)
-  const milestoneLabels = new Map(futures.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
+  const milestoneLabels = new Map(results.flatMap(({ milestones }) => milestones.map(({ id, label }) => [id, label])))
   const groups = new Map<string, { results: DeliveryOrderOutcome[]; milestones: string[]; violated: string[] }>()
-  for (const future of futures) {
+  for (const result of results) {
     // Only the set of milestones matters, not their order or how often they occur.
-    const milestones = [...new Set(future.milestones.map(({ id }) => id))].sort()
-    const broken = future.broken.filter((name) => !hidden.includes(name) && !undone.includes(name))
+    const milestones = [...new Set(result.milestones.map(({ id }) => id))].sort()
+    const broken = result.broken.filter((name) => !hidden.includes(name) && !neverSatisfied.includes(name))
     const key = JSON.stringify([milestones, broken])
     const group = groups.get(key) ?? { results: [], milestones, violated: broken }
-    group.results.push(future)
+    group.results.push(result)
     groups.set(key, group)
   }
   const all = [...groups.values()]
@@ -52,7 +52,7 @@ export function outcomesOf(
 }
 
 /** Returns a short name that distinguishes an outcome from the others. */
-export function nameOf({ milestones, violated }: Outcome, all: readonly Outcome[]): string {
+export function formatOutcomeName({ milestones, violated }: WhatIfOutcome, all: readonly WhatIfOutcome[]): string {
   if (milestones.length > 0) return milestones.join(', ')
   if (violated.length > 0)
     return `${violated.map((label) => `“${label}”`).join(', ')} ${violated.length === 1 ? 'is' : 'are'} violated`
@@ -63,10 +63,10 @@ export function nameOf({ milestones, violated }: Outcome, all: readonly Outcome[
 /**
  * Returns the heading of an outcome: the events that distinguish it, or else the event that all its orders end with.
  */
-export function headingOf(outcome: Outcome, all: readonly Outcome[]): string {
+export function formatOutcomeHeading(outcome: WhatIfOutcome, all: readonly WhatIfOutcome[]): string {
   const { milestones, results, violated } = outcome
   if (milestones.length > 0) return milestones.join('; ')
-  const [lastEvent, ...others] = new Set(results.map((future) => future.milestones.at(-1)?.label))
+  const [lastEvent, ...others] = new Set(results.map((result) => result.milestones.at(-1)?.label))
   if (lastEvent !== undefined && others.length === 0) return lastEvent
   if (violated.length > 0) return 'An invariant is violated'
   if (all.length === 1) return 'The order does not change the result'
@@ -80,40 +80,40 @@ export function formatOrderCount(count: number, total: number): string {
 }
 
 /** Two outcome names of this many characters still fit in a two-line sentence. */
-const LONGEST_NAME = 40
+const MAX_NAME_LENGTH = 40
 
 /**
  * Summarizes all outcomes in the sentence above the figure.
  *
  * @param moved the number of in-flight messages that are reordered. The other messages keep their delays.
  */
-export function sentenceOf(
+export function summarizeOutcomes(
   { moved, others, total }: { readonly moved: number; readonly others: number; readonly total: number },
-  outcomes: readonly Outcome[],
+  outcomes: readonly WhatIfOutcome[],
 ): Sentence {
-  const begin =
+  const opening =
     others === 0
-      ? `${capital(inWords(moved))} messages are in flight. `
-      : `${capital(inWords(moved))} of the ${moved + others} messages in flight are reordered. `
+      ? `${capitalize(spellNumber(moved))} messages are in flight. `
+      : `${capitalize(spellNumber(moved))} of the ${moved + others} messages in flight are reordered. `
   const [first, second, ...more] = outcomes.map((outcome): SentenceSegment => {
-    const name = nameOf(outcome, outcomes)
+    const name = formatOutcomeName(outcome, outcomes)
     return outcome.violated.length > 0 ? errorSegment(name) : name
   })
-  if (first === undefined) return [begin]
+  if (first === undefined) return [opening]
   if (second === undefined) {
     const all = total === 2 ? 'Both delivery orders give' : `All ${total} delivery orders give`
-    return [begin, `${all} the same result`, ...(typeof first === 'string' ? [] : [': ', first]), '.']
+    return [opening, `${all} the same result`, ...(typeof first === 'string' ? [] : [': ', first]), '.']
   }
-  const isLong = outcomes.some((outcome) => nameOf(outcome, outcomes).length > LONGEST_NAME)
+  const isLong = outcomes.some((outcome) => formatOutcomeName(outcome, outcomes).length > MAX_NAME_LENGTH)
   if (more.length > 0 || isLong) {
-    return [begin, `The ${total} delivery orders give ${inWords(outcomes.length)} different results.`]
+    return [opening, `The ${total} delivery orders give ${spellNumber(outcomes.length)} different results.`]
   }
   if (outcomes.every(({ milestones }) => milestones.length === 0)) {
-    return [begin, `In ${outcomes[1]?.results.length} of the ${total} delivery orders, `, second, '.']
+    return [opening, `In ${outcomes[1]?.results.length} of the ${total} delivery orders, `, second, '.']
   }
   const [some, rest] = outcomes.map(({ results }) => results.length)
   return [
-    begin,
+    opening,
     `The result is “`,
     first,
     `” in ${some} of the ${total} delivery orders, and “`,
@@ -122,6 +122,6 @@ export function sentenceOf(
   ]
 }
 
-const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
-const inWords = (count: number) => WORDS[count] ?? String(count)
-const capital = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
+const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
+const spellNumber = (count: number) => NUMBER_WORDS[count] ?? String(count)
+const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)

@@ -5,7 +5,7 @@ export interface Point {
 }
 
 /** A rectangle given by its top left corner and its size, in pixels. */
-export interface Box {
+export interface PixelRect {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -13,7 +13,7 @@ export interface Box {
 }
 
 /** A quadratic Bézier curve, or a cubic one if it has a second control point. */
-export interface Curve {
+export interface BezierCurve {
   readonly from: Point
   readonly control: Point
   readonly control2?: Point
@@ -29,17 +29,17 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Returns the point of `curve` at `t` in 0..1. */
-export function pointAt({ from, control, control2, to }: Curve, t: number): Point {
+export function pointOnCurve({ from, control, control2, to }: BezierCurve, t: number): Point {
   if (control2 === undefined) return lerp(lerp(from, control, t), lerp(control, to, t), t)
   const [a, b, c] = [lerp(from, control, t), lerp(control, control2, t), lerp(control2, to, t)]
   return lerp(lerp(a, b, t), lerp(b, c, t), t)
 }
 
 /** Returns the part of `curve` between `start` and `end`, both in 0..1 (de Casteljau's algorithm). */
-export function section(curve: Curve, start: number, end: number): Curve {
+export function curveSection(curve: BezierCurve, start: number, end: number): BezierCurve {
   if (curve.control2 !== undefined) return cubicSection(curve, curve.control2, start, end)
-  const from = pointAt(curve, start)
-  const to = pointAt(curve, end)
+  const from = pointOnCurve(curve, start)
+  const to = pointOnCurve(curve, end)
   const control = lerp(lerp(curve.from, curve.control, start), lerp(curve.control, curve.to, start), end)
   return { from, control, to }
 }
@@ -48,10 +48,10 @@ export function section(curve: Curve, start: number, end: number): Curve {
  * Returns a part of a cubic curve. Each new control point is offset from its endpoint by a third of the derivative
  * there.
  */
-function cubicSection(curve: Curve, control2: Point, start: number, end: number): Curve {
+function cubicSection(curve: BezierCurve, control2: Point, start: number, end: number): BezierCurve {
   const { control } = curve
-  const from = pointAt(curve, start)
-  const to = pointAt(curve, end)
+  const from = pointOnCurve(curve, start)
+  const to = pointOnCurve(curve, end)
   const third = (end - start) / 3
   const slopeAt = (t: number): Point => {
     const [a, b] = [lerp(curve.from, control, t), lerp(control, control2, t)]
@@ -69,27 +69,28 @@ function cubicSection(curve: Curve, control2: Point, start: number, end: number)
 }
 
 /** Returns `curve` as the `d` attribute of an SVG path. */
-export function curvePath({ from, control, control2, to }: Curve): string {
-  if (control2 !== undefined) return `M${pair(from)}C${pair(control)} ${pair(control2)} ${pair(to)}`
-  return `M${pair(from)}Q${pair(control)} ${pair(to)}`
+export function curveToSvgPath({ from, control, control2, to }: BezierCurve): string {
+  if (control2 !== undefined)
+    return `M${formatSvgPoint(from)}C${formatSvgPoint(control)} ${formatSvgPoint(control2)} ${formatSvgPoint(to)}`
+  return `M${formatSvgPoint(from)}Q${formatSvgPoint(control)} ${formatSvgPoint(to)}`
 }
 
 /** Formats a point for an SVG path. Rounds to a tenth of a pixel, because finer differences are invisible. */
-export function pair({ x, y }: Point): string {
-  return `${round(x)} ${round(y)}`
+export function formatSvgPoint({ x, y }: Point): string {
+  return `${roundToTenth(x)} ${roundToTenth(y)}`
 }
 
-export function round(value: number): number {
+export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10
 }
 
 /** Returns the point on the line from `from` to `to` that is `by` pixels before `to`. */
-export function shortOf(from: Point, to: Point, by: number): Point {
-  const whole = distance(from, to)
-  return whole <= by ? from : lerp(from, to, 1 - by / whole)
+export function pointBeforeEnd(from: Point, to: Point, by: number): Point {
+  const length = distance(from, to)
+  return length <= by ? from : lerp(from, to, 1 - by / length)
 }
 
 /** The easing of a moving message: slow at both ends. `t` and the result are in 0..1. */
-export function easeTravel(t: number): number {
+export function easeInOut(t: number): number {
   return t * t * (3 - 2 * t)
 }

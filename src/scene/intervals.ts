@@ -1,7 +1,7 @@
-import { rowsOf } from './gantt.ts'
+import { assignBarRows } from './gantt.ts'
 
 /** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
-export interface Interval {
+export interface HistoryInterval {
   readonly id: number
   readonly lane: string
   readonly from: number
@@ -12,7 +12,7 @@ export interface Interval {
 }
 
 /** The position of an interval in the diagram. */
-export interface IntervalMark {
+export interface IntervalShape {
   readonly id: number
   readonly x1: number
   readonly x2: number
@@ -34,7 +34,7 @@ export interface IntervalLayout {
   readonly width: number
   readonly height: number
   readonly lanes: readonly IntervalLane[]
-  readonly marks: ReadonlyMap<number, IntervalMark>
+  readonly marks: ReadonlyMap<number, IntervalShape>
   /** Returns the x coordinate of a step. */
   x(step: number): number
   /**
@@ -43,7 +43,7 @@ export interface IntervalLayout {
    */
   rankOf(step: number): number
   /** Returns the x coordinate of a rank. */
-  xOfRank(place: number): number
+  xOfRank(rank: number): number
 }
 
 /** The minimum distance between two endpoints, in pixels, so that their order is visible. */
@@ -52,7 +52,7 @@ const GAP = 14
 const MARGIN = 10
 
 /** Returns how many intervals fit side by side into a width, ignoring their labels. */
-export const intervalsWithin = (available: number) => Math.floor(((available - 2 * MARGIN) / GAP + 1) / 2)
+export const maxIntervalsInWidth = (available: number) => Math.floor(((available - 2 * MARGIN) / GAP + 1) / 2)
 
 /**
  * Lays out intervals on an axis of steps. Only the order of the endpoints matters, so the axis is stretched to fit the
@@ -60,31 +60,31 @@ export const intervalsWithin = (available: number) => Math.floor(((available - 2
  * instead. Lanes are in the order of `names`.
  */
 export function layOutIntervals(
-  intervals: readonly Interval[],
+  intervals: readonly HistoryInterval[],
   names: readonly string[],
   { available, rowHeight }: { readonly available: number; readonly rowHeight: number },
 ): IntervalLayout {
   const ends = [...new Set(intervals.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b)
-  const places = new Map(ends.map((step, place) => [step, place]))
-  const placeAt = (step: number) => places.get(step) as number
-  const beside = spread(intervals, ends, placeAt, available)
+  const ranks = new Map(ends.map((step, rank) => [step, rank]))
+  const rankAt = (step: number) => ranks.get(step) as number
+  const beside = positionEndpoints(intervals, ends, rankAt, available)
   const fits = (beside.at(-1) ?? 0) + MARGIN <= available
-  const narrow = intervals.map((one) => ({ ...one, labelWidth: 0 }))
-  const xs = fits ? beside : spread(narrow, ends, placeAt, available)
+  const narrow = intervals.map((interval) => ({ ...interval, labelWidth: 0 }))
+  const xs = fits ? beside : positionEndpoints(narrow, ends, rankAt, available)
   const widest = Math.max(0, ...intervals.map(({ labelWidth }) => labelWidth))
   const width = Math.max(available, (xs.at(-1) ?? 0) + MARGIN, widest + 2 * MARGIN)
-  const marks = new Map<number, IntervalMark>()
+  const marks = new Map<number, IntervalShape>()
   const lanes: IntervalLane[] = []
   let y = 0
   for (const name of names) {
     const own = intervals
       .filter(({ lane }) => lane === name)
       .map(({ id, from, to, labelWidth }) => {
-        const [x1, x2] = [xs[placeAt(from)] as number, xs[placeAt(to)] as number]
-        const words = Math.min(x1, width - labelWidth)
-        return { id, x1, x2, labelX: words, end: Math.max(x2, words + labelWidth) }
+        const [x1, x2] = [xs[rankAt(from)] as number, xs[rankAt(to)] as number]
+        const labelX = Math.min(x1, width - labelWidth)
+        return { id, x1, x2, labelX, end: Math.max(x2, labelX + labelWidth) }
       })
-    const rows = rowsOf(own.map(({ labelX, end }) => ({ from: labelX, to: end })))
+    const rows = assignBarRows(own.map(({ labelX, end }) => ({ from: labelX, to: end })))
     own.forEach(({ end: _end, ...mark }, i) => {
       marks.set(mark.id, { ...mark, y: y + (rows[i]?.row ?? 0) * rowHeight })
     })
@@ -92,36 +92,36 @@ export function layOutIntervals(
     lanes.push({ name, y, rows: count })
     y += count * rowHeight
   }
-  const placeOf = (step: number) => placeAmong(ends, step)
-  const xOfPlace = (place: number) => between([0, ...xs, width], place + 1)
+  const placeOf = (step: number) => rankAmong(ends, step)
+  const xOfPlace = (rank: number) => interpolate([0, ...xs, width], rank + 1)
   return { width, height: y, lanes, marks, rankOf: placeOf, xOfRank: xOfPlace, x: (step) => xOfPlace(placeOf(step)) }
 }
 
 /** Returns the x coordinate of each endpoint, from left to right. */
-function spread(
-  intervals: readonly Interval[],
+function positionEndpoints(
+  intervals: readonly HistoryInterval[],
   ends: readonly number[],
-  placeAt: (step: number) => number,
+  rankAt: (step: number) => number,
   available: number,
 ): number[] {
-  const ending = new Map<number, Interval[]>()
-  for (const one of intervals) {
-    const others = ending.get(one.to)
-    if (others === undefined) ending.set(one.to, [one])
-    else others.push(one)
+  const ending = new Map<number, HistoryInterval[]>()
+  for (const interval of intervals) {
+    const others = ending.get(interval.to)
+    if (others === undefined) ending.set(interval.to, [interval])
+    else others.push(interval)
   }
   const xs: number[] = []
   for (const step of ends) {
-    const least = (ending.get(step) ?? []).map(({ from, labelWidth }) => (xs[placeAt(from)] ?? 0) + labelWidth)
+    const least = (ending.get(step) ?? []).map(({ from, labelWidth }) => (xs[rankAt(from)] ?? 0) + labelWidth)
     xs.push(Math.max(xs.length === 0 ? MARGIN : (xs.at(-1) as number) + GAP, ...least))
   }
   const needed = (xs.at(-1) ?? 0) - MARGIN
-  const room = available - 2 * MARGIN
-  return needed <= 0 || needed >= room ? xs : xs.map((x) => MARGIN + ((x - MARGIN) * room) / needed)
+  const usableWidth = available - 2 * MARGIN
+  return needed <= 0 || needed >= usableWidth ? xs : xs.map((x) => MARGIN + ((x - MARGIN) * usableWidth) / needed)
 }
 
 /** Returns the fractional rank of a step among `ends`: from -1 (step 0) to `ends.length` (after the last endpoint). */
-function placeAmong(ends: readonly number[], step: number): number {
+function rankAmong(ends: readonly number[], step: number): number {
   const after = ends.findIndex((end) => end > step)
   if (after < 0) return ends.at(-1) === step ? ends.length - 1 : ends.length
   const [low, high] = [after === 0 ? 0 : (ends[after - 1] as number), ends[after] as number]
@@ -130,9 +130,9 @@ function placeAmong(ends: readonly number[], step: number): number {
 }
 
 /** Interpolates linearly between the values of a list at a fractional index. */
-function between(values: readonly number[], place: number): number {
-  const low = Math.max(0, Math.min(values.length - 1, Math.floor(place)))
+function interpolate(values: readonly number[], rank: number): number {
+  const low = Math.max(0, Math.min(values.length - 1, Math.floor(rank)))
   const high = Math.min(values.length - 1, low + 1)
   const [from, to] = [values[low] as number, values[high] as number]
-  return from + (to - from) * (place - low)
+  return from + (to - from) * (rank - low)
 }

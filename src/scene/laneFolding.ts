@@ -4,7 +4,7 @@ import type { Step } from '../engine/record/step.ts'
 import type { StepWindow } from './stepAxis.ts'
 
 /** The timeline lanes that are drawn, from top to bottom. */
-export interface ShownLanes {
+export interface VisibleLanes {
   readonly addresses: readonly Address[]
   /** The number of hidden lanes. */
   readonly folded: number
@@ -13,7 +13,7 @@ export interface ShownLanes {
 }
 
 /** The maximum number of lanes, and the rules for choosing them. */
-export interface LaneRoom {
+export interface LaneFoldingOptions {
   readonly lanes: number
   /** Whether to hide idle lanes even if they would fit. */
   readonly hideIdle: boolean
@@ -44,15 +44,15 @@ function participants(recording: Recording<unknown>, window: StepWindow, cursor:
   }
   const reach = Math.max(cursor - window.first, window.last - cursor)
   add(cursor)
-  for (let away = 1; away <= reach; away++) {
-    add(cursor + away)
-    add(cursor - away)
+  for (let offset = 1; offset <= reach; offset++) {
+    add(cursor + offset)
+    add(cursor - offset)
   }
   return found
 }
 
 /** Returns the nodes of the current step and the next step. Their lanes must be visible. */
-function present(recording: Recording<unknown>, cursor: number): Set<Address> {
+function nodesAtCursor(recording: Recording<unknown>, cursor: number): Set<Address> {
   return new Set([...nodesOf(recording, cursor), ...nodesOf(recording, recording.stopAfter(cursor))])
 }
 
@@ -65,28 +65,32 @@ function present(recording: Recording<unknown>, cursor: number): Set<Address> {
  * @param previous the lanes shown so far. The same object is returned if they are still suitable.
  */
 export function foldLanes(
-  held: ShownLanes | undefined,
+  previous: VisibleLanes | undefined,
   lanes: readonly Address[],
   recording: Recording<unknown>,
   window: StepWindow,
   cursor: number,
-  room: LaneRoom,
-): ShownLanes {
-  const tells = (address: Address) => room.nodesWithContent?.has(address) ?? true
-  const taking = new Set([...participants(recording, window, cursor)].filter(tells))
-  const active = lanes.filter((address) => taking.has(address))
-  if (lanes.length <= room.lanes && !room.hideIdle) return sameOr(held, lanes, lanes, active)
+  limit: LaneFoldingOptions,
+): VisibleLanes {
+  const hasContent = (address: Address) => limit.nodesWithContent?.has(address) ?? true
+  const involved = new Set([...participants(recording, window, cursor)].filter(hasContent))
+  const active = lanes.filter((address) => involved.has(address))
+  if (lanes.length <= limit.lanes && !limit.hideIdle) return reuseIfEqual(previous, lanes, lanes, active)
   // A timeline without lanes is useless, so an idle window shows the first few lanes.
-  if (active.length === 0) return sameOr(held, lanes.slice(0, room.lanes), lanes, active)
-  if (active.length <= room.lanes) {
-    const filled = room.hideIdle ? active : fillUp(active, lanes, room.lanes)
-    return sameOr(held, filled, lanes, active)
+  if (active.length === 0) return reuseIfEqual(previous, lanes.slice(0, limit.lanes), lanes, active)
+  if (active.length <= limit.lanes) {
+    const filled = limit.hideIdle ? active : addIdleLanes(active, lanes, limit.lanes)
+    return reuseIfEqual(previous, filled, lanes, active)
   }
-  if (held !== undefined && stillServes(held, lanes, [...present(recording, cursor)].filter(tells), room)) return held
+  if (
+    previous !== undefined &&
+    canKeepLanes(previous, lanes, [...nodesAtCursor(recording, cursor)].filter(hasContent), limit)
+  )
+    return previous
   const known = new Set(lanes)
-  const nearest = new Set([...taking].filter((address) => known.has(address)).slice(0, room.lanes))
-  return sameOr(
-    held,
+  const nearest = new Set([...involved].filter((address) => known.has(address)).slice(0, limit.lanes))
+  return reuseIfEqual(
+    previous,
     lanes.filter((address) => nearest.has(address)),
     lanes,
     active,
@@ -94,33 +98,38 @@ export function foldLanes(
 }
 
 /** Returns the active lanes plus as many idle lanes as fit, in their original order. */
-function fillUp(active: readonly Address[], lanes: readonly Address[], room: number): Address[] {
+function addIdleLanes(active: readonly Address[], lanes: readonly Address[], limit: number): Address[] {
   const kept = new Set(active)
-  for (const address of lanes) if (kept.size < room) kept.add(address)
+  for (const address of lanes) if (kept.size < limit) kept.add(address)
   return lanes.filter((address) => kept.has(address))
 }
 
-function stillServes(held: ShownLanes, lanes: readonly Address[], needed: readonly Address[], room: LaneRoom): boolean {
-  if (held.addresses.length !== room.lanes || held.folded + room.lanes !== lanes.length) return false
+function canKeepLanes(
+  previous: VisibleLanes,
+  lanes: readonly Address[],
+  needed: readonly Address[],
+  limit: LaneFoldingOptions,
+): boolean {
+  if (previous.addresses.length !== limit.lanes || previous.folded + limit.lanes !== lanes.length) return false
   const known = new Set(lanes)
   return (
-    held.addresses.every((address) => known.has(address)) &&
-    needed.every((address) => !known.has(address) || held.addresses.includes(address))
+    previous.addresses.every((address) => known.has(address)) &&
+    needed.every((address) => !known.has(address) || previous.addresses.includes(address))
   )
 }
 
-function sameOr(
-  held: ShownLanes | undefined,
+function reuseIfEqual(
+  previous: VisibleLanes | undefined,
   addresses: readonly Address[],
   lanes: readonly Address[],
   active: readonly Address[],
-): ShownLanes {
+): VisibleLanes {
   const folded = lanes.length - addresses.length
   const foldedAreIdle = active.every((address) => addresses.includes(address))
   const same =
-    held?.folded === folded &&
-    held.foldedAreIdle === foldedAreIdle &&
-    held.addresses.length === addresses.length &&
-    held.addresses.every((address, i) => address === addresses[i])
-  return same ? held : { addresses, folded, foldedAreIdle }
+    previous?.folded === folded &&
+    previous.foldedAreIdle === foldedAreIdle &&
+    previous.addresses.length === addresses.length &&
+    previous.addresses.every((address, i) => address === addresses[i])
+  return same ? previous : { addresses, folded, foldedAreIdle }
 }

@@ -2,7 +2,7 @@ import type { Sentence, SentenceSegment } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { NarrationLabels } from '../engine/record/narrate.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
-import { shownChanges } from './focus.ts'
+import { visibleChanges } from './focus.ts'
 
 /** A node, call, key or changed value that a narration sentence refers to. */
 export interface Mention {
@@ -11,7 +11,7 @@ export interface Mention {
 }
 
 /** The items in the figure, the code and the timeline that a mention refers to. */
-export interface Meant {
+export interface MentionTargets {
   readonly nodes: readonly string[]
   readonly messages: readonly MessageRecord[]
   readonly steps: readonly number[]
@@ -24,34 +24,34 @@ export interface Meant {
 const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
 
 /** Finds the items that a mention in a frame's sentence refers to. */
-export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: NarrationLabels): Meant {
-  const done = frame.last
-  const told = done === undefined ? [] : [done]
-  const saying = (step: Step<unknown>) =>
+export function resolveMention({ kind, text }: Mention, frame: Frame<unknown>, names: NarrationLabels): MentionTargets {
+  const lastStep = frame.last
+  const narratedSteps = lastStep === undefined ? [] : [lastStep]
+  const matchingNotes = (step: Step<unknown>) =>
     step.notes.filter(
       ({ says = [], sends = [], value }) =>
         hasWord(value, text) ||
-        [...says, ...sends].some((part) => typeof part === 'object' && mentionIn(part).text === text),
+        [...says, ...sends].some((part) => typeof part === 'object' && segmentToMention(part).text === text),
     )
-  const lines = told.flatMap(saying).flatMap(({ line }) => line ?? [])
+  const lines = narratedSteps.flatMap(matchingNotes).flatMap(({ line }) => line ?? [])
   if (kind === 'node') {
-    const steps = told.filter(({ node }) => String(node) === text).map(({ index }) => index)
+    const steps = narratedSteps.filter(({ node }) => String(node) === text).map(({ index }) => index)
     return { nodes: [text], messages: [], steps, lines, fields: [] }
   }
   // A Predict question refers to the message that is about to arrive.
-  const asked = frame.revealsFuture ? undefined : frame.inFlight.find(({ id }) => id === frame.next?.messageId)
-  if (kind === 'call' && asked && names.label(asked.message) === text) {
-    const { from, to, sentStep } = asked
+  const arriving = frame.revealsFuture ? undefined : frame.inFlight.find(({ id }) => id === frame.next?.messageId)
+  if (kind === 'call' && arriving && names.label(arriving.message) === text) {
+    const { from, to, sentStep } = arriving
     return {
       nodes: [from, to].map(String),
-      messages: [asked],
+      messages: [arriving],
       steps: [sentStep],
       lines: [],
       fields: [],
       origin: sentStep,
     }
   }
-  const step = done
+  const step = lastStep
   const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap((id) => frame.recording.message(id) ?? [])
   const named = handled.filter(({ message }) => names.label(message) === text || hasWord(names.label(message), text))
   // A call that does not name a message, such as a user's get, refers to the messages that it sends.
@@ -67,19 +67,19 @@ export function meantBy({ kind, text }: Mention, frame: Frame<unknown>, names: N
     messages,
     steps: origin === undefined ? [] : [origin],
     lines,
-    fields: kind === 'change' && step ? shownChanges(step, frame.recording).map(({ field }) => field) : [],
+    fields: kind === 'change' && step ? visibleChanges(step, frame.recording).map(({ field }) => field) : [],
     origin,
   }
 }
 
 /** Converts a sentence segment to a mention. A `wrong` value is treated like any other changed value. */
-export function mentionIn(segment: Exclude<SentenceSegment, string>): Mention {
+export function segmentToMention(segment: Exclude<SentenceSegment, string>): Mention {
   const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as Mention['kind'])
   return { kind, text: String(Object.values(segment)[0]) }
 }
 
 /** Returns the distinct mentions in a sentence. */
-export function mentionsIn(sentence: Sentence): Mention[] {
-  const all = sentence.filter((segment) => typeof segment === 'object').map(mentionIn)
+export function listMentions(sentence: Sentence): Mention[] {
+  const all = sentence.filter((segment) => typeof segment === 'object').map(segmentToMention)
   return [...new Map(all.map((one) => [`${one.kind} ${one.text}`, one])).values()]
 }

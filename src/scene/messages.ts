@@ -10,7 +10,7 @@ import { inputKindOf } from '../engine/run/eventNames.ts'
 export type MessageTone = 'told' | 'next' | 'waiting' | 'lost'
 
 /** The display state of a message, shared by all views. */
-export interface MessageLook {
+export interface MessageAppearance {
   readonly tone: MessageTone
   /** Whether the next step ends the message's flight. The message moves on to its receiver during that step. */
   readonly arrives: boolean
@@ -20,17 +20,17 @@ export interface MessageLook {
   readonly lostAtReceiver: boolean
 }
 
-export interface ShownMessage {
+export interface VisibleMessage {
   readonly record: MessageRecord
-  readonly look: MessageLook
+  readonly look: MessageAppearance
 }
 
 /** Returns the messages that a frame shows: those in flight, in sending order, followed by those just lost. */
-export function shownMessages(frame: Frame<unknown>): ShownMessage[] {
-  const told = new Set(toldMessages(frame).map(({ id }) => id))
-  const arriving = arrivingMessage(frame)
-  const look = (record: MessageRecord, lost: boolean): MessageLook => ({
-    tone: lost ? 'lost' : told.has(record.id) ? 'told' : record.id === arriving ? 'next' : 'waiting',
+export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
+  const narrated = new Set(narratedMessages(frame).map(({ id }) => id))
+  const arriving = nextArrivingMessage(frame)
+  const look = (record: MessageRecord, lost: boolean): MessageAppearance => ({
+    tone: lost ? 'lost' : narrated.has(record.id) ? 'told' : record.id === arriving ? 'next' : 'waiting',
     arrives: record.id === arriving,
     sentNow: record.sentStep === frame.cursor,
     lostAtReceiver: lost && record.lost === 'receiverDown',
@@ -46,7 +46,7 @@ export function shownMessages(frame: Frame<unknown>): ShownMessage[] {
  * that the step acted on. A message whose arrival is a background event counts only if the narration quotes a call and
  * the step sent a single kind of message, such as a round of probes.
  */
-export function toldMessages({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
+export function narratedMessages({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
   if (last === undefined) return []
   const sends =
     last.notes.some((note) => note.sends !== undefined || note.says !== undefined) || last.kind === 'duplicate'
@@ -60,7 +60,7 @@ export function toldMessages({ last, inFlight, recording }: Frame<unknown>): Mes
 }
 
 /** Returns the message that arrives or is lost in the next step, if any. */
-export function arrivingMessage({ next }: Frame<unknown>): MessageId | undefined {
+export function nextArrivingMessage({ next }: Frame<unknown>): MessageId | undefined {
   const ends = next?.kind === 'message' || next?.kind === 'lost' || next?.kind === 'deliver'
   return ends ? (next.messageId ?? undefined) : undefined
 }
@@ -69,10 +69,10 @@ export function arrivingMessage({ next }: Frame<unknown>): MessageId | undefined
  * Comparator that sorts the messages most relevant to the frame first. The first message gets the best position, is
  * drawn on top, and keeps its label when space is short.
  */
-export function byImportance(a: MessageLook, b: MessageLook): number {
+export function byMessageImportance(a: MessageAppearance, b: MessageAppearance): number {
   return importance(b) - importance(a)
 }
 
-function importance({ tone, arrives }: MessageLook): number {
+function importance({ tone, arrives }: MessageAppearance): number {
   return { told: arrives ? 4 : 3, lost: 2, next: 1, waiting: 0 }[tone]
 }

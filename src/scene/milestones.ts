@@ -1,6 +1,6 @@
 import { numberMilestones } from '../engine/record/milestoneNames.ts'
 import type { RecordedMilestone } from '../engine/record/recording.ts'
-import { between, type StepAxis } from './stepAxis.ts'
+import { type StepAxis, sliceByKeyRange } from './stepAxis.ts'
 
 /** A milestone with its position on the timeline track. */
 export interface PlacedMilestone {
@@ -13,7 +13,7 @@ export interface PlacedMilestone {
 }
 
 /** The space available for milestone labels, in pixels. */
-export interface LabelRoom {
+export interface MilestoneLabelSpace {
   readonly left: number
   readonly right: number
   /** The minimum distance between two labels. */
@@ -31,11 +31,11 @@ const OVERHANG = 2
  * Returns the milestones in a window of the trace, numbered so that their names are unique. `milestones` must be
  * ordered by step.
  */
-export function milestonesIn(
+export function milestonesInWindow(
   milestones: readonly RecordedMilestone[],
   { first, last }: { readonly first: number; readonly last: number },
 ): readonly RecordedMilestone[] {
-  return between(numberMilestones(milestones), first, last, (milestone) => milestone.step)
+  return sliceByKeyRange(numberMilestones(milestones), first, last, (milestone) => milestone.step)
 }
 
 /**
@@ -46,13 +46,13 @@ export function milestonesIn(
 export function placeMilestones(
   milestones: readonly Pick<RecordedMilestone, 'step' | 'label'>[],
   axis: StepAxis,
-  room: LabelRoom,
+  space: MilestoneLabelSpace,
 ): PlacedMilestone[] {
-  const candidates = milestones.map(({ step, label }) => candidate(step, label, axis.x(step), room))
-  const kept = keepFitting(candidates, room.gap)
-  centre(kept, room.gap)
+  const candidates = milestones.map(({ step, label }) => toCandidate(step, label, axis.x(step), space))
+  const kept = keepFitting(candidates, space.gap)
+  centerLabels(kept, space.gap)
   const labelled = new Set(kept.map(({ step }) => step))
-  return thinDots(candidates, labelled, room.dotGap).map(({ step, text, x, start, width }) => ({
+  return thinDots(candidates, labelled, space.dotGap).map(({ step, text, x, start, width }) => ({
     step,
     text,
     x,
@@ -73,10 +73,10 @@ interface Candidate {
   start: number
 }
 
-function candidate(step: number, text: string, x: number, room: LabelRoom): Candidate {
-  const width = room.width(text)
-  const low = Math.max(room.left, x - width + Math.min(OVERHANG, width / 2))
-  const high = Math.min(room.right - width, x - Math.min(OVERHANG, width / 2))
+function toCandidate(step: number, text: string, x: number, space: MilestoneLabelSpace): Candidate {
+  const width = space.width(text)
+  const low = Math.max(space.left, x - width + Math.min(OVERHANG, width / 2))
+  const high = Math.min(space.right - width, x - Math.min(OVERHANG, width / 2))
   return { step, text, x, width, low, high, start: low }
 }
 
@@ -95,7 +95,7 @@ function keepFitting(candidates: readonly Candidate[], gap: number): Candidate[]
 }
 
 /** Going from left to right, centers each label under its dot as far as the previous label allows. */
-function centre(kept: readonly Candidate[], gap: number): void {
+function centerLabels(kept: readonly Candidate[], gap: number): void {
   let free = Number.NEGATIVE_INFINITY
   for (const label of kept) {
     const wanted = Math.min(Math.max(label.x - label.width / 2, label.low), label.high)

@@ -4,10 +4,10 @@ import type { LaneSource } from './spaceTime.ts'
  * Timeline lanes for labs whose nodes are simply up or down: one lane per node involved in the run, in order of
  * creation.
  */
-export const plainLanes: LaneSource = {
+export const defaultLaneSource: LaneSource = {
   lanes(recording, length) {
-    const taking = new Set(recording.steps.slice(0, length).flatMap(({ node, from }) => [node, from]))
-    return recording.frame(length).addresses.filter((address) => taking.has(address))
+    const involved = new Set(recording.steps.slice(0, length).flatMap(({ node, from }) => [node, from]))
+    return recording.frame(length).addresses.filter((address) => involved.has(address))
   },
   laneState(frame, address) {
     const status = frame.status(address)

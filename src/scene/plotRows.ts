@@ -1,7 +1,7 @@
 import type { LaneBand } from './spaceTime.ts'
 
 /** The height of the timeline, and the optional parts that it shows besides the lanes and the track. */
-export interface PlotParts {
+export interface TimelineRowOptions {
   readonly height: number
   /** Whether to show a strip that locates the visible window in the whole trace. */
   readonly overview: boolean
@@ -14,7 +14,7 @@ export interface PlotParts {
 }
 
 /** The vertical positions of the timeline's parts, measured from its top. */
-export interface PlotRows {
+export interface TimelineRows {
   readonly lanes: LaneBand
   readonly hintY: number
   readonly overviewY: number
@@ -26,15 +26,15 @@ export interface PlotRows {
 /**
  * Stacks the parts of the timeline from the bottom up: labels, track, overview, and then lanes in the remaining space.
  */
-export function plotRows({ height, overview, hint, scrubberOnly, touch }: PlotParts): PlotRows {
+export function layOutTimelineRows({ height, overview, hint, scrubberOnly, touch }: TimelineRowOptions): TimelineRows {
   if (scrubberOnly) {
     const trackY = overview ? 29.5 : 21.5
     return { lanes: { top: 0, bottom: 0 }, hintY: 0, overviewY: 8.5, trackY, dragAreaTop: overview ? 16 : 0 }
   }
-  const low = height < 165
-  const trackY = height - (low && !touch ? 41 : 49)
-  const overviewY = trackY - (low ? 14 : 16)
-  const bottom = overview ? overviewY - (low ? 13 : 15) : trackY - (low ? 17 : 21)
-  const top = hint ? 29 : low ? 13 : 18
+  const isShort = height < 165
+  const trackY = height - (isShort && !touch ? 41 : 49)
+  const overviewY = trackY - (isShort ? 14 : 16)
+  const bottom = overview ? overviewY - (isShort ? 13 : 15) : trackY - (isShort ? 17 : 21)
+  const top = hint ? 29 : isShort ? 13 : 18
   return { lanes: { top, bottom }, hintY: 15, overviewY, trackY, dragAreaTop: trackY - 15 }
 }

@@ -2,7 +2,7 @@ import { outcomeOfVerdict, type Property, VERDICT_DURING_CRASHES, VERDICT_HOLDS 
 import type { Recording } from '../engine/record/recording.ts'
 
 /** A step at which a property became false, became true again, or could no longer be checked. */
-export interface Turn {
+export interface PropertyStatusChange {
   readonly step: number
   readonly holds: boolean
   /** Set if the property cannot be checked from this step on. */
@@ -10,8 +10,12 @@ export interface Turn {
 }
 
 /** Returns all verdict changes of property number `index` in a recording, in order. */
-export function turnsOf(recording: Recording<unknown>, { kind }: Property, index: number): Turn[] {
-  const turns: Turn[] = []
+export function findPropertyChanges(
+  recording: Recording<unknown>,
+  { kind }: Property,
+  index: number,
+): PropertyStatusChange[] {
+  const changes: PropertyStatusChange[] = []
   let outcome = outcomeOfVerdict(recording.initialVerdicts[index] ?? VERDICT_HOLDS)
   for (const step of recording.verdictChanges) {
     // When several nodes crash at once, properties are checked only after the last crash.
@@ -20,16 +24,19 @@ export function turnsOf(recording: Recording<unknown>, { kind }: Property, index
     if (now === outcome) continue
     // The first verdict does not count as a change if the property holds, or if it only has to hold eventually.
     const isExpected = now === 'holds' || kind === 'eventually'
-    const isFirst = outcome === 'undecided' && isExpected && turns.length === 0
+    const isFirst = outcome === 'undecided' && isExpected && changes.length === 0
     outcome = now
     if (isFirst) continue
-    const turn = { step: step.index, holds: outcome === 'holds' }
-    turns.push(outcome === 'undecided' ? { ...turn, isUndecided: true } : turn)
+    const change = { step: step.index, holds: outcome === 'holds' }
+    changes.push(outcome === 'undecided' ? { ...change, isUndecided: true } : change)
   }
-  return turns
+  return changes
 }
 
 /** Returns the change that a property's badge jumps to: the next change after `cursor`, or else the first. */
-export function nextTurn(turns: readonly Turn[], cursor: number): Turn | undefined {
-  return turns.find((turn) => turn.step > cursor) ?? turns[0]
+export function nextPropertyChange(
+  changes: readonly PropertyStatusChange[],
+  cursor: number,
+): PropertyStatusChange | undefined {
+  return changes.find((change) => change.step > cursor) ?? changes[0]
 }

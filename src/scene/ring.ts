@@ -18,41 +18,41 @@ export interface RingLayout {
 }
 
 /** The distance of node letters from the ring and the space that they need, in pixels before zoom. */
-export const LETTERS = { outside: 27, space: 36 } as const
+export const RING_LETTER_SPACING = { outside: 27, space: 36 } as const
 
 /** The width of the band that shows which node owns which keys, in pixels before zoom. */
-export const BAND = 15
+export const RING_BAND_WIDTH = 15
 
 /** Returns the angle of an identifier in radians, clockwise from the top. */
-export function angleOf({ size }: RingLayout, id: number): number {
+export function ringAngleOf({ size }: RingLayout, id: number): number {
   return (id / size) * 2 * Math.PI
 }
 
 /** Returns the point at `angle` (clockwise from the top), `offset` pixels outside the ring. */
-export function polar({ centre, radius }: RingLayout, angle: number, offset = 0): Point {
+export function ringPointAtAngle({ centre, radius }: RingLayout, angle: number, offset = 0): Point {
   const r = radius + offset
   return { x: centre.x + r * Math.sin(angle), y: centre.y - r * Math.cos(angle) }
 }
 
 /** Returns the unit vector from the center of the ring toward an identifier. */
-export function polarOf(layout: RingLayout, id: number): Point {
-  const angle = angleOf(layout, id)
+export function ringDirectionOf(layout: RingLayout, id: number): Point {
+  const angle = ringAngleOf(layout, id)
   return { x: Math.sin(angle), y: -Math.cos(angle) }
 }
 
 /** Returns the fractional identifier, in [0, size), that lies in the direction of a point. */
-export function idAt({ centre, size }: RingLayout, { x, y }: Point): number {
+export function ringIdAtPoint({ centre, size }: RingLayout, { x, y }: Point): number {
   const turn = Math.atan2(x - centre.x, centre.y - y) / (2 * Math.PI)
   return ((turn < 0 ? turn + 1 : turn) * size) % size
 }
 
 /** Returns the position of an identifier, `offset` pixels outside the ring. */
-export function pointOf(layout: RingLayout, id: number, offset = 0): Point {
-  return polar(layout, angleOf(layout, id), offset)
+export function ringPointOf(layout: RingLayout, id: number, offset = 0): Point {
+  return ringPointAtAngle(layout, ringAngleOf(layout, id), offset)
 }
 
 /** Returns the clockwise angle from one identifier to another, in (0, 2π]. Equal identifiers give a full turn. */
-export function spanOf(layout: RingLayout, from: number, to: number): number {
+export function clockwiseAngle(layout: RingLayout, from: number, to: number): number {
   const steps = (to - from + layout.size) % layout.size
   return (steps === 0 ? layout.size : steps) * ((2 * Math.PI) / layout.size)
 }
@@ -67,9 +67,9 @@ const band = arc<{ inner: number; outer: number; start: number; end: number }>()
  * Returns the SVG path of the band from identifier `from` (exclusive) to `to` (inclusive), relative to the ring's
  * center.
  */
-export function arcPath(layout: RingLayout, from: number, to: number): string {
-  const half = (BAND * layout.zoom) / 2
-  const start = angleOf(layout, from)
-  const span = spanOf(layout, from, to)
+export function ringBandPath(layout: RingLayout, from: number, to: number): string {
+  const half = (RING_BAND_WIDTH * layout.zoom) / 2
+  const start = ringAngleOf(layout, from)
+  const span = clockwiseAngle(layout, from, to)
   return band({ inner: layout.radius - half, outer: layout.radius + half, start, end: start + span }) ?? ''
 }

@@ -1,17 +1,17 @@
 import { range } from 'd3-array'
-import { type Point, pair } from './geometry.ts'
-import { angleOf, BAND, pointOf, polarOf, type RingLayout, spanOf } from './ring.ts'
-import { successorWay } from './ringPointers.ts'
+import { formatSvgPoint, type Point } from './geometry.ts'
+import { clockwiseAngle, RING_BAND_WIDTH, type RingLayout, ringAngleOf, ringDirectionOf, ringPointOf } from './ring.ts'
+import { successorArc } from './ringPointers.ts'
 
 const MAX_TICKS = 64
 
 /** Width of a character of a tick's label, in pixels before zoom. */
-const TICK_LABEL = 7.6
+const TICK_CHARACTER_WIDTH = 7.6
 
 const TICK_GAP = 12
 
 /** The radius of a node on a sparse ring, in pixels before zoom. */
-const NODE = 18
+const NODE_RADIUS = 18
 
 /** The ticks of a ring. Every `step`-th identifier has a tick, and every `labelled`-th tick is long and has a label. */
 interface Ticks {
@@ -36,14 +36,14 @@ function ticksOf({ size, radius, unzoomedRadius = radius }: RingLayout): Ticks {
  * under one of the `crossed` (from, to) pointers outside the ring.
  * @param pieces the visible arcs of the ring.
  */
-export function dial(
+export function layOutRingTicks(
   layout: RingLayout,
   taken: readonly number[],
   crossed: readonly (readonly [number, number])[] = [],
   pieces: readonly { readonly from: number; readonly to: number }[] = [{ from: 0, to: layout.size }],
 ): { path: string; labels: { id: number; at: Point }[] } {
   const { count, step, labelled } = ticksOf(layout)
-  const inner = (BAND / 2 + 4) * layout.zoom
+  const inner = (RING_BAND_WIDTH / 2 + 4) * layout.zoom
   let path = ''
   const labels: { id: number; at: Point }[] = []
   // A label needs about 52 pixels of the circumference, or more for long identifiers.
@@ -55,31 +55,32 @@ export function dial(
   for (const i of drawn.map((tick) => tick % count)) {
     const id = i * step
     const long = i % labelled === 0
-    path += `M${pair(pointOf(layout, id, inner))}L${pair(pointOf(layout, id, inner + (long ? 8 : 3) * layout.zoom))}`
+    path += `M${formatSvgPoint(ringPointOf(layout, id, inner))}L${formatSvgPoint(ringPointOf(layout, id, inner + (long ? 8 : 3) * layout.zoom))}`
     if (!long) continue
     const near = taken.some(
-      (other) => other === id || Math.min(spanOf(layout, id, other), spanOf(layout, other, id)) < clearance,
+      (other) =>
+        other === id || Math.min(clockwiseAngle(layout, id, other), clockwiseAngle(layout, other, id)) < clearance,
     )
-    const beside = (Math.abs(polarOf(layout, id).x) * TICK_LABEL * String(id).length) / 2 + TICK_GAP
+    const beside = (Math.abs(ringDirectionOf(layout, id).x) * TICK_CHARACTER_WIDTH * String(id).length) / 2 + TICK_GAP
     const offset = inner + Math.max(20, beside) * layout.zoom
-    const under = crossed.some(([from, to]) => passesAt(layout, from, to, id, offset))
-    if (!near && !under) labels.push({ id, at: pointOf(layout, id, offset) })
+    const under = crossed.some(([from, to]) => pointerCrossesLabel(layout, from, to, id, offset))
+    if (!near && !under) labels.push({ id, at: ringPointOf(layout, id, offset) })
   }
   return { path, labels }
 }
 
 /** Returns how far the tick labels extend beyond a ring with `size` identifiers, in pixels before zoom. */
-export function tickReach(size: number): number {
-  return BAND / 2 + 4 + TICK_GAP + TICK_LABEL * String(size - 1).length
+export function tickLabelExtent(size: number): number {
+  return RING_BAND_WIDTH / 2 + 4 + TICK_GAP + TICK_CHARACTER_WIDTH * String(size - 1).length
 }
 
 /** Whether the successor pointer between two nodes crosses a label at `id`, `offset` pixels outside the ring. */
-function passesAt(layout: RingLayout, from: number, to: number, id: number, offset: number): boolean {
+function pointerCrossesLabel(layout: RingLayout, from: number, to: number, id: number, offset: number): boolean {
   // A node's pointer to itself stays next to the node, where there are no tick labels.
   if (from === to) return false
   const { zoom } = layout
-  const { start, sweep, offsetAt } = successorWay(layout, from, to, NODE * zoom, NODE * zoom)
+  const { start, sweep, offsetAt } = successorArc(layout, from, to, NODE_RADIUS * zoom, NODE_RADIUS * zoom)
   const turn = 2 * Math.PI
-  const t = ((((angleOf(layout, id) - start) % turn) + turn) % turn) / sweep
+  const t = ((((ringAngleOf(layout, id) - start) % turn) + turn) % turn) / sweep
   return t <= 1 && Math.abs(offsetAt(t) - offset) < 15 * zoom
 }

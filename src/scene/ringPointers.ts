@@ -1,49 +1,57 @@
 import { curveBasis, line } from 'd3-shape'
-import { type Curve, curvePath, distance, lerp, type Point, round, shortOf } from './geometry.ts'
-import { angleOf, pointOf, polar, type RingLayout, spanOf } from './ring.ts'
+import {
+  type BezierCurve,
+  curveToSvgPath,
+  distance,
+  lerp,
+  type Point,
+  pointBeforeEnd,
+  roundToTenth,
+} from './geometry.ts'
+import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle, ringPointOf } from './ring.ts'
 
 /** The space that a pointer's stroke needs on each side of its center line, in pixels. */
-const LINE = 3
+const LINE_MARGIN = 3
 
 const outside = line<Point>()
-  .x((p) => round(p.x))
-  .y((p) => round(p.y))
+  .x((p) => roundToTenth(p.x))
+  .y((p) => roundToTenth(p.y))
   .curve(curveBasis)
 
 /**
  * Returns the SVG path of a successor pointer: a clockwise arc outside the ring, higher for longer distances. A node's
  * pointer to itself is a small loop.
  */
-export function successorPath(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): string {
-  if (from === to) return curvePath(selfLoop(layout, from, rFrom))
-  const { start, sweep, offsetAt } = successorWay(layout, from, to, rFrom, rTo)
-  const points = PARTS.map((t) => polar(layout, start + sweep * t, offsetAt(t)))
+export function successorPointerPath(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): string {
+  if (from === to) return curveToSvgPath(selfLoop(layout, from, rFrom))
+  const { start, sweep, offsetAt } = successorArc(layout, from, to, rFrom, rTo)
+  const points = SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
   return outside(points) ?? ''
 }
 
 /** The positions (0..1) at which a pointer's arc is sampled. */
-const PARTS = Array.from({ length: 25 }, (_, i) => i / 24)
+const SAMPLE_POSITIONS = Array.from({ length: 25 }, (_, i) => i / 24)
 
 /**
  * Returns the arc of a successor pointer to another node: its start angle, its clockwise sweep, and its distance from
  * the ring at each position in 0..1.
  */
-export function successorWay(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
-  const span = spanOf(layout, from, to)
+export function successorArc(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
+  const span = clockwiseAngle(layout, from, to)
   const reach = reachOf(span)
   // A long pointer arrives at a steeper angle than a short pointer, so that their ends do not coincide.
   const slant = Math.PI * (0.46 - 0.18 * reach)
   const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
   const meet = onCircle(layout, rTo + 3 * layout.zoom, slant)
-  const start = angleOf(layout, from) + Math.min(leave.angle, span / 3)
+  const start = ringAngleOf(layout, from) + Math.min(leave.angle, span / 3)
   const sweep = span - Math.min(leave.angle, span / 3) - Math.min(meet.angle, span / 3)
   const endsAt = (t: number) => (1 - t) * leave.offset + t * meet.offset
   // Lower the whole arc to fit its tightest spot. Clipping only that spot would flatten one side of the arc.
-  const height = PARTS.reduce(
-    (least, t) => {
+  const height = SAMPLE_POSITIONS.reduce(
+    (min, t) => {
       const shape = arcShape(t)
-      const room = Math.max(0, roomAt(layout, start + sweep * t) - endsAt(t))
-      return shape < 0.5 ? least : Math.min(least, endsAt(t) + room / shape)
+      const space = Math.max(0, spaceOutsideRing(layout, start + sweep * t) - endsAt(t))
+      return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
     },
     Math.max(rFrom, rTo) + (10 + 20 * reach) * layout.zoom,
   )
@@ -54,22 +62,22 @@ export function successorWay(layout: RingLayout, from: number, to: number, rFrom
 const LOOP = { outside: 46, beside: 34 } as const
 
 /** Returns a node's pointer to itself: a small clockwise loop outside the ring, next to the node's label. */
-function selfLoop(layout: RingLayout, id: number, r: number): Curve {
-  const angle = angleOf(layout, id)
+function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
+  const angle = ringAngleOf(layout, id)
   const { zoom } = layout
   const leave = onCircle(layout, r + 1, Math.PI * 0.2)
   const meet = onCircle(layout, r + 3 * zoom, Math.PI * 0.2)
   const height = r + LOOP.outside * zoom
   // Keep the loop inside the figure. The middle of the curve reaches three quarters of the height of its control
   // points.
-  const most = (4 * roomAt(layout, angle) - leave.offset) / 3
-  const control = Math.max(r, Math.min(height, most))
+  const max = (4 * spaceOutsideRing(layout, angle) - leave.offset) / 3
+  const control = Math.max(r, Math.min(height, max))
   const beside = (LOOP.beside * zoom) / layout.radius
   return {
-    from: polar(layout, angle - leave.angle, leave.offset),
-    control: polar(layout, angle - beside, control),
-    control2: polar(layout, angle + beside, control),
-    to: polar(layout, angle + meet.angle, meet.offset),
+    from: ringPointAtAngle(layout, angle - leave.angle, leave.offset),
+    control: ringPointAtAngle(layout, angle - beside, control),
+    control2: ringPointAtAngle(layout, angle + beside, control),
+    to: ringPointAtAngle(layout, angle + meet.angle, meet.offset),
   }
 }
 
@@ -79,10 +87,10 @@ function reachOf(span: number): number {
 }
 
 /** Returns the distance from the ring to the top or bottom edge of the figure at `angle` (clockwise from the top). */
-export function roomAt({ centre, radius, height }: RingLayout, angle: number): number {
+export function spaceOutsideRing({ centre, radius, height }: RingLayout, angle: number): number {
   const down = -Math.cos(angle)
   if (height === undefined || Math.abs(down) < 1e-6) return Number.POSITIVE_INFINITY
-  return ((down > 0 ? height - centre.y : centre.y) - LINE) / Math.abs(down) - radius
+  return ((down > 0 ? height - centre.y : centre.y) - LINE_MARGIN) / Math.abs(down) - radius
 }
 
 /** Returns a pointer's height at position `t`, as a fraction of its height in the middle. */
@@ -99,44 +107,50 @@ function onCircle(layout: RingLayout, r: number, slant: number): { offset: numbe
 }
 
 /** Returns the curve of a predecessor pointer, which runs inside the ring and is nearly straight. */
-export function predecessorCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): Curve {
-  return between(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, 0.22)
+export function predecessorCurve(
+  layout: RingLayout,
+  from: number,
+  to: number,
+  rFrom: number,
+  rTo: number,
+): BezierCurve {
+  return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, 0.22)
 }
 
 /**
  * Returns the curve of a finger, which runs deeper inside the ring than predecessor pointers but not as deep as
  * messages.
  */
-export function fingerCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): Curve {
-  return between(layout, from, to, rFrom + 2, rTo + 4 * layout.zoom, 0.34)
+export function fingerCurve(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): BezierCurve {
+  return curveBetween(layout, from, to, rFrom + 2, rTo + 4 * layout.zoom, 0.34)
 }
 
 /**
  * How far message paths curve toward the center of the ring. The next depth is tried if a message capsule would overlap
  * something.
  */
-export const DEPTHS = [0.72, 0.9, 1.1, 1.3] as const
+export const MESSAGE_CURVE_DEPTHS = [0.72, 0.9, 1.1, 1.3] as const
 
 /**
  * Returns the path of a message, which runs deeper inside the ring than any pointer. A node's message to itself loops
  * toward the center.
  */
-export function messageCurve(
+export function ringMessageCurve(
   layout: RingLayout,
   from: number,
   to: number,
   rFrom: number,
   rTo: number,
-  depth: number = DEPTHS[0],
-): Curve {
-  if (from !== to) return between(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
-  const angle = angleOf(layout, from)
+  depth: number = MESSAGE_CURVE_DEPTHS[0],
+): BezierCurve {
+  if (from !== to) return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
+  const angle = ringAngleOf(layout, from)
   const { radius, unzoomedRadius = radius } = layout
   const half = (0.06 * unzoomedRadius) / radius
   return {
-    from: polar(layout, angle - half, -rFrom),
-    control: polar(layout, angle, -unzoomedRadius * (depth + 0.18)),
-    to: polar(layout, angle + half, -rTo - 4 * layout.zoom),
+    from: ringPointAtAngle(layout, angle - half, -rFrom),
+    control: ringPointAtAngle(layout, angle, -unzoomedRadius * (depth + 0.18)),
+    to: ringPointAtAngle(layout, angle + half, -rTo - 4 * layout.zoom),
   }
 }
 
@@ -145,11 +159,18 @@ export function messageCurve(
  * center). When zoomed in, a short curve is pulled no further than on the unzoomed ring, because it would look like a
  * spike.
  */
-function between(layout: RingLayout, a: number, b: number, cutFrom: number, cutTo: number, depth: number): Curve {
-  const from = pointOf(layout, a)
-  const to = pointOf(layout, b)
+function curveBetween(
+  layout: RingLayout,
+  a: number,
+  b: number,
+  cutFrom: number,
+  cutTo: number,
+  depth: number,
+): BezierCurve {
+  const from = ringPointOf(layout, a)
+  const to = ringPointOf(layout, b)
   const { centre, radius, unzoomedRadius = radius } = layout
-  const most = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
-  const control = lerp(lerp(from, to, 0.5), centre, depth * most)
-  return { from: shortOf(control, from, cutFrom), control, to: shortOf(control, to, cutTo) }
+  const max = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
+  const control = lerp(lerp(from, to, 0.5), centre, depth * max)
+  return { from: pointBeforeEnd(control, from, cutFrom), control, to: pointBeforeEnd(control, to, cutTo) }
 }

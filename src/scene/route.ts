@@ -2,40 +2,40 @@ import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { NarrationLabels } from '../engine/record/narrate.ts'
 import type { Step } from '../engine/record/step.ts'
-import { toldMessages } from './messages.ts'
+import { narratedMessages } from './messages.ts'
 
 /** One delivered message on the route of a request. */
-export interface Hop {
+export interface RouteHop {
   readonly from: Address
   readonly to: Address
 }
 
 /** The maximum number of hops drawn. The oldest hops are omitted. */
-const MOST_HOPS = 64
+const MAX_HOPS = 64
 
 /**
  * Returns the route of the current request so far, oldest hop first: a chain of messages with the same label, each
  * caused by the previous one. The route remains while the reply is in flight and when the reply arrives. A request that
  * was never forwarded has no route.
  */
-export function routeOf(frame: Frame<unknown>, names: NarrationLabels): Hop[] {
+export function findRequestRoute(frame: Frame<unknown>, names: NarrationLabels): RouteHop[] {
   const { last } = frame
-  const flying = toldMessages(frame)[0]
+  const inFlight = narratedMessages(frame)[0]
   const arrived = last !== undefined && isMessage(last) ? last : undefined
-  const head = flying?.message ?? arrived?.input
+  const head = inFlight?.message ?? arrived?.input
   if (head === undefined) return []
-  const before = askedBy(frame, flying === undefined ? arrived?.causedBy : flying.sentStep)
-  const says = (message: unknown) => names.label(message)
-  const isAnswer = before !== undefined && isMessage(before) && says(before.input) !== says(head)
-  const route: Hop[] = []
-  let step = flying !== undefined || isAnswer ? before : arrived
-  const words = step && says(step.input)
-  while (step !== undefined && isMessage(step) && says(step.input) === words && route.length < MOST_HOPS) {
+  const before = sendingStep(frame, inFlight === undefined ? arrived?.causedBy : inFlight.sentStep)
+  const labelOf = (message: unknown) => names.label(message)
+  const isAnswer = before !== undefined && isMessage(before) && labelOf(before.input) !== labelOf(head)
+  const route: RouteHop[] = []
+  let step = inFlight !== undefined || isAnswer ? before : arrived
+  const label = step && labelOf(step.input)
+  while (step !== undefined && isMessage(step) && labelOf(step.input) === label && route.length < MAX_HOPS) {
     route.unshift({ from: step.from as Address, to: step.node as Address })
-    step = askedBy(frame, step.causedBy)
+    step = sendingStep(frame, step.causedBy)
   }
-  const passedOn = route.length > 1 || (flying !== undefined && !isAnswer && route.length === 1)
-  return passedOn ? route : []
+  const isForwarded = route.length > 1 || (inFlight !== undefined && !isAnswer && route.length === 1)
+  return isForwarded ? route : []
 }
 
 function isMessage(step: Step<unknown>): boolean {
@@ -43,7 +43,7 @@ function isMessage(step: Step<unknown>): boolean {
 }
 
 /** Returns the step that sent a message. For a retry after a timeout, returns the step that set the timer. */
-function askedBy({ recording }: Frame<unknown>, sentStep: number | null | undefined): Step<unknown> | undefined {
+function sendingStep({ recording }: Frame<unknown>, sentStep: number | null | undefined): Step<unknown> | undefined {
   const found = sentStep == null ? undefined : recording.step(sentStep)
   if (found?.kind !== 'timer' || found.causedBy === null) return found
   return recording.step(found.causedBy)

@@ -3,9 +3,9 @@ import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step } from '../engine/record/step.ts'
-import { shownChanges } from './focus.ts'
-import { distance, type Point, pair, shortOf } from './geometry.ts'
-import { between, type StepAxis, type StepWindow } from './stepAxis.ts'
+import { visibleChanges } from './focus.ts'
+import { distance, formatSvgPoint, type Point, pointBeforeEnd } from './geometry.ts'
+import { type StepAxis, type StepWindow, sliceByKeyRange } from './stepAxis.ts'
 
 /** The status of a node, which determines how its lane is drawn. */
 export type LaneState = 'member' | 'joining' | 'down' | 'absent'
@@ -28,7 +28,7 @@ export interface TaskBar {
 }
 
 /** A step that involves the word that the user is following. */
-export interface LaneTouch {
+export interface FollowedWordStep {
   readonly step: number
   readonly address: Address
   /** The step and lane that the word came from, and the width of the connecting line. */
@@ -51,7 +51,7 @@ export interface LaneSource {
   /** Returns the task bars. A run that has bars is drawn as a Gantt chart instead of with message arrows. */
   bars?(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined
   /** Returns the steps that involve the word that the user is following. */
-  touches?(recording: Recording<unknown>, length: number, config: unknown, word: string): readonly LaneTouch[]
+  touches?(recording: Recording<unknown>, length: number, config: unknown, word: string): readonly FollowedWordStep[]
   /**
    * Returns the names of the properties that do not apply to a configuration. The track does not show their violations.
    */
@@ -59,7 +59,7 @@ export interface LaneSource {
 }
 
 /** Returns the lane on which a node handles a message, timer or command. */
-export function laneOf(
+export function laneOfNode(
   source: Pick<LaneSource, 'shared'> | undefined,
   node: Address | null | undefined,
   input: unknown,
@@ -71,17 +71,17 @@ export function laneOf(
  * The time of an item relative to the cursor. Past items use the text color, current items are highlighted, and future
  * items are pale.
  */
-export type Tense = 'past' | 'now' | 'future'
+export type CursorTense = 'past' | 'now' | 'future'
 
 /** The horizontal line of one node in the space-time diagram. */
-export interface Lane {
+export interface SpaceTimeLane {
   readonly address: Address
   readonly y: number
-  readonly stretches: readonly LaneStretch[]
+  readonly stretches: readonly LaneSegment[]
 }
 
 /** A part of a lane on which its node is joining or down. */
-export interface LaneStretch {
+export interface LaneSegment {
   readonly state: 'joining' | 'down'
   readonly from: number
   readonly to: number
@@ -90,25 +90,25 @@ export interface LaneStretch {
 }
 
 /** The symbol of an event: a dot, a clock face, an open circle, a cross, or a dashed circle (`back`, a recovery). */
-export type Glyph = 'dot' | 'clock' | 'ring' | 'cross' | 'back'
+export type EventGlyph = 'dot' | 'clock' | 'ring' | 'cross' | 'back'
 
 /** An event on the lane of its node. */
-export interface EventMark extends Point {
+export interface EventMarker extends Point {
   readonly step: number
-  readonly glyph: Glyph
+  readonly glyph: EventGlyph
   /** Whether the event changed its node's state, ignoring bookkeeping fields. */
   readonly changed: boolean
 }
 
 /** An event that affects the whole network, drawn across all lanes. */
-export interface WorldMark {
+export interface NetworkEventMarker {
   readonly step: number
   readonly kind: 'partition' | 'heal'
   readonly x: number
 }
 
 /** A message, drawn from the sender's lane to the receiver's lane. */
-export interface MessageMark {
+export interface MessageArrow {
   readonly id: MessageId
   readonly sentStep: number
   readonly endStep: number
@@ -128,11 +128,11 @@ export interface MessageMark {
  * The space-time diagram of a window of the trace. The layout does not depend on the cursor; only the `CursorTense` of
  * each item does.
  */
-export interface SpaceTime {
-  readonly lanes: readonly Lane[]
-  readonly events: readonly EventMark[]
-  readonly world: readonly WorldMark[]
-  readonly messages: readonly MessageMark[]
+export interface SpaceTimeLayout {
+  readonly lanes: readonly SpaceTimeLane[]
+  readonly events: readonly EventMarker[]
+  readonly world: readonly NetworkEventMarker[]
+  readonly messages: readonly MessageArrow[]
   /** The scale of the markers: 1, or less if the steps are close together. */
   readonly scale: number
 }
@@ -144,7 +144,7 @@ export interface LaneBand {
 }
 
 /** How much of the run has been recorded. */
-export interface Extent {
+export interface RecordingExtent {
   /** The last recorded step. */
   readonly recorded: number
   /** Whether recording is still in progress. If so, message arrivals after `recorded` are not known yet. */
@@ -152,22 +152,22 @@ export interface Extent {
 }
 
 /** More arrows than this in one window would be unreadable and slow to draw. */
-const MOST_MESSAGES = 400
-const WIDEST_SPACING = 19
+const MAX_MESSAGES = 400
+const MAX_LANE_SPACING = 19
 /** Markers shrink if steps are closer together than this, in pixels. */
-const ROOMY = 14
-const CLOSE_SCALE = 0.66
+const MIN_FULL_SIZE_SPACING = 14
+const DENSE_SCALE = 0.66
 /** The distance from the end of an arrow to the center of its target dot, in pixels. */
-const SHORT_OF_DOT = 5.5
+const ARROW_GAP = 5.5
 /** The fraction of the distance that a message covers before it is lost in transit. */
-const LOST_AFTER = 0.7
+const LOSS_POSITION = 0.7
 
 /**
  * Returns the y coordinate of each lane. Lanes are evenly spaced, centered in the band, and on half pixels so that the
  * lines are sharp.
  */
-export function laneHeights(count: number, { top, bottom }: LaneBand): number[] {
-  const spacing = count > 1 ? Math.min(WIDEST_SPACING, (bottom - top) / (count - 1)) : 0
+export function laneYPositions(count: number, { top, bottom }: LaneBand): number[] {
+  const spacing = count > 1 ? Math.min(MAX_LANE_SPACING, (bottom - top) / (count - 1)) : 0
   const first = (top + bottom - spacing * (count - 1)) / 2
   return Array.from({ length: count }, (_, i) => Math.floor(first + i * spacing) + 0.5)
 }
@@ -175,27 +175,27 @@ export function laneHeights(count: number, { top, bottom }: LaneBand): number[] 
 /** Lays out the events and messages in the axis window on the given lanes. Omits those that need a hidden lane. */
 export function layOutSpaceTime(
   recording: Recording<unknown>,
-  extent: Extent,
+  extent: RecordingExtent,
   addresses: readonly Address[],
   axis: StepAxis,
   band: LaneBand,
   source: Pick<LaneSource, 'laneState' | 'shared'>,
-): SpaceTime {
-  const heights = laneHeights(addresses.length, band)
+): SpaceTimeLayout {
+  const heights = laneYPositions(addresses.length, band)
   const levels = new Map<Address | null, number>(addresses.map((address, i) => [address, heights[i] as number]))
-  const heightOf = (node: Address, input: unknown) => levels.get(laneOf(source, node, input))
-  const spacing = heights.length > 1 ? (heights[1] as number) - (heights[0] as number) : WIDEST_SPACING
+  const heightOf = (node: Address, input: unknown) => levels.get(laneOfNode(source, node, input))
+  const spacing = heights.length > 1 ? (heights[1] as number) - (heights[0] as number) : MAX_LANE_SPACING
   const last = Math.min(axis.last, extent.recorded)
-  const scale = axis.spacing < ROOMY ? CLOSE_SCALE : 1
-  const messages = messagesIn(recording, axis)
+  const scale = axis.spacing < MIN_FULL_SIZE_SPACING ? DENSE_SCALE : 1
+  const messages = messagesInWindow(recording, axis)
     .filter(({ sentStep, endStep }) => sentStep <= extent.recorded && !isRoutineAt(recording, endStep))
-    .flatMap((record) => messageMark(record, extent, heightOf, axis, spacing, scale) ?? [])
+    .flatMap((record) => layOutMessageArrow(record, extent, heightOf, axis, spacing, scale) ?? [])
     // Messages within a shared lane would hide the lane's events.
     .filter(({ bump, lost }) => source.shared === undefined || bump === 0 || lost)
-    .slice(0, MOST_MESSAGES)
+    .slice(0, MAX_MESSAGES)
   const lineOf = new Map(messages.map((message) => [message.id, message]))
-  const events: EventMark[] = []
-  const world: WorldMark[] = []
+  const events: EventMarker[] = []
+  const world: NetworkEventMarker[] = []
   for (let index = Math.max(1, axis.first); index <= last; index++) {
     const step = recording.step(index) as Step<unknown>
     if (isRoutineStep(step)) continue
@@ -208,7 +208,7 @@ export function layOutSpaceTime(
     if (glyph === undefined || y === undefined) continue
     events.push({ step: index, glyph, changed: isChange(step, recording), x: axis.x(index), y })
   }
-  const states = (address: Address) => stretchesOf(recording, address, { first: axis.first, last }, axis, source)
+  const states = (address: Address) => laneSegments(recording, address, { first: axis.first, last }, axis, source)
   const lanes = addresses.map((address, i) => ({
     address,
     y: heights[i] as number,
@@ -222,7 +222,7 @@ export function layOutSpaceTime(
  * glyphs.
  */
 function isChange(step: Step<unknown>, recording: Recording<unknown>): boolean {
-  return step.before !== step.after && shownChanges(step, recording).some(({ field }) => field !== 'status')
+  return step.before !== step.after && visibleChanges(step, recording).some(({ field }) => field !== 'status')
 }
 
 /** Whether a step is a background event. Messages that arrive in such steps are not drawn. */
@@ -232,59 +232,63 @@ function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
 }
 
 /** Returns the messages that overlap a window: those in flight at its start, followed by those sent within it. */
-export function messagesIn(recording: Recording<unknown>, { first, last }: StepWindow): MessageRecord[] {
+export function messagesInWindow(recording: Recording<unknown>, { first, last }: StepWindow): MessageRecord[] {
   const before = recording.inFlightAt(Math.min(first, recording.length)).filter(({ sentStep }) => sentStep < first)
-  return [...before, ...between(recording.messages, first, last, ({ sentStep }) => sentStep)]
+  return [...before, ...sliceByKeyRange(recording.messages, first, last, ({ sentStep }) => sentStep)]
 }
 
 /** Returns whether a message has ended, is in flight, or has not been sent yet at `cursor`. */
-export function tenseOf({ sentStep, endStep }: MessageMark, cursor: number): Tense {
+export function messageTense({ sentStep, endStep }: MessageArrow, cursor: number): CursorTense {
   if (sentStep > cursor) return 'future'
   return endStep <= cursor ? 'past' : 'now'
 }
 
 /** Returns the point of a message's arrow at `x`, clamped to the ends of the arrow. */
-export function pointOnLine({ from, to, bump }: MessageMark, x: number): Point {
+export function pointOnMessageArrow({ from, to, bump }: MessageArrow, x: number): Point {
   const t = to.x === from.x ? 1 : Math.max(0, Math.min(1, (x - from.x) / (to.x - from.x)))
   return { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t - bump * 4 * t * (1 - t) }
 }
 
 /** The event or message under the mouse pointer in the space-time diagram. */
-export type Target = { readonly event: number } | { readonly message: MessageId }
+export type SpaceTimeTarget = { readonly event: number } | { readonly message: MessageId }
 
 /** Returns the event or message nearest to a point, within `reach` pixels. Events take priority over messages. */
-export function nearestMark({ events, messages }: SpaceTime, at: Point, reach: number): Target | undefined {
-  let nearest: Target | undefined
-  let least = reach
+export function findSpaceTimeTarget(
+  { events, messages }: SpaceTimeLayout,
+  at: Point,
+  reach: number,
+): SpaceTimeTarget | undefined {
+  let nearest: SpaceTimeTarget | undefined
+  let minDistance = reach
   for (const event of events) {
-    const away = distance(event, at)
-    if (away < least) {
-      least = away
+    const gap = distance(event, at)
+    if (gap < minDistance) {
+      minDistance = gap
       nearest = { event: event.step }
     }
   }
   if (nearest !== undefined) return nearest
   for (const message of messages) {
-    const away = distanceToLine(message, at)
-    if (away < least) {
-      least = away
+    const gap = distanceToLine(message, at)
+    if (gap < minDistance) {
+      minDistance = gap
       nearest = { message: message.id }
     }
   }
   return nearest
 }
 
-function distanceToLine(message: MessageMark, at: Point): number {
+function distanceToLine(message: MessageArrow, at: Point): number {
   const { from, to } = message
-  if (message.bump > 0) return distance(pointOnLine(message, at.x), at)
+  if (message.bump > 0) return distance(pointOnMessageArrow(message, at.x), at)
   const squared = (to.x - from.x) ** 2 + (to.y - from.y) ** 2
-  const along = (at.x - from.x) * (to.x - from.x) + (at.y - from.y) * (to.y - from.y)
-  const t = squared === 0 ? 0 : Math.max(0, Math.min(1, along / squared))
+  const projection = (at.x - from.x) * (to.x - from.x) + (at.y - from.y) * (to.y - from.y)
+  const t = squared === 0 ? 0 : Math.max(0, Math.min(1, projection / squared))
   return distance({ x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t }, at)
 }
 
 /** Returns the glyph of a step. A lost message has no glyph, because its line already ends in a cross. */
-function glyphOf(step: Step<unknown>): Glyph | undefined {
+function glyphOf(step: Step<unknown>): EventGlyph | undefined {
   switch (step.kind) {
     case 'timer':
       return 'clock'
@@ -307,21 +311,21 @@ function glyphOf(step: Step<unknown>): Glyph | undefined {
 /** Returns the y coordinate of a user action on a message, which is drawn on the message's line. */
 function heightOnLine(
   step: Step<unknown>,
-  lineOf: ReadonlyMap<MessageId, MessageMark>,
+  lineOf: ReadonlyMap<MessageId, MessageArrow>,
   axis: StepAxis,
 ): number | undefined {
   const line = step.messageId === null ? undefined : lineOf.get(step.messageId)
-  return line && pointOnLine(line, axis.x(step.index)).y
+  return line && pointOnMessageArrow(line, axis.x(step.index)).y
 }
 
-function messageMark(
+function layOutMessageArrow(
   record: MessageRecord,
-  { recorded, isRecording }: Extent,
+  { recorded, isRecording }: RecordingExtent,
   heightOf: (node: Address, input: unknown) => number | undefined,
   axis: StepAxis,
   spacing: number,
   scale: number,
-): MessageMark | undefined {
+): MessageArrow | undefined {
   const y1 = heightOf(record.from, record.message)
   const y2 = heightOf(record.to, record.message)
   if (y1 === undefined || y2 === undefined) return undefined
@@ -332,63 +336,66 @@ function messageMark(
   const from = { x: axis.x(sentStep), y: y1 }
   const arrives = { x: axis.x(Math.max(arrival, sentStep + 1)), y: y2 }
   const lost = record.lost !== undefined && Number.isFinite(endStep)
-  const onTheWay = lost && record.lost !== 'receiverDown' && record.lost !== 'partition'
-  const to = onTheWay || endStep === sentStep ? partOfWay(from, arrives, endStep > sentStep) : arrives
+  const isLostInTransit = lost && record.lost !== 'receiverDown' && record.lost !== 'partition'
+  const to = isLostInTransit || endStep === sentStep ? lossPoint(from, arrives, endStep > sentStep) : arrives
   const bump = y1 === y2 ? Math.min(8, spacing * 0.45) : 0
   const marks = { id, sentStep, endStep, lost, from, to, bump }
   return {
     ...marks,
     line: linePath(marks, scale),
-    head: lost ? crossPath(to, 4 * scale) : headPath(marks, scale),
+    head: lost ? lossCrossPath(to, 4 * scale) : headPath(marks, scale),
   }
 }
 
 /**
  * Returns the point between two lanes at which a message is lost: partway to its arrival, or at the step that drops it.
  */
-function partOfWay(from: Point, to: Point, atItsEnd: boolean): Point {
+function lossPoint(from: Point, to: Point, atItsEnd: boolean): Point {
   return {
-    x: atItsEnd ? to.x : from.x + (to.x - from.x) * LOST_AFTER,
-    y: from.y + (to.y - from.y) * LOST_AFTER,
+    x: atItsEnd ? to.x : from.x + (to.x - from.x) * LOSS_POSITION,
+    y: from.y + (to.y - from.y) * LOSS_POSITION,
   }
 }
 
-function linePath({ from, to, bump, lost }: Pick<MessageMark, 'from' | 'to' | 'bump' | 'lost'>, scale: number): string {
+function linePath(
+  { from, to, bump, lost }: Pick<MessageArrow, 'from' | 'to' | 'bump' | 'lost'>,
+  scale: number,
+): string {
   if (bump > 0) {
-    return `M${pair(from)}Q${pair({ x: (from.x + to.x) / 2, y: from.y - 2 * bump })} ${pair(to)}`
+    return `M${formatSvgPoint(from)}Q${formatSvgPoint({ x: (from.x + to.x) / 2, y: from.y - 2 * bump })} ${formatSvgPoint(to)}`
   }
-  return `M${pair(from)}L${pair(lost ? to : shortOf(from, to, (SHORT_OF_DOT + 3) * scale))}`
+  return `M${formatSvgPoint(from)}L${formatSvgPoint(lost ? to : pointBeforeEnd(from, to, (ARROW_GAP + 3) * scale))}`
 }
 
 /** Returns the SVG path of an arrowhead whose tip touches the arrival dot. */
-function headPath({ from, to, bump }: Pick<MessageMark, 'from' | 'to' | 'bump'>, scale: number): string {
+function headPath({ from, to, bump }: Pick<MessageArrow, 'from' | 'to' | 'bump'>, scale: number): string {
   const origin = bump > 0 ? { x: (from.x + to.x) / 2, y: from.y - 2 * bump } : from
   const length = distance(origin, to)
-  if (length <= 2 * SHORT_OF_DOT * scale) return ''
-  const tip = shortOf(origin, to, (SHORT_OF_DOT - 1) * scale)
+  if (length <= 2 * ARROW_GAP * scale) return ''
+  const tip = pointBeforeEnd(origin, to, (ARROW_GAP - 1) * scale)
   const ux = (to.x - origin.x) / length
   const uy = (to.y - origin.y) / length
   const wing = (side: number) =>
-    pair({
+    formatSvgPoint({
       x: tip.x - (ux * 7.5 + side * uy * 3.7) * scale,
       y: tip.y - (uy * 7.5 - side * ux * 3.7) * scale,
     })
-  return `M${pair(tip)}L${wing(1)}L${wing(-1)}Z`
+  return `M${formatSvgPoint(tip)}L${wing(1)}L${wing(-1)}Z`
 }
 
 /** Returns the SVG path of an X centered on a point. */
-export function crossPath({ x, y }: Point, size: number): string {
-  return `M${pair({ x: x - size, y: y - size })}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`
+export function lossCrossPath({ x, y }: Point, size: number): string {
+  return `M${formatSvgPoint({ x: x - size, y: y - size })}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`
 }
 
-function stretchesOf(
+function laneSegments(
   recording: Recording<unknown>,
   address: Address,
   window: StepWindow,
   axis: StepAxis,
   source: Pick<LaneSource, 'laneState' | 'shared'>,
-): LaneStretch[] {
-  const found: LaneStretch[] = []
+): LaneSegment[] {
+  const found: LaneSegment[] = []
   let from = window.first
   let state: LaneState | undefined
   const end = (to: number) => {

@@ -4,7 +4,7 @@ import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import { runningLine } from '../engine/record/step.ts'
 import type { ListingProcedure } from '../engine/run/protocol.ts'
-import { toldMessages } from './messages.ts'
+import { narratedMessages } from './messages.ts'
 
 type AnyRecording = Recording<unknown>
 
@@ -33,12 +33,12 @@ export function findFromCursor<Found>(
 }
 
 /** Returns a message between two different nodes that the narration of this step mentions. */
-export function messageToDrop(frame: Frame<unknown>): MessageId | undefined {
-  return toldMessages(frame).find(({ from, to }) => from !== to)?.id
+export function suggestMessageToDrop(frame: Frame<unknown>): MessageId | undefined {
+  return narratedMessages(frame).find(({ from, to }) => from !== to)?.id
 }
 
 /** Returns one of `lines` that belongs to the running procedure and ran in this step. */
-export function lineToDisable(
+export function suggestLineToDisable(
   { last }: Frame<unknown>,
   listing: readonly ListingProcedure[],
   lines: readonly string[],
@@ -49,7 +49,7 @@ export function lineToDisable(
 }
 
 /** Returns the cursor, or the middle of the run if too few steps follow the cursor to show the effect of a fault. */
-export function stepWithFuture(recording: AnyRecording, cursor: number): number {
+export function suggestStepForFault(recording: AnyRecording, cursor: number): number {
   const next = recording.stopAfter(cursor)
   if (cursor > 0 && recording.stopAfter(next) > next) return cursor
   return recording.stopAt(Math.ceil(recording.timelinePositionOf(recording.length) / 2))
@@ -59,7 +59,7 @@ export function stepWithFuture(recording: AnyRecording, cursor: number): number 
  * The running nodes, with the most instructive crash first. That is a node with a common role, such as a worker or
  * a replica, that the run is about to need.
  */
-export function nodesToCrash(recording: AnyRecording, cursor: number): readonly Address[] {
+export function suggestNodesToCrash(recording: AnyRecording, cursor: number): readonly Address[] {
   const frame = recording.frame(cursor)
   const upcoming = recording.steps.slice(cursor, cursor + MAX_SEARCHED_STEPS).map(({ node }) => node)
   const running = [...new Set([...upcoming, ...frame.addresses])].filter(

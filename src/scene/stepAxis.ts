@@ -5,7 +5,7 @@ export interface StepWindow {
 }
 
 /** With more steps on one axis, the steps would be too close together to distinguish. */
-export const WINDOW_STEPS = 120
+export const MAX_WINDOW_STEPS = 120
 /** The window moves when the cursor is fewer than this many steps from one of its ends. */
 const MARGIN = 8
 /** The number of steps between the cursor and the trailing edge of the window after the window moves. */
@@ -17,20 +17,20 @@ const LEAD = 20
  *
  * @param previous the current window. The same object is returned if it is still suitable.
  */
-export function followWindow(held: StepWindow | undefined, cursor: number, length: number): StepWindow {
-  if (length <= WINDOW_STEPS) return sameOr(held, { first: 0, last: length })
-  if (held !== undefined && serves(held, cursor, length)) return held
-  return sameOr(held, windowFrom(firstOfPage(held, cursor), length))
+export function stepWindowForCursor(previous: StepWindow | undefined, cursor: number, length: number): StepWindow {
+  if (length <= MAX_WINDOW_STEPS) return reuseIfEqual(previous, { first: 0, last: length })
+  if (previous !== undefined && canKeepWindow(previous, cursor, length)) return previous
+  return reuseIfEqual(previous, windowFrom(firstOfPage(previous, cursor), length))
 }
 
 /** Returns the full-size window that begins at `first`, shifted to stay within the trace. */
 function windowFrom(first: number, length: number): StepWindow {
-  const start = Math.max(0, Math.min(first, length - WINDOW_STEPS))
-  return { first: start, last: Math.min(length, start + WINDOW_STEPS) }
+  const start = Math.max(0, Math.min(first, length - MAX_WINDOW_STEPS))
+  return { first: start, last: Math.min(length, start + MAX_WINDOW_STEPS) }
 }
 
-function serves({ first, last }: StepWindow, cursor: number, length: number): boolean {
-  if (last - first !== WINDOW_STEPS || last > length) return false
+function canKeepWindow({ first, last }: StepWindow, cursor: number, length: number): boolean {
+  if (last - first !== MAX_WINDOW_STEPS || last > length) return false
   const low = first === 0 ? 0 : first + MARGIN
   const high = last === length ? last : last - MARGIN
   return cursor >= low && cursor <= high
@@ -40,22 +40,22 @@ function serves({ first, last }: StepWindow, cursor: number, length: number): bo
  * Returns the first step of a new window. The window extends mostly in the direction of stepping, or is centered on the
  * cursor after a long jump.
  */
-function firstOfPage(held: StepWindow | undefined, cursor: number): number {
-  if (held === undefined || cursor > held.last + MARGIN || cursor < held.first - MARGIN) {
-    return cursor - WINDOW_STEPS / 2
+function firstOfPage(previous: StepWindow | undefined, cursor: number): number {
+  if (previous === undefined || cursor > previous.last + MARGIN || cursor < previous.first - MARGIN) {
+    return cursor - MAX_WINDOW_STEPS / 2
   }
-  return cursor > (held.first + held.last) / 2 ? cursor - LEAD : cursor - WINDOW_STEPS + LEAD
+  return cursor > (previous.first + previous.last) / 2 ? cursor - LEAD : cursor - MAX_WINDOW_STEPS + LEAD
 }
 
-function sameOr(held: StepWindow | undefined, wanted: StepWindow): StepWindow {
-  return held?.first === wanted.first && held.last === wanted.last ? held : wanted
+function reuseIfEqual(previous: StepWindow | undefined, wanted: StepWindow): StepWindow {
+  return previous?.first === wanted.first && previous.last === wanted.last ? previous : wanted
 }
 
 /**
  * Maps steps to axis positions. Stops (the steps that → visits) are one unit apart, and background events fall between
  * them. `Recording` implements this interface.
  */
-export interface StepPlaces {
+export interface StepPositions {
   timelinePositionOf(step: number): number
   /** Returns the step of stop number `number`. */
   stopAt(number: number): number
@@ -76,32 +76,32 @@ export interface StepAxis extends StepWindow {
 }
 
 /** Treats every step as a stop. */
-const EVERY_STEP: StepPlaces = { timelinePositionOf: (step) => step, stopAt: (number) => number }
+const EVERY_STEP: StepPositions = { timelinePositionOf: (step) => step, stopAt: (number) => number }
 
 /** @param openEnd whether to leave space for one more step, for messages that are still in flight at the end. */
-export function stepAxis(
+export function createStepAxis(
   { first, last }: StepWindow,
   width: number,
   openEnd = false,
-  places: StepPlaces = EVERY_STEP,
+  positions: StepPositions = EVERY_STEP,
   /** The position of the last step, which changes while background events are recorded after it. */
-  lastPlace = places.timelinePositionOf(last),
+  lastPosition = positions.timelinePositionOf(last),
 ): StepAxis {
-  const start = places.timelinePositionOf(first)
-  const end = Math.max(start + 1, lastPlace + (openEnd ? 1 : 0))
+  const start = positions.timelinePositionOf(first)
+  const end = Math.max(start + 1, lastPosition + (openEnd ? 1 : 0))
   const spacing = width / (end - start)
-  const x = (step: number) => (places.timelinePositionOf(step) - start) * spacing
+  const x = (step: number) => (positions.timelinePositionOf(step) - start) * spacing
   return {
     first,
     last,
     width,
     spacing,
     x,
-    stepAt: (at) => Math.max(first, Math.min(last, places.stopAt(Math.max(0, Math.round(start + at / spacing))))),
+    stepAt: (at) => Math.max(first, Math.min(last, positions.stopAt(Math.max(0, Math.round(start + at / spacing))))),
     ticks: (every) => {
       const found: number[] = []
-      for (let place = Math.ceil(start / every) * every; place <= lastPlace; place += every) {
-        found.push((place - start) * spacing)
+      for (let position = Math.ceil(start / every) * every; position <= lastPosition; position += every) {
+        found.push((position - start) * spacing)
       }
       return found
     },
@@ -124,6 +124,11 @@ function firstAtLeast<I>(items: readonly I[], key: number, keyOf: (item: I) => n
  * Returns the items with a key from `first` to `last`, inclusive. Uses binary search, so the list must be sorted by
  * key.
  */
-export function between<I>(items: readonly I[], first: number, last: number, keyOf: (item: I) => number): readonly I[] {
+export function sliceByKeyRange<I>(
+  items: readonly I[],
+  first: number,
+  last: number,
+  keyOf: (item: I) => number,
+): readonly I[] {
   return items.slice(firstAtLeast(items, first, keyOf), firstAtLeast(items, last + 1, keyOf))
 }

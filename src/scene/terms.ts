@@ -4,12 +4,12 @@
  */
 export type Glossary = Readonly<Record<string, string>>
 
-export const nameOfTerm = (term: string): string => term.split('|')[0] as string
+export const glossaryTermName = (term: string): string => term.split('|')[0] as string
 
 /**
  * Splits a text into pieces. A piece that is a glossary term has its glossary key in `term`. The longest match wins.
  */
-export function withTerms(
+export function splitAtGlossaryTerms(
   text: string,
   glossary: Glossary,
 ): { readonly text: string; readonly term?: string | undefined }[] {

@@ -3,7 +3,7 @@ import type { Recording } from '../engine/record/recording.ts'
 import type { StepWindow } from './stepAxis.ts'
 
 /** A range of consecutive steps in which a safety property is violated. */
-export interface Violation {
+export interface ViolationRange {
   readonly from: number
   readonly to: number
 }
@@ -14,13 +14,13 @@ export interface Violation {
  *
  * @param hidden the names of the properties that do not apply to this run.
  */
-export function violationsIn(
+export function findViolationRanges(
   recording: Recording<unknown>,
   properties: readonly Property[],
   { first, last }: StepWindow,
   config: unknown,
   hidden: readonly string[] = [],
-): Violation[] {
+): ViolationRange[] {
   const breaks = (property: Property, verdict: PropertyVerdict) =>
     !hidden.includes(property.name) && isPropertyViolated(property, verdict, config)
   const found: { from: number; to: number }[] = []

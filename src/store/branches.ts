@@ -14,10 +14,10 @@ export interface BranchOrigin {
   /** Actions that the user added at the end of the branch later, each with its own `at_step`. */
   readonly later?: readonly ScenarioAction[]
   /** Set if the branch replays a counterexample from the model checker. No other events happen in such a branch. */
-  readonly way?: FoundWay
+  readonly way?: CounterexampleSetup
 }
 
-export interface FoundWay {
+export interface CounterexampleSetup {
   /**
    * The number of scripted actions that start before the counterexample. The remaining scripted actions are omitted.
    */
@@ -99,13 +99,13 @@ export class BranchTree {
     const before = this.branch(id)
     if (before.origin === undefined)
       throw new RangeError('Cannot add actions to the original run (the first branch). Edit the scenario instead.')
-    const longer: Branch = {
+    const extended: Branch = {
       id,
       origin: { ...before.origin, later: [...(before.origin.later ?? []), ...actions] },
       scenario: { ...before.scenario, actions: [...before.scenario.actions, ...actions] },
       past: { branch: before, steps: actions[0]?.at_step ?? 0 },
     }
-    return this.#with(this.branches.map((branch) => (branch.id === id ? longer : branch)))
+    return this.#with(this.branches.map((branch) => (branch.id === id ? extended : branch)))
   }
 
   branch(id: BranchId): Branch {
@@ -146,8 +146,8 @@ export class BranchTree {
   }
 
   /** Returns the same branches with transformed scenarios, for display only. The result must not be recorded. */
-  mapScenarios(reword: (scenario: Scenario) => Scenario): BranchTree {
-    return this.#with(this.branches.map((branch) => ({ ...branch, scenario: reword(branch.scenario) })))
+  mapScenarios(transform: (scenario: Scenario) => Scenario): BranchTree {
+    return this.#with(this.branches.map((branch) => ({ ...branch, scenario: transform(branch.scenario) })))
   }
 
   #with(branches: readonly Branch[]): BranchTree {

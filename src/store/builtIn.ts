@@ -2,17 +2,17 @@ import { formatErrorLines } from '../engine/scenario/fault.ts'
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { readScenario } from '../protocols/readScenario.ts'
-import { readBounded } from './readBounded.ts'
-import { attachFiles } from './scenarioFiles.ts'
+import { readResponseText } from './readBounded.ts'
+import { attachScenarioFiles } from './scenarioFiles.ts'
 
-export type Loaded =
+export type ScenarioLoadResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly lines: readonly string[] }
 
 const loaded = new Map<string, Scenario>()
 
 /** Loads a built-in scenario by name. The URL is relative to the page, so the app can be served from any path. */
-export async function loadBuiltIn(name: string): Promise<Loaded> {
+export async function loadBuiltInScenario(name: string): Promise<ScenarioLoadResult> {
   const known = loaded.get(name)
   if (known !== undefined) return { ok: true, scenario: known }
   const result = await load(new URL(`scenarios/${encodeURIComponent(name)}.json`, document.baseURI))
@@ -21,36 +21,36 @@ export async function loadBuiltIn(name: string): Promise<Loaded> {
 }
 
 /** Returns a built-in scenario if it is already loaded. Used to find the original (`basedOn`) of an edited scenario. */
-export const builtInNamed = (name: string | undefined): Scenario | undefined =>
+export const getCachedBuiltIn = (name: string | undefined): Scenario | undefined =>
   name === undefined ? undefined : loaded.get(name)
 
 /** Whether a scenario has the key steps of the built-in scenario that it was edited from. */
 export const inheritsKeySteps = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
-  JSON.stringify(beats) === JSON.stringify(builtInNamed(basedOn)?.beats)
+  JSON.stringify(beats) === JSON.stringify(getCachedBuiltIn(basedOn)?.beats)
 
 /** The names of the built-in scenarios for which some edits generate new key steps. */
-export const withGeneratedKeySteps = new Set<string | undefined>()
+export const scenariosWithGeneratedKeySteps = new Set<string | undefined>()
 
-async function load(address: URL): Promise<Loaded> {
+async function load(url: URL): Promise<ScenarioLoadResult> {
   let text: string | undefined
   try {
-    const response = await fetch(address)
+    const response = await fetch(url)
     if (!response.ok) {
-      return refuse(`The server returned status ${response.status} for ${address.pathname}.`, 'Reload the page.')
+      return failure(`The server returned status ${response.status} for ${url.pathname}.`, 'Reload the page.')
     }
-    text = await readBounded(response, MAX_SCENARIO_CHARACTERS)
+    text = await readResponseText(response, MAX_SCENARIO_CHARACTERS)
   } catch {
-    return refuse('The server is not responding.', 'Check your connection, then try again.')
+    return failure('The server is not responding.', 'Check your connection, then try again.')
   }
-  if (text === undefined) return refuse(`${address.pathname} is too large to load.`)
+  if (text === undefined) return failure(`${url.pathname} is too large to load.`)
   try {
     const parsed = await readScenario(text)
-    return parsed.ok ? await attachFiles(parsed.scenario) : refuse(...formatErrorLines(parsed.faults))
+    return parsed.ok ? await attachScenarioFiles(parsed.scenario) : failure(...formatErrorLines(parsed.faults))
   } catch {
-    return refuse('Could not load the lab for this scenario.', 'Check your connection, then try again.')
+    return failure('Could not load the lab for this scenario.', 'Check your connection, then try again.')
   }
 }
 
-function refuse(...lines: readonly string[]): Loaded {
+function failure(...lines: readonly string[]): ScenarioLoadResult {
   return { ok: false, lines }
 }

@@ -1,9 +1,9 @@
 import { create } from 'zustand'
-import { type Camera, HOME } from '../scene/camera.ts'
+import { type Camera, DEFAULT_CAMERA } from '../scene/camera.ts'
 import type { Point } from '../scene/geometry.ts'
 
 /** The factor by which one key press or button click zooms in. */
-export const CLOSER = 2
+export const ZOOM_STEP_FACTOR = 2
 
 /** The zoom and pan commands of the visible figure. */
 export interface CameraControls {
@@ -27,18 +27,18 @@ interface CameraStore {
   readonly following: boolean
   move: (camera: Camera) => void
   /** Registers the controls of the visible figure. Pass undefined if no zoomable figure is visible. */
-  attach: (controls: CameraControls | undefined, closest: number) => void
+  attach: (controls: CameraControls | undefined, maxZoom: number) => void
   follow: (on: boolean) => void
 }
 
 /** The zoom and pan state of the visible figure. This state is not part of the run. */
 export const useCamera = create<CameraStore>()((set) => ({
-  camera: HOME,
+  camera: DEFAULT_CAMERA,
   maxZoom: 1,
   controls: undefined,
   following: false,
   move: (camera) => set({ camera }),
-  attach: (controls, closest) =>
-    set(controls === undefined ? { controls, maxZoom: 1, camera: HOME } : { controls, maxZoom: closest }),
+  attach: (controls, maxZoom) =>
+    set(controls === undefined ? { controls, maxZoom: 1, camera: DEFAULT_CAMERA } : { controls, maxZoom }),
   follow: (following) => set({ following }),
 }))

@@ -1,15 +1,15 @@
 import type { Address } from '../engine/kernel/role.ts'
 import { useNotices } from './notices.ts'
-import { perform } from './perform.ts'
+import { performAction } from './perform.ts'
 
 /**
  * Partitions the nodes in `side` (a comma-separated list from a form) from all other nodes. Returns whether it
  * succeeded.
  */
-export function cutOff(all: readonly Address[], side = ''): boolean {
+export function partitionNodes(all: readonly Address[], side = ''): boolean {
   const chosen = side === '' ? [] : side.split(',')
   const rest = all.filter((name) => !chosen.includes(String(name)))
-  if (chosen.length > 0 && rest.length > 0) return perform({ do: 'partition', groups: [rest, chosen] })
+  if (chosen.length > 0 && rest.length > 0) return performAction({ do: 'partition', groups: [rest, chosen] })
   const lines = [chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node unselected.']
   useNotices.getState().show({ kind: 'error', title: 'A network partition needs nodes on both sides', lines })
   return false

@@ -1,44 +1,44 @@
 import { formatErrorSentences, type ValidationError } from '../engine/scenario/fault.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { hasKeySteps } from './beats.ts'
-import { edit } from './byHand.ts'
-import { allowedWords } from './challenge/allowed.ts'
+import { applyScenarioEdit } from './byHand.ts'
+import { describeAllowedMoves } from './challenge/allowed.ts'
 import { useNotices } from './notices.ts'
-import type { Opened, Snapshot } from './opened.ts'
+import type { OpenRun, SessionSnapshot } from './opened.ts'
 import { usePlayer } from './player.ts'
-import { sayWhatIsLeftOut, useSession } from './session.ts'
+import { showRemovedActionsNotice, useSession } from './session.ts'
 import { goToLessonStart } from './steppingMode.ts'
 
 /** A run outside the session, with a callback that receives its edited version. */
-interface Borrower {
-  readonly opened: Opened
-  onEdited(next: Snapshot): void
+interface EditTarget {
+  readonly opened: OpenRun
+  onEdited(next: SessionSnapshot): void
 }
 
-let borrower: Borrower | undefined
+let editTarget: EditTarget | undefined
 
 /**
  * Applies parameter edits to another run instead of the session's run. Returns a function that ends the redirection.
  */
-export function lendEdits(to: Borrower): () => void {
-  borrower = to
+export function redirectEdits(to: EditTarget): () => void {
+  editTarget = to
   return () => {
-    if (borrower === to) borrower = undefined
+    if (editTarget === to) editTarget = undefined
   }
 }
 
 /** Returns the run that parameter edits currently apply to. */
-export const editedRun = (): Opened | undefined => (borrower ?? useSession.getState()).opened
+export const getRunBeingEdited = (): OpenRun | undefined => (editTarget ?? useSession.getState()).opened
 
-function editBorrowed(
-  { opened, onEdited }: Borrower,
+function editRedirected(
+  { opened, onEdited }: EditTarget,
   change: (scenario: Scenario) => Scenario,
 ): readonly ValidationError[] {
-  const outcome = edit(opened, change)
+  const outcome = applyScenarioEdit(opened, change)
   if (!outcome.ok) return outcome.faults
   onEdited(outcome.next)
   if (outcome.removedActions !== undefined)
-    sayWhatIsLeftOut(outcome.removedActions, 'Click the run’s title to choose another run.')
+    showRemovedActionsNotice(outcome.removedActions, 'Click the run’s title to choose another run.')
   return []
 }
 
@@ -48,31 +48,36 @@ function editBorrowed(
  * @param cursor the step to show. By default the step number is kept if that step exists; in Key steps mode, the edited
  * run starts at its first key step.
  */
-export function editScenario(what: string, change: (scenario: Scenario) => Scenario, cursor?: number): void {
-  const opened = editedRun()
+export function editScenario(parameterName: string, change: (scenario: Scenario) => Scenario, cursor?: number): void {
+  const opened = getRunBeingEdited()
   if (opened?.scenario.goal !== undefined) {
     const { allowed } = opened.scenario
-    const lines = allowed === undefined ? [] : [`You may ${allowedWords(allowed)}.`]
+    const lines = allowed === undefined ? [] : [`You may ${describeAllowedMoves(allowed)}.`]
     useNotices
       .getState()
-      .show({ kind: 'error', clearsOnNavigation: true, title: `You cannot change ${what} in a challenge`, lines })
+      .show({
+        kind: 'error',
+        clearsOnNavigation: true,
+        title: `You cannot change ${parameterName} in a challenge`,
+        lines,
+      })
     return
   }
-  if (borrower === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
+  if (editTarget === undefined) usePlayer.getState().seek(opened?.cursor ?? 0)
   const builtIn = opened?.source.builtIn
   const edited = (old: Scenario) => asEdited(old, change(old), builtIn)
   const restarts =
-    !borrower && !cursor && usePlayer.getState().steppingMode === 'beats' && opened && hasKeySteps(opened)
-  const faults = borrower
-    ? editBorrowed(borrower, edited)
-    : useSession.getState().edit(edited, restarts ? 0 : cursor, what)
-  if (restarts && faults.length === 0) void goToLessonStart(opened)
-  if (faults.length === 0) return
+    !editTarget && !cursor && usePlayer.getState().steppingMode === 'beats' && opened && hasKeySteps(opened)
+  const errors = editTarget
+    ? editRedirected(editTarget, edited)
+    : useSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
+  if (restarts && errors.length === 0) void goToLessonStart(opened)
+  if (errors.length === 0) return
   useNotices.getState().show({
     kind: 'error',
     clearsOnNavigation: true,
-    title: `This value for ${what} is not valid in this scenario`,
-    lines: formatErrorSentences(faults),
+    title: `This value for ${parameterName} is not valid in this scenario`,
+    lines: formatErrorSentences(errors),
   })
 }
 

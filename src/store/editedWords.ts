@@ -5,10 +5,10 @@ import type { AnyProtocol } from '../protocols/registry.ts'
 const LIST = new Intl.ListFormat('en-GB')
 
 /** Must match the limit in the scenario schema. */
-const MAX_TITLE = 120
+const MAX_TITLE_LENGTH = 120
 
 /** The new and old value of a parameter, as text. `before` is undefined if the original did not have the parameter. */
-interface Change {
+interface ParameterChange {
   /** The parameter's name, or the id of a line of the listing. */
   readonly name: string
   readonly now: string
@@ -19,8 +19,8 @@ interface Change {
  * Gives an edited scenario a title and a summary that list the changes. The original summary is dropped, because it may
  * not be true of the edited run.
  */
-export function inWords(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
-  const changes = [...changesBetween(protocol, edited, original), ...putBack(protocol, edited, original)]
+export function withEditDescription(protocol: AnyProtocol, edited: Scenario, original: Scenario): Scenario {
+  const changes = [...findParameterChanges(protocol, edited, original), ...restoredLines(protocol, edited, original)]
   const from = `“${original.title}”`
   if (changes.length === 0) {
     return {
@@ -32,23 +32,23 @@ export function inWords(protocol: AnyProtocol, edited: Scenario, original: Scena
   const whole = `${LIST.format(changes.map(({ now }) => now))} in ${from}`
   return {
     ...edited,
-    title: whole.length <= MAX_TITLE ? whole : `${changes.length} changes in ${from}`,
-    summary: `This is ${from}, but ${withAndWithout(changes, edited)}.`,
+    title: whole.length <= MAX_TITLE_LENGTH ? whole : `${changes.length} changes in ${from}`,
+    summary: `This is ${from}, but ${formatChanges(changes, edited)}.`,
   }
 }
 
 /** Formats changes as, for example, "with 3 servers and seed 2, and without “…”". */
-function withAndWithout(changes: readonly Change[], { without = [] }: Scenario): string {
-  const lacking = changes.filter(({ name }) => without.includes(name)).map(changeText)
-  const having = changes.filter(({ name }) => !without.includes(name)).map(changeText)
+function formatChanges(changes: readonly ParameterChange[], { without = [] }: Scenario): string {
+  const lacking = changes.filter(({ name }) => without.includes(name)).map(formatChange)
+  const having = changes.filter(({ name }) => !without.includes(name)).map(formatChange)
   return [having.length > 0 && `with ${LIST.format(having)}`, LIST.format(lacking)].filter(Boolean).join(', and ')
 }
 
 /** Returns the lines of code that the original disables or mutates and that the edit has restored. */
-function putBack(protocol: AnyProtocol, edited: Scenario, original: Scenario): Change[] {
-  const bent = bentLines(protocol, edited)
-  return Object.keys(bentLines(protocol, original))
-    .filter((line) => !(line in bent))
+function restoredLines(protocol: AnyProtocol, edited: Scenario, original: Scenario): ParameterChange[] {
+  const mutated = mutatedLines(protocol, edited)
+  return Object.keys(mutatedLines(protocol, original))
+    .filter((line) => !(line in mutated))
     .map((line) => ({
       name: line,
       now: `“${findListingLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
@@ -56,7 +56,7 @@ function putBack(protocol: AnyProtocol, edited: Scenario, original: Scenario): C
     }))
 }
 
-export function changesBetween(protocol: AnyProtocol, edited: Scenario, original: Scenario): Change[] {
+export function findParameterChanges(protocol: AnyProtocol, edited: Scenario, original: Scenario): ParameterChange[] {
   const old = parametersOf(protocol, original)
   return Object.entries(parametersOf(protocol, edited)).flatMap(([name, now]) =>
     now === old[name] ? [] : [{ name, now, before: old[name] }],
@@ -71,28 +71,31 @@ function parametersOf(protocol: AnyProtocol, scenario: Scenario): Readonly<Recor
     ...protocol.parameters?.(scenario),
     ...(mean === undefined ? {} : { delay: `a delay of ${mean} ms` }),
     seed: `seed ${scenario.seed}`,
-    ...bentLines(protocol, scenario),
+    ...mutatedLines(protocol, scenario),
   }
 }
 
 /** Returns the text for each disabled or mutated line of code, such as "without “succ.notify(n)”". */
-function bentLines(protocol: AnyProtocol, { without = [], instead = {}, ...whole }: Scenario): Record<string, string> {
-  const bends = protocol.format.mutations ?? []
+function mutatedLines(
+  protocol: AnyProtocol,
+  { without = [], instead = {}, ...whole }: Scenario,
+): Record<string, string> {
+  const mutations = protocol.format.mutations ?? []
   if (without.length + Object.keys(instead).length === 0) return {}
   const lines = new Map(protocol.listing(whole).flatMap((one) => one.lines.map(({ id, text }) => [id, text])))
-  const gone = without.map((line) => [line, `without “${lines.get(line) ?? line}”`])
-  const bent = Object.entries(instead).map(([line, form]) => [
+  const disabled = without.map((line) => [line, `without “${lines.get(line) ?? line}”`])
+  const mutated = Object.entries(instead).map(([line, form]) => [
     line,
-    `“${bends.find((bend) => bend.line === line)?.instead?.[form] ?? form}”`,
+    `“${mutations.find((mutation) => mutation.line === line)?.instead?.[form] ?? form}”`,
   ])
-  return Object.fromEntries([...gone, ...bent])
+  return Object.fromEntries([...disabled, ...mutated])
 }
 
 /**
  * Formats a change as, for example, "W = 3 instead of 1", "4 agents instead of 3" or "a leader instead of quorums of W
  * and R".
  */
-function changeText({ now, before }: Change): string {
+function formatChange({ now, before }: ParameterChange): string {
   if (before === undefined) return now
   const [words, others] = [now.split(' '), before.split(' ')]
   const other = others.find((word, i) => word !== words[i]) ?? ''
@@ -103,11 +106,13 @@ function changeText({ now, before }: Change): string {
  * Whether a scenario has the same parameters and actions as the original. Ignores the actions' `mark` labels, which are
  * only text.
  */
-export function runsAs(scenario: Scenario, original: Scenario): boolean {
+export function producesSameRun(scenario: Scenario, original: Scenario): boolean {
   return (
-    valuesOf(scenario) === valuesOf(original) &&
+    serializeRunParameters(scenario) === serializeRunParameters(original) &&
     scenario.actions.length === original.actions.length &&
-    scenario.actions.every((action, i) => deedOf(action) === deedOf(original.actions[i] as ScenarioAction))
+    scenario.actions.every(
+      (action, i) => serializeAction(action) === serializeAction(original.actions[i] as ScenarioAction),
+    )
   )
 }
 
@@ -115,13 +120,13 @@ export function runsAs(scenario: Scenario, original: Scenario): boolean {
  * Serializes the parameters for comparison. Scenarios are plain data parsed by one schema, so equal data gives equal
  * JSON.
  */
-export const valuesOf = ({ seed, network, config, until_ms, without = [], instead = {} }: Scenario) =>
+export const serializeRunParameters = ({ seed, network, config, until_ms, without = [], instead = {} }: Scenario) =>
   JSON.stringify([seed, network, config, until_ms, without, instead])
 
 /**
  * Serializes an action for comparison. Omits the numbers and names of steps and messages, which differ between runs.
  */
-function deedOf(action: ScenarioAction): string {
+function serializeAction(action: ScenarioAction): string {
   const {
     mark: _mark,
     mark_id: _markId,

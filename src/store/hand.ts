@@ -9,35 +9,35 @@ import { useSession } from './session.ts'
  * An item in a figure that the user can drag. A `grip` is a lab-specific drag handle, identified by its `data-grip`
  * attribute.
  */
-export type Thing = { readonly message: MessageId } | { readonly node: Address } | { readonly grip: string }
+export type DraggableItem = { readonly message: MessageId } | { readonly node: Address } | { readonly grip: string }
 
 /** The start position and the current position of a drag, in figure pixels. */
-export interface Pull {
+export interface DragGesture {
   readonly from: Point
   readonly to: Point
 }
 
-interface Hand {
-  readonly item: Thing | undefined
+interface DragState {
+  readonly item: DraggableItem | undefined
   /** Undefined if the item is moved with keys or buttons instead of a pointer. */
-  readonly gesture: Pull | undefined
+  readonly gesture: DragGesture | undefined
 }
 
-const EMPTY: Hand = { item: undefined, gesture: undefined }
+const EMPTY: DragState = { item: undefined, gesture: undefined }
 
 /** The drag in progress. The run does not change until the item is dropped. */
-export const useHand = create<Hand>()(() => EMPTY)
+export const useDragStore = create<DragState>()(() => EMPTY)
 
 /** Starts dragging an item, and pauses playback. */
-export function takeHold(thing: Thing, pull?: Pull): void {
+export function startDrag(item: DraggableItem, gesture?: DragGesture): void {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
-  useHand.setState({ item: thing, gesture: pull })
+  useDragStore.setState({ item, gesture })
 }
 
-export function giveUp(): void {
-  if (useHand.getState().item !== undefined) useHand.setState(EMPTY)
+export function cancelDrag(): void {
+  if (useDragStore.getState().item !== undefined) useDragStore.setState(EMPTY)
 }
 
 useSession.subscribe(({ opened }, before) => {
-  if (opened?.frame !== before.opened?.frame) giveUp()
+  if (opened?.frame !== before.opened?.frame) cancelDrag()
 })

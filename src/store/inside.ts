@@ -1,12 +1,12 @@
-import type { Lens } from './lens.ts'
-import type { Opened } from './opened.ts'
+import type { LayerLens } from './lens.ts'
+import type { OpenRun } from './opened.ts'
 import { useSession } from './session.ts'
 import { useView } from './view.ts'
 
 /**
  * Returns the run as it is shown. If a layer is open, the result has that layer's stops, messages and lines of code.
  */
-export function shownRun(): Opened | undefined {
+export function getVisibleRun(): OpenRun | undefined {
   const { opened } = useSession.getState()
   return opened && (useView.getState().lens?.project(opened) ?? opened)
 }
@@ -15,7 +15,7 @@ export function shownRun(): Opened | undefined {
  * Opens a layer, or returns to the whole run if `lens` is undefined. Clears the selection and the question, because
  * names differ between layers.
  */
-export function goInside(lens: Lens | undefined): void {
+export function setActiveLayer(lens: LayerLens | undefined): void {
   if (lens !== useView.getState().lens)
     useView.setState({ lens, selected: undefined, followedWord: undefined, posedQuestion: undefined })
 }

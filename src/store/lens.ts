@@ -1,14 +1,14 @@
 import type { Address } from '../engine/kernel/role.ts'
 import type { ProtocolPart } from '../engine/parts/part.ts'
 import type { ScenarioAction } from '../engine/scenario/scenario.ts'
-import type { Opened } from './opened.ts'
+import type { OpenRun } from './opened.ts'
 import type { PaneId } from './paneId.ts'
 
 /**
  * Shows one layer of a run with the views of another lab. The session keeps the whole run, and all actions apply to the
  * whole run.
  */
-export interface Lens {
+export interface LayerLens {
   /** The layer's id in the URL. */
   readonly id: string
   readonly title: string
@@ -22,15 +22,15 @@ export interface Lens {
   /** The names of the run's properties that concern other layers. */
   readonly hidden: readonly string[]
   /** Returns the lenses of all layers, including this lens. */
-  all(): readonly Lens[]
+  all(): readonly LayerLens[]
   /**
    * Converts the whole run to the form that the layer's lab expects. Always returns the same object for the same
    * `whole`.
    */
-  project(whole: Opened): Opened
+  project(whole: OpenRun): OpenRun
   /** Returns the actions available at one of the layer's nodes, expressed as actions of the whole run. */
   actionsAt(
     node: Address,
-    whole: Opened,
+    whole: OpenRun,
   ): readonly { readonly label: string; readonly action: ScenarioAction; readonly steps: number }[]
 }

@@ -4,27 +4,30 @@ import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../engine/scenario/pa
 import { type Scenario, toScenarioDocument } from '../engine/scenario/scenario.ts'
 import { isObject } from '../engine/scenario/shapes.ts'
 import { scenarioFormats } from '../protocols/registry.ts'
-import { checkIsBounded, readOrigins } from './branchCheck.ts'
+import { isWithinBranchLimits, parseBranchOrigins } from './branchCheck.ts'
 import type { BranchId, BranchOrigin } from './branches.ts'
 import { inheritsKeySteps } from './builtIn.ts'
-import { isEventMark, markOf } from './eventMark.ts'
-import type { Source } from './opened.ts'
-import { pack, unpack } from './pack.ts'
-import type { Pace } from './stops.ts'
+import { eventHashOfStep, isEventHash } from './eventMark.ts'
+import type { ScenarioSource } from './opened.ts'
+import { compressForUrl, decompressFromUrl } from './pack.ts'
+import type { SteppingMode } from './stops.ts'
 
 /** The maximum length of a link that is written or read, in characters. */
-export const MAX_LINK = 200_000
+export const MAX_LINK_LENGTH = 200_000
 
 /**
  * A scenario with more characters than this is unlikely to fit into a link, and compressing it would block the page.
  */
-const MAX_PACKED = 2_000_000
+const MAX_PACKED_LENGTH = 2_000_000
 
 /** The format version of the compressed data in links. Version 1 identifies steps only by number. */
 const VERSION = 2
 
 /** The final URL segment for each stepping mode. */
-const PACE_WORDS = { beats: 'key-steps', events: 'all-messages' } as const satisfies Record<Pace, string>
+const STEPPING_MODE_SEGMENTS = { beats: 'key-steps', events: 'all-messages' } as const satisfies Record<
+  SteppingMode,
+  string
+>
 
 /**
  * The scenario that a link opens: the lab's first scenario, a named built-in scenario, or a scenario embedded in the
@@ -39,7 +42,7 @@ export type LinkedScenario =
  * The contents of a link: `/LAB/SCENARIO/STEP[/EVENT]`, or `/LAB/SCENARIO/STEP/BRANCHES`, where BRANCHES includes the
  * event. `/in-LAYER` and a stepping mode may follow.
  */
-export interface Link {
+export interface ParsedLink {
   /** Undefined for the empty link. */
   readonly lab: string | undefined
   readonly scenario: LinkedScenario
@@ -56,23 +59,23 @@ export interface Link {
   /** The layer to open. */
   readonly layer?: string
   /** The stepping mode, if the link names one. */
-  readonly pace?: Pace
+  readonly pace?: SteppingMode
 }
 
 /** The reason that a link cannot be opened, as text for a notice. */
-export interface LinkProblem {
+export interface LinkError {
   readonly kind: 'truncated' | 'newer' | 'invalid' | 'tooLarge'
   readonly title: string
   readonly lines: readonly string[]
 }
 
-export type LinkResult =
-  | { readonly ok: true; readonly link: Link }
-  | { readonly ok: false; readonly problem: LinkProblem }
+export type LinkParseResult =
+  | { readonly ok: true; readonly link: ParsedLink }
+  | { readonly ok: false; readonly problem: LinkError }
 
 /** The parts of a session that are stored in a link. */
-export interface Linkable {
-  readonly source: Source
+export interface LinkableState {
+  readonly source: ScenarioSource
   readonly scenario: Scenario
   readonly tree: { readonly branches: readonly { readonly origin: BranchOrigin | undefined }[] }
   readonly branch: BranchId
@@ -82,17 +85,17 @@ export interface Linkable {
 }
 
 /** Returns the URL path for a session state, or undefined if the scenario or the branches are too large for a link. */
-export function formatLink(place: Linkable, layer?: string, pace?: Pace): string | undefined {
+export function formatLink(place: LinkableState, layer?: string, pace?: SteppingMode): string | undefined {
   const { source, scenario, tree, branch, cursor, recording } = place
   const name = source.builtIn ?? packedScenario(scenario)
   if (name === undefined) return undefined
   const origins = tree.branches.flatMap(({ origin }) => (origin === undefined ? [] : [origin]))
-  if (!checkIsBounded(scenario, origins)) return undefined
-  const event = recording && markOf(recording, cursor)
-  const rest = origins.length === 0 ? event : pack({ v: VERSION, branches: origins, current: branch, event })
-  const parts = [scenario.lab, name, cursor, rest, layer && `in-${layer}`, pace && PACE_WORDS[pace]]
+  if (!isWithinBranchLimits(scenario, origins)) return undefined
+  const event = recording && eventHashOfStep(recording, cursor)
+  const rest = origins.length === 0 ? event : compressForUrl({ v: VERSION, branches: origins, current: branch, event })
+  const parts = [scenario.lab, name, cursor, rest, layer && `in-${layer}`, pace && STEPPING_MODE_SEGMENTS[pace]]
   const path = `/${parts.filter((part) => part !== undefined).join('/')}`
-  return path.length <= MAX_LINK ? path : undefined
+  return path.length <= MAX_LINK_LENGTH ? path : undefined
 }
 
 /**
@@ -100,53 +103,57 @@ export function formatLink(place: Linkable, layer?: string, pace?: Pace): string
  * the link's lab must already be loaded. Branches can be fully validated only with the scenario and its files: see
  * `resolveLink`.
  */
-export function parseLink(path: string): LinkResult {
-  if (path.length > MAX_LINK) {
+export function parseLink(path: string): LinkParseResult {
+  if (path.length > MAX_LINK_LENGTH) {
     const found = path.length.toLocaleString('en')
-    return refuse('tooLarge', `The link has ${found} characters, but the limit is ${MAX_LINK.toLocaleString('en')}.`)
+    return failure(
+      'tooLarge',
+      `The link has ${found} characters, but the limit is ${MAX_LINK_LENGTH.toLocaleString('en')}.`,
+    )
   }
   try {
     const [, place = path, mode] = /^((?:\/[^/]*){3,5})\/(key-steps|all-messages)$/.exec(path) ?? []
     const [, run = place, layer] = /^((?:\/[^/]*){3,4})\/in-([a-z]{1,20})$/.exec(place) ?? []
-    const found = read(run)
+    const found = parseRunPath(run)
     if (!found.ok) return found
-    const pace = mode === PACE_WORDS.beats ? 'beats' : 'events'
+    const pace = mode === STEPPING_MODE_SEGMENTS.beats ? 'beats' : 'events'
     return { ok: true, link: { ...found.link, ...(layer && { layer }), ...(mode && { pace }) } }
   } catch (error) {
-    if (error instanceof Refusal) return { ok: false, problem: error.problem }
-    return refuse('invalid')
+    if (error instanceof LinkParseException) return { ok: false, problem: error.problem }
+    return failure('invalid')
   }
 }
 
-class Refusal extends Error {
-  readonly problem: LinkProblem
+class LinkParseException extends Error {
+  readonly problem: LinkError
 
-  constructor(found: LinkProblem) {
+  constructor(found: LinkError) {
     super(found.title)
     this.problem = found
   }
 }
 
 /** Parses a path without its layer and stepping mode. Throws a `LinkParseException` if the path is invalid. */
-function read(path: string): LinkResult {
+function parseRunPath(path: string): LinkParseResult {
   const [before, lab, name, step, last, ...rest] = path.split('/')
   if (before !== '' || rest.length > 0)
-    throw new Refusal(problem('invalid', 'The link does not point to a page of Clusterscope.'))
-  if (lab === undefined || lab === '') return place(undefined, { kind: 'first' })
-  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab)) throw new Refusal(problem('invalid', 'The lab name in the link is invalid.'))
-  if (name === undefined || name === '') return place(lab, { kind: 'first' })
+    throw new LinkParseException(createLinkError('invalid', 'The link does not point to a page of Clusterscope.'))
+  if (lab === undefined || lab === '') return linkTo(undefined, { kind: 'first' })
+  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab))
+    throw new LinkParseException(createLinkError('invalid', 'The lab name in the link is invalid.'))
+  if (name === undefined || name === '') return linkTo(lab, { kind: 'first' })
   const { scenario, isOld } = readScenario(lab, name)
   const cursor = readCursor(step)
-  if (last === undefined || last === '') return place(lab, scenario, { cursor, usesV1Numbering: isOld })
-  if (isEventMark(last)) return place(lab, scenario, { cursor, event: last, usesV1Numbering: false })
-  return place(lab, scenario, { cursor, ...readBranches(last) })
+  if (last === undefined || last === '') return linkTo(lab, scenario, { cursor, usesV1Numbering: isOld })
+  if (isEventHash(last)) return linkTo(lab, scenario, { cursor, event: last, usesV1Numbering: false })
+  return linkTo(lab, scenario, { cursor, ...readBranches(last) })
 }
 
-function place(
+function linkTo(
   lab: string | undefined,
   scenario: LinkedScenario,
-  { cursor = 0, event, branches = [], branch = 0, usesV1Numbering = true }: Partial<Link> = {},
-): LinkResult {
+  { cursor = 0, event, branches = [], branch = 0, usesV1Numbering = true }: Partial<ParsedLink> = {},
+): LinkParseResult {
   return { ok: true, link: { lab, scenario, cursor, event, branches, branch, usesV1Numbering } }
 }
 
@@ -156,41 +163,49 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
   const packed = /^(?:~|%7E)(.*)$/i.exec(name)?.[1]
   if (packed === undefined) {
     if (!/^[a-z0-9][a-z0-9-]{0,99}$/i.test(name)) {
-      throw new Refusal(problem('invalid', 'The scenario name in the link is invalid.'))
+      throw new LinkParseException(createLinkError('invalid', 'The scenario name in the link is invalid.'))
     }
     return { scenario: { kind: 'builtIn', name }, isOld: true }
   }
   const { scenario, v } = readPacked(packed, 'scenario', ['scenario'])
   if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab) {
-    throw new Refusal(problem('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`))
+    throw new LinkParseException(
+      createLinkError('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`),
+    )
   }
   const checked = validateScenario(scenario, scenarioFormats)
   if (!checked.ok) {
     const newer = checked.faults.some(({ code }) => code === 'newerVersion')
-    throw new Refusal(newer ? problem('newer') : problem('invalid', ...formatErrorLines(checked.faults)))
+    throw new LinkParseException(
+      newer ? createLinkError('newer') : createLinkError('invalid', ...formatErrorLines(checked.faults)),
+    )
   }
   return { scenario: { kind: 'own', scenario: checked.scenario }, isOld: v === 1 }
 }
 
 function readCursor(step: string | undefined): number {
   if (step === undefined || step === '') return 0
-  if (!/^\d{1,9}$/.test(step)) throw new Refusal(problem('invalid', 'The step in the link is not a number.'))
+  if (!/^\d{1,9}$/.test(step))
+    throw new LinkParseException(createLinkError('invalid', 'The step in the link is not a number.'))
   return Number(step)
 }
 
-function readBranches(packed: string): Pick<Link, 'branches' | 'branch' | 'event' | 'usesV1Numbering'> {
+function readBranches(packed: string): Pick<ParsedLink, 'branches' | 'branch' | 'event' | 'usesV1Numbering'> {
   const { v, branches, current, event } = readPacked(packed, 'branches', ['branches', 'current'], ['event'])
-  const origins = readOrigins(branches)
-  if (typeof origins === 'string') throw new Refusal(problem('invalid', origins))
+  const origins = parseBranchOrigins(branches)
+  if (typeof origins === 'string') throw new LinkParseException(createLinkError('invalid', origins))
   if (!Number.isInteger(current) || (current as number) < 0 || (current as number) > origins.length) {
-    throw new Refusal(
-      problem('invalid', 'The link points to a branch (an alternative run), but that branch is missing from the link.'),
+    throw new LinkParseException(
+      createLinkError(
+        'invalid',
+        'The link points to a branch (an alternative run), but that branch is missing from the link.',
+      ),
     )
   }
   return {
     branches: origins,
     branch: current as number,
-    event: typeof event === 'string' && isEventMark(event) ? event : undefined,
+    event: typeof event === 'string' && isEventHash(event) ? event : undefined,
     usesV1Numbering: v === 1,
   }
 }
@@ -205,52 +220,53 @@ function readPacked(
   fields: readonly string[],
   optional: readonly string[] = [],
 ): Record<string, unknown> {
-  const unpacked = unpack(packed, MAX_SCENARIO_CHARACTERS)
+  const unpacked = decompressFromUrl(packed, MAX_SCENARIO_CHARACTERS)
   if (!unpacked.ok) {
-    const said = {
+    const messages = {
       truncated: `Part of the link (the ${part}) is incomplete.`,
       invalid: `Part of the link (the ${part}) is damaged.`,
       tooLarge: `Part of the link (the ${part}) holds more than ${MAX_SCENARIO_CHARACTERS / 1e6} million characters of data, which is too much.`,
     } as const
-    throw new Refusal(problem(unpacked.reason, said[unpacked.reason]))
+    throw new LinkParseException(createLinkError(unpacked.reason, messages[unpacked.reason]))
   }
   const { value } = unpacked
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Refusal(problem('invalid'))
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new LinkParseException(createLinkError('invalid'))
   const found = value as Record<string, unknown>
-  if (typeof found.v === 'number' && found.v > VERSION) throw new Refusal(problem('newer'))
-  const own = Object.keys(found).filter((field) => !optional.includes(field))
-  if ((found.v !== 1 && found.v !== VERSION) || own.sort().join() !== ['v', ...fields].sort().join()) {
-    throw new Refusal(problem('invalid'))
+  if (typeof found.v === 'number' && found.v > VERSION) throw new LinkParseException(createLinkError('newer'))
+  const requiredFields = Object.keys(found).filter((field) => !optional.includes(field))
+  if ((found.v !== 1 && found.v !== VERSION) || requiredFields.sort().join() !== ['v', ...fields].sort().join()) {
+    throw new LinkParseException(createLinkError('invalid'))
   }
   return found
 }
 
 /** A few errors are enough, because nobody repairs a link manually. */
-const MAX_FAULTS = 5
+const MAX_LISTED_ERRORS = 5
 
 const TITLES = {
   truncated: 'This link is incomplete',
   newer: 'This link was created by a newer version of Clusterscope',
   invalid: 'This link is invalid',
   tooLarge: 'This link is too long',
-} as const satisfies Record<LinkProblem['kind'], string>
+} as const satisfies Record<LinkError['kind'], string>
 
 const REMEDIES = {
   truncated: 'Copy the whole link again, or ask the sender for the scenario file.',
   newer: 'Reload the page to get the newest version, then open the link again.',
   invalid: 'Copy the link again, or ask the sender for the scenario file.',
   tooLarge: 'Ask the sender for the scenario file, and open the file instead.',
-} as const satisfies Record<LinkProblem['kind'], string>
+} as const satisfies Record<LinkError['kind'], string>
 
-export function problem(kind: LinkProblem['kind'], ...found: readonly string[]): LinkProblem {
-  const lines = found.slice(0, MAX_FAULTS)
+export function createLinkError(kind: LinkError['kind'], ...found: readonly string[]): LinkError {
+  const lines = found.slice(0, MAX_LISTED_ERRORS)
   const more = found.length - lines.length
   if (more > 0) lines.push(`… and ${more} more`)
   return { kind, title: TITLES[kind], lines: [...lines, REMEDIES[kind]] }
 }
 
-function refuse(kind: LinkProblem['kind'], ...found: readonly string[]): LinkResult {
-  return { ok: false, problem: problem(kind, ...found) }
+function failure(kind: LinkError['kind'], ...found: readonly string[]): LinkParseResult {
+  return { ok: false, problem: createLinkError(kind, ...found) }
 }
 
 // A cache, because compressing a large scenario is slow and the link is rewritten at every step.
@@ -262,8 +278,8 @@ function packedScenario(scenario: Scenario): string | undefined {
   // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
   const { beats: _, ...rest } = toScenarioDocument(scenario)
   const document = inheritsKeySteps(scenario) ? rest : toScenarioDocument(scenario)
-  const isLarge = JSON.stringify(document).length > MAX_PACKED
-  const name = isLarge ? undefined : `~${pack({ v: VERSION, scenario: document })}`
+  const isLarge = JSON.stringify(document).length > MAX_PACKED_LENGTH
+  const name = isLarge ? undefined : `~${compressForUrl({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })
   return name
 }

@@ -2,7 +2,7 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatLink } from './link.ts'
 
 /** Returns the URL fragment that opens a scenario in its lab, or undefined if the scenario is too large for a link. */
-export function linkToRun(scenario: Scenario): string | undefined {
+export function linkToScenario(scenario: Scenario): string | undefined {
   const path = formatLink({
     source: { builtIn: undefined },
     scenario,

@@ -10,10 +10,10 @@ import {
 } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../protocols/registry.ts'
 import { deriveFirstReleaseNames, loadFirstReleaseNames } from '../protocols/releasedNames.ts'
-import { checkIsBounded } from './branchCheck.ts'
+import { isWithinBranchLimits } from './branchCheck.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branches.ts'
-import { eventMark } from './eventMark.ts'
-import { type Link, type LinkProblem, problem } from './link.ts'
+import { hashEventName } from './eventMark.ts'
+import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
 
 /**
  * The maximum number of steps to simulate to locate forks, which takes about a second. Any remaining forks keep their
@@ -22,7 +22,7 @@ import { type Link, type LinkProblem, problem } from './link.ts'
 const MAX_STEPS = 1_000_000
 
 /** The position that a link refers to, in the run that the current code produces. */
-export interface LinkedPlace {
+export interface ResolvedLink {
   /** The link's scenario, with each user action placed after the same event as when the link was created. */
   readonly scenario: Scenario
   readonly tree: BranchTree
@@ -41,24 +41,24 @@ export interface LinkedPlace {
  * @param written the scenario as stored in the link.
  * @param builtIn the name of the scenario, if it is built in.
  */
-export async function placeOf(
-  link: Link,
+export async function resolveLink(
+  link: ParsedLink,
   written: Scenario,
   builtIn: string | undefined,
-): Promise<LinkedPlace | LinkProblem> {
-  if (!checkIsBounded(written, link.branches)) {
-    return problem('tooLarge', 'The link has too many branches (alternative runs) for such a long scenario.')
+): Promise<ResolvedLink | LinkError> {
+  if (!isWithinBranchLimits(written, link.branches)) {
+    return createLinkError('tooLarge', 'The link has too many branches (alternative runs) for such a long scenario.')
   }
-  const { branches, cursor, event } = await withNames(link, builtIn, written)
+  const { branches, cursor, event } = await upgradeV1Link(link, builtIn, written)
   try {
     const { scenario, strays } = realignUserActions(getLoadedProtocol(written.lab), written)
-    const grown = grow(scenario, branches)
-    if ('kind' in grown) return grown
-    const hasStrays = grown.hasUnmatchedActions || strays.length > 0
-    const moved = event === undefined ? shift(link.branches, grown.tree, link.branch, cursor) : 0
-    return { ...grown, scenario, hasUnmatchedActions: hasStrays, branch: link.branch, cursor: cursor + moved, event }
+    const built = buildBranchTree(scenario, branches)
+    if ('kind' in built) return built
+    const hasStrays = built.hasUnmatchedActions || strays.length > 0
+    const moved = event === undefined ? stepOffset(link.branches, built.tree, link.branch, cursor) : 0
+    return { ...built, scenario, hasUnmatchedActions: hasStrays, branch: link.branch, cursor: cursor + moved, event }
   } catch {
-    return problem('invalid', 'The branches (alternative runs) in the link could not be simulated.')
+    return createLinkError('invalid', 'The branches (alternative runs) in the link could not be simulated.')
   }
 }
 
@@ -66,11 +66,11 @@ export async function placeOf(
  * Adds event names to a link from the first release, which has only step numbers. Only events of the original run can
  * be named.
  */
-export async function withNames(
-  link: Link,
+export async function upgradeV1Link(
+  link: ParsedLink,
   builtIn: string | undefined,
   scenario: Scenario,
-): Promise<Pick<Link, 'branches' | 'cursor' | 'event'>> {
+): Promise<Pick<ParsedLink, 'branches' | 'cursor' | 'event'>> {
   const { branches, branch, cursor, usesV1Numbering } = link
   const hasOld = usesV1Numbering && (cursor > 0 || branches.length > 0)
   if (!hasOld) return link
@@ -85,53 +85,53 @@ export async function withNames(
     const message_name = action.message === undefined ? undefined : names.message(action.message as number)
     return { ...action, ...(at_event && { at_event }), ...(message_name && { message_name }) }
   }
-  const event = cursor <= stepsOfTrunk(branches, branch) ? names.event(cursor) : undefined
+  const event = cursor <= stepsSharedWithOriginal(branches, branch) ? names.event(cursor) : undefined
   return {
     branches: branches.map((origin) =>
-      (origin.action.at_step as number) <= stepsOfTrunk(branches, origin.parent)
+      (origin.action.at_step as number) <= stepsSharedWithOriginal(branches, origin.parent)
         ? { ...origin, action: withName(origin.action) }
         : origin,
     ),
     cursor,
-    event: event && eventMark(event),
+    event: event && hashEventName(event),
   }
 }
 
 /** Returns the number of steps that a branch shares with the original run. */
-function stepsOfTrunk(branches: readonly BranchOrigin[], id: BranchId): number {
+function stepsSharedWithOriginal(branches: readonly BranchOrigin[], id: BranchId): number {
   const origin = branches[id - 1]
   if (origin === undefined) return Number.POSITIVE_INFINITY
-  return Math.min(origin.action.at_step as number, stepsOfTrunk(branches, origin.parent))
+  return Math.min(origin.action.at_step as number, stepsSharedWithOriginal(branches, origin.parent))
 }
 
 /** Returns how far to move a step that has no event name: as far as the fork of its branch has moved. */
-function shift(before: readonly BranchOrigin[], { branches }: BranchTree, id: BranchId, step: number): number {
+function stepOffset(before: readonly BranchOrigin[], { branches }: BranchTree, id: BranchId, step: number): number {
   const [was, is] = [before[id - 1]?.action.at_step, branches[id]?.origin?.action.at_step]
   return was === undefined || is === undefined || step <= was ? 0 : is - was
 }
 
-function grow(
+function buildBranchTree(
   scenario: Scenario,
   branches: readonly BranchOrigin[],
-): { tree: BranchTree; hasUnmatchedActions: boolean } | LinkProblem {
+): { tree: BranchTree; hasUnmatchedActions: boolean } | LinkError {
   const protocol = getLoadedProtocol(scenario.lab)
   let tree = BranchTree.of(protocol, scenario)
   let hasStrays = false
   let budget = MAX_STEPS
   for (const { parent, action, later = [], way } of branches) {
     const at_step =
-      (action.at_step as number) + (action.at_event ? 0 : shift(branches, tree, parent, action.at_step as number))
+      (action.at_step as number) + (action.at_event ? 0 : stepOffset(branches, tree, parent, action.at_step as number))
     const written = tree.addBranch({ parent, action: { ...action, at_step }, later, ...(way && { way }) })
     const checked = validateScenario(
       toScenarioDocument(written.branch(written.branches.length - 1).scenario),
       scenarioFormats,
     )
-    if (!checked.ok) return problem('invalid', ...formatErrorLines(checked.faults))
+    if (!checked.ok) return createLinkError('invalid', ...formatErrorLines(checked.faults))
     const whole = withScenarioFiles(checked.scenario, scenario.files)
     budget -= at_step
     const placed = budget < 0 ? { scenario: whole, strays: [] } : realignUserActions(protocol, whole)
     const [first, ...others] = placed.scenario.actions.slice(-1 - later.length) as [ScenarioAction, ...ScenarioAction[]]
-    const end = budget < 0 ? at_step : lengthOf(tree.branch(parent).scenario, first.at_step as number)
+    const end = budget < 0 ? at_step : countSteps(tree.branch(parent).scenario, first.at_step as number)
     const isBeyond = end < (first.at_step as number)
     hasStrays ||= isBeyond || placed.strays.length > 0
     tree = tree.addBranch({
@@ -145,7 +145,7 @@ function grow(
 }
 
 /** Returns the number of steps in a run, up to `max`. */
-function lengthOf(scenario: Scenario, max: number): number {
+function countSteps(scenario: Scenario, max: number): number {
   const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
   run.toEnd(max)
   return run.kernel.steps

@@ -2,8 +2,8 @@
  * Repairs a link path that an email or chat program has altered. Undoes single or double percent-encoding, removes line
  * breaks and reply quoting, and strips trailing punctuation, brackets and chat formatting characters.
  */
-export function mendPath(found: string): string {
-  const path = decoded(found)
+export function repairLinkPath(found: string): string {
+  const path = percentDecode(found)
     .replaceAll('&amp;', '&')
     // Remove whitespace, invisible characters, reply quoting and escapes. A valid path contains none of these.
     .replace(/=?[\s\u00ad\u200b-\u200d\u2060\ufeff>\\]+/g, '')
@@ -15,7 +15,7 @@ export function mendPath(found: string): string {
 }
 
 /** Undoes repeated percent-encoding. Both the sending program and the displaying program may have encoded the link. */
-function decoded(text: string): string {
+function percentDecode(text: string): string {
   let path = text
   for (let i = 0; i < 3 && /%[0-9a-f]{2}/i.test(path); i++) {
     try {

@@ -2,32 +2,32 @@
  * The phase of a step's animation: a message arrives (`landing`), the node's state changes (`changing`), and new
  * messages leave (`settingOut`). `rest` means no animation.
  */
-export type Phase = 'rest' | 'landing' | 'changing' | 'settingOut'
+export type StepAnimationPhase = 'rest' | 'landing' | 'changing' | 'settingOut'
 
 /** The progress of a step's animation. It is updated on every animation frame, outside React. */
-export interface Motion {
-  readonly phase: Phase
+export interface StepAnimation {
+  readonly phase: StepAnimationPhase
   /** 0..1 within the phase. */
   readonly progress: number
 }
 
-const REST: Motion = { phase: 'rest', progress: 1 }
-let motion: Motion = REST
-const listeners = new Set<(motion: Motion) => void>()
+const REST: StepAnimation = { phase: 'rest', progress: 1 }
+let motion: StepAnimation = REST
+const listeners = new Set<(motion: StepAnimation) => void>()
 
 /** Calls `listener` on every animation frame and when the animation ends. Returns a function that unsubscribes. */
-export function onMotion(listener: (motion: Motion) => void): () => void {
+export function onStepAnimation(listener: (motion: StepAnimation) => void): () => void {
   listeners.add(listener)
   return () => {
     listeners.delete(listener)
   }
 }
 
-export function currentMotion(): Motion {
+export function currentStepAnimation(): StepAnimation {
   return motion
 }
 
-function publish(next: Motion): void {
+function publish(next: StepAnimation): void {
   // Expose the phase to CSS animations.
   if (next.phase !== motion.phase) document.documentElement.dataset.motion = next.phase
   motion = next
@@ -37,7 +37,11 @@ function publish(next: Motion): void {
 let frameRequest = 0
 
 /** Animates one phase for `duration` milliseconds, then calls `after`. */
-export function runPhase(phase: Exclude<Phase, 'rest'>, duration: number, after: () => void): void {
+export function runAnimationPhase(
+  phase: Exclude<StepAnimationPhase, 'rest'>,
+  duration: number,
+  after: () => void,
+): void {
   if (phase === 'changing') document.documentElement.style.setProperty('--t-changing', `${duration}ms`)
   const start = performance.now()
   publish({ phase, progress: 0 })
@@ -51,7 +55,7 @@ export function runPhase(phase: Exclude<Phase, 'rest'>, duration: number, after:
 }
 
 /** Stops the animation and jumps to its final state. */
-export function endMotion(): void {
+export function endStepAnimation(): void {
   cancelAnimationFrame(frameRequest)
   publish(REST)
 }

@@ -6,11 +6,11 @@ import type { AnyProtocol } from '../protocols/registry.ts'
 import type { BranchId, BranchTree } from './branches.ts'
 
 /** The origin of a scenario: the name of a built-in scenario, or undefined for the user's own scenario. */
-export type Source = { readonly builtIn: string } | { readonly builtIn: undefined }
+export type ScenarioSource = { readonly builtIn: string } | { readonly builtIn: undefined }
 
 /** A scenario, its branches, and the current branch and step. */
-export interface Snapshot {
-  readonly source: Source
+export interface SessionSnapshot {
+  readonly source: ScenarioSource
   readonly protocol: AnyProtocol
   readonly scenario: Scenario
   readonly tree: BranchTree
@@ -19,7 +19,7 @@ export interface Snapshot {
 }
 
 /** The run that a session shows, with its recording and current frame. */
-export interface Opened extends Snapshot {
+export interface OpenRun extends SessionSnapshot {
   readonly listing: readonly ListingProcedure[]
   readonly recording: Recording<unknown>
   /** Number of steps recorded so far. */
@@ -30,4 +30,5 @@ export interface Opened extends Snapshot {
 }
 
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */
-export const builtInNameOf = ({ source, scenario }: Snapshot): string | undefined => source.builtIn ?? scenario.basedOn
+export const builtInNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
+  source.builtIn ?? scenario.basedOn

@@ -1,7 +1,7 @@
 import { Inflate, zlibSync } from 'fflate'
 
 /** The decompressed value, or the reason that decompression failed. */
-export type Unpacked =
+export type DecompressionResult =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly reason: 'truncated' | 'invalid' | 'tooLarge' }
 
@@ -10,10 +10,10 @@ const CHECKSUM_bytes = 4
 /**
  * Deflate expands data at most about 1,000 times, so one chunk yields at most about 1 MB before the size is checked.
  */
-const PIECE_bytes = 1024
+const CHUNK_bytes = 1024
 
 /** Serializes a value as JSON, compresses it with zlib, and encodes the result as URL-safe base64. */
-export function pack(value: unknown): string {
+export function compressForUrl(value: unknown): string {
   return toBase64Url(zlibSync(new TextEncoder().encode(JSON.stringify(value)), { level: 9 }))
 }
 
@@ -21,7 +21,7 @@ export function pack(value: unknown): string {
  * Reverses `compressForUrl`. The text is untrusted: decompression stops after `maxBytes`, and the zlib checksum is
  * verified to detect truncated or altered text.
  */
-export function unpack(text: string, maxBytes: number): Unpacked {
+export function decompressFromUrl(text: string, maxBytes: number): DecompressionResult {
   if (!/^[\w-]*$/.test(text)) return { ok: false, reason: 'invalid' }
   // The length of valid base64 text is never 1 more than a multiple of 4.
   if (text.length % 4 === 1) return { ok: false, reason: 'truncated' }
@@ -48,21 +48,21 @@ export function unpack(text: string, maxBytes: number): Unpacked {
  * Returns the inflated bytes, or undefined if they exceed `maxBytes`. Throws if the input is not valid deflate data.
  */
 function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
-  const pieces: Uint8Array[] = []
+  const chunks: Uint8Array[] = []
   let size = 0
-  const stream = new Inflate((piece) => {
-    pieces.push(piece)
-    size += piece.length
+  const stream = new Inflate((chunk) => {
+    chunks.push(chunk)
+    size += chunk.length
   })
-  for (let at = 0; at < bytes.length; at += PIECE_bytes) {
-    stream.push(bytes.subarray(at, at + PIECE_bytes), at + PIECE_bytes >= bytes.length)
+  for (let at = 0; at < bytes.length; at += CHUNK_bytes) {
+    stream.push(bytes.subarray(at, at + CHUNK_bytes), at + CHUNK_bytes >= bytes.length)
     if (size > maxBytes) return undefined
   }
   const whole = new Uint8Array(size)
   let at = 0
-  for (const piece of pieces) {
-    whole.set(piece, at)
-    at += piece.length
+  for (const chunk of chunks) {
+    whole.set(chunk, at)
+    at += chunk.length
   }
   return whole
 }

@@ -11,15 +11,15 @@ import { useSession } from './session.ts'
  * @param steps the number of steps that the action takes.
  * @param context sentences to show before the errors.
  */
-export function perform(
+export function performAction(
   action: ScenarioAction | readonly ScenarioAction[],
   steps = 1,
   context: readonly string[] = [],
 ): boolean {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
-  const faults = useSession.getState().act(action, steps)
-  if (faults.length === 0) return true
-  const lines = [...context, ...formatErrorSentences(faults)]
+  const errors = useSession.getState().act(action, steps)
+  if (errors.length === 0) return true
+  const lines = [...context, ...formatErrorSentences(errors)]
   useNotices.getState().show({
     kind: 'error',
     clearsOnNavigation: true,

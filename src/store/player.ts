@@ -1,42 +1,42 @@
 import { create } from 'zustand'
-import { shownChanges } from '../scene/focus.ts'
-import { arrivingMessage } from '../scene/messages.ts'
-import { beatsOf, hasKeySteps } from './beats.ts'
+import { visibleChanges } from '../scene/focus.ts'
+import { nextArrivingMessage } from '../scene/messages.ts'
+import { hasKeySteps, keyStepsOfRun } from './beats.ts'
 import { isEmbedded } from './embedded.ts'
-import { shownRun } from './inside.ts'
-import { currentMotion, endMotion, runPhase } from './motion.ts'
-import type { Opened } from './opened.ts'
+import { getVisibleRun } from './inside.ts'
+import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './motion.ts'
+import type { OpenRun } from './opened.ts'
 import { useSession } from './session.ts'
-import { firstStop, keyStops, nextStop, type Pace } from './stops.ts'
+import { firstPlaybackStop, keyStepStops, nextPlaybackStop, type SteppingMode } from './stops.ts'
 import { useView } from './view.ts'
 
 /**
  * The durations of a step's three phases at speed 1: a message arrives, the node's state changes, and new messages
  * leave.
  */
-const LANDING_ms = 350
+const ARRIVAL_ms = 350
 const CHANGING_ms = 400
-const SETTING_OUT_ms = 350
+const DEPARTURE_ms = 350
 /** The pause after each step during playback, to give time to read the narration. */
 const READING_ms = 700
 /** The same pause on a key step, whose headline is longer. */
 const KEY_STEP_READING_ms = 4000
-export const SPEEDS = [0.5, 1, 2, 4] as const
+export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
 /** The total duration and the maximum number of moves for the animation from one key step to the next. */
-const BETWEEN_BEATS_ms = 1500
-const MOVES_BETWEEN_BEATS = 12
+const BETWEEN_KEY_STEPS_ms = 1500
+const MAX_MOVES_BETWEEN_KEY_STEPS = 12
 
 interface Player {
   readonly playing: boolean
   readonly speed: number
-  readonly steppingMode: Pace
+  readonly steppingMode: SteppingMode
   /** The key step that the current animation is moving to. */
   readonly targetKeyStep: number | undefined
   play: () => void
   pause: () => void
   toggle: () => void
   setSpeed: (speed: number) => void
-  setSteppingMode: (pace: Pace) => void
+  setSteppingMode: (mode: SteppingMode) => void
   /** Animates to the next stop. If an animation is running, finishes it immediately first. */
   forward: () => void
   /** Jumps to the previous stop, without animation. */
@@ -58,38 +58,38 @@ interface Player {
 
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
 /** A hidden window gets no animation frames and would stall, but another window may still be controlling it. */
-const isStill = () => reducedMotion() || document.hidden
+const shouldSkipAnimation = () => reducedMotion() || document.hidden
 
-let waiting: ReturnType<typeof setTimeout> | undefined
+let pauseTimer: ReturnType<typeof setTimeout> | undefined
 
 function stopMotion(): void {
-  clearTimeout(waiting)
+  clearTimeout(pauseTimer)
   if (usePlayer.getState().targetKeyStep !== undefined) usePlayer.setState({ targetKeyStep: undefined })
-  endMotion()
+  endStepAnimation()
 }
 
 /** Returns the stops to animate up to and including a key step. Skips some stops if there are too many. */
-function stopsOnWay({ recording, cursor }: Opened, beat: number): number[] {
-  const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(beat)]
-  const count = Math.max(1, Math.min(MOVES_BETWEEN_BEATS, Math.floor(to - from)))
+function stopsUpToKeyStep({ recording, cursor }: OpenRun, keyStep: number): number[] {
+  const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(keyStep)]
+  const count = Math.max(1, Math.min(MAX_MOVES_BETWEEN_KEY_STEPS, Math.floor(to - from)))
   const stops = Array.from({ length: count - 1 }, (_, i) =>
     recording.stopAt(Math.floor(from + ((i + 1) * (to - from)) / count)),
   )
-  return [...stops, beat]
+  return [...stops, keyStep]
 }
 
 /** The playback state and controls for the session's run. */
 export const usePlayer = create<Player>()((set, get) => {
-  const cursor = () => shownRun()?.cursor ?? 0
+  const cursor = () => getVisibleRun()?.cursor ?? 0
   /** Whether there is no later stop. */
   const atEnd = () => {
-    const opened = shownRun()
-    return opened === undefined || nextStop(opened) <= opened.cursor
+    const opened = getVisibleRun()
+    return opened === undefined || nextPlaybackStop(opened) <= opened.cursor
   }
 
   function start(): number {
-    const opened = shownRun()
-    return opened === undefined ? 0 : firstStop(opened, get().steppingMode)
+    const opened = getVisibleRun()
+    return opened === undefined ? 0 : firstPlaybackStop(opened, get().steppingMode)
   }
 
   function commit(next: number): void {
@@ -98,56 +98,58 @@ export const usePlayer = create<Player>()((set, get) => {
 
   /** Animates the step from the cursor to the next stop. */
   function animateStep(): void {
-    const opened = shownRun()
+    const opened = getVisibleRun()
     if (opened === undefined || atEnd()) {
       set({ playing: false })
       return
     }
-    const next = nextStop(opened)
-    if (get().playing ? reducedMotion() : isStill()) {
+    const next = nextPlaybackStop(opened)
+    if (get().playing ? reducedMotion() : shouldSkipAnimation()) {
       commit(next)
-      return rest()
+      return afterStep()
     }
-    move(opened, next, get().speed, rest)
+    move(opened, next, get().speed, afterStep)
   }
 
   /** Animates one stop: the arriving message, then the state changes, then the departing messages. */
-  function move(opened: Opened, next: number, speed: number, after: () => void): void {
+  function move(opened: OpenRun, next: number, speed: number, after: () => void): void {
     // A message that was sent in a skipped background event is not on screen yet.
-    const arriving = next === opened.recording.stopAfter(opened.cursor) ? arrivingMessage(opened.frame) : null
+    const arriving = next === opened.recording.stopAfter(opened.cursor) ? nextArrivingMessage(opened.frame) : null
     const lands = opened.frame.inFlight.some(({ id }) => id === arriving)
     const step = opened.recording.step(next)
-    const setOut = () => (step?.sent.length ? runPhase('settingOut', SETTING_OUT_ms / speed, after) : after())
+    const animateDeparture = () =>
+      step?.sent.length ? runAnimationPhase('settingOut', DEPARTURE_ms / speed, after) : after()
     const change = () => {
       commit(next)
-      if (step && shownChanges(step, opened.recording).length > 0) runPhase('changing', CHANGING_ms / speed, setOut)
-      else setOut()
+      if (step && visibleChanges(step, opened.recording).length > 0)
+        runAnimationPhase('changing', CHANGING_ms / speed, animateDeparture)
+      else animateDeparture()
     }
-    if (lands) runPhase('landing', LANDING_ms / speed, change)
+    if (lands) runAnimationPhase('landing', ARRIVAL_ms / speed, change)
     else change()
   }
 
   /** Quickly animates the steps from the cursor to a key step. */
-  function travel(opened: Opened, beat: number): void {
-    if (isStill()) {
-      commit(beat)
-      return rest()
+  function animateToKeyStep(opened: OpenRun, keyStep: number): void {
+    if (shouldSkipAnimation()) {
+      commit(keyStep)
+      return afterStep()
     }
-    const stops = stopsOnWay(opened, beat)
-    const each_ms = BETWEEN_BEATS_ms / stops.length
-    set({ targetKeyStep: beat })
+    const stops = stopsUpToKeyStep(opened, keyStep)
+    const each_ms = BETWEEN_KEY_STEPS_ms / stops.length
+    set({ targetKeyStep: keyStep })
     const go = () => {
-      const now = shownRun()
+      const now = getVisibleRun()
       const next = stops.shift()
       if (now === undefined || next === undefined) {
         stopMotion()
-        return rest()
+        return afterStep()
       }
-      const begun = performance.now()
-      move(now, next, ((LANDING_ms + CHANGING_ms + SETTING_OUT_ms) / each_ms) * get().speed, () => {
-        endMotion()
+      const startTime = performance.now()
+      move(now, next, ((ARRIVAL_ms + CHANGING_ms + DEPARTURE_ms) / each_ms) * get().speed, () => {
+        endStepAnimation()
         // Wait for the rest of the move's time, so that a step without any animation is also visible.
-        waiting = setTimeout(go, stops.length === 0 ? 0 : begun + each_ms / get().speed - performance.now())
+        pauseTimer = setTimeout(go, stops.length === 0 ? 0 : startTime + each_ms / get().speed - performance.now())
       })
     }
     go()
@@ -157,69 +159,69 @@ export const usePlayer = create<Player>()((set, get) => {
   let stopWaiting = () => {}
 
   /** Returns the key step before or after the cursor. Returns undefined if there is none, and in All messages mode. */
-  function beatFrom(side: -1 | 1, pace: Pace): number | undefined {
-    const opened = shownRun()
-    if (opened === undefined || pace === 'events') return undefined
-    const steps = keyStops(opened)
-    return side > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
+  function adjacentKeyStep(direction: -1 | 1, mode: SteppingMode): number | undefined {
+    const opened = getVisibleRun()
+    if (opened === undefined || mode === 'events') return undefined
+    const steps = keyStepStops(opened)
+    return direction > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
   }
 
-  function rest(): void {
-    endMotion()
+  function afterStep(): void {
+    endStepAnimation()
     if (!get().playing) return
     if (atEnd()) set({ playing: false })
     else {
       const reading_ms = nextKeyStepToPlay() === undefined ? READING_ms : KEY_STEP_READING_ms
-      waiting = setTimeout(playOn, reading_ms / get().speed)
+      pauseTimer = setTimeout(playNext, reading_ms / get().speed)
     }
   }
 
-  const nextKeyStepToPlay = () => (isEmbedded ? undefined : beatFrom(1, get().steppingMode))
+  const nextKeyStepToPlay = () => (isEmbedded ? undefined : adjacentKeyStep(1, get().steppingMode))
 
-  function playOn(): void {
-    const opened = shownRun()
-    const beat = nextKeyStepToPlay()
-    if (opened === undefined || beat === undefined) animateStep()
-    else travel(opened, beat)
+  function playNext(): void {
+    const opened = getVisibleRun()
+    const keyStep = nextKeyStepToPlay()
+    if (opened === undefined || keyStep === undefined) animateStep()
+    else animateToKeyStep(opened, keyStep)
   }
 
-  const otherPace = (): Pace => (get().steppingMode === 'beats' ? 'events' : 'beats')
+  const otherMode = (): SteppingMode => (get().steppingMode === 'beats' ? 'events' : 'beats')
 
   /** Finishes the current animation immediately. */
-  function arrive(): void {
-    const isLanding = currentMotion().phase === 'landing'
-    const beat = get().targetKeyStep
+  function finishAnimation(): void {
+    const isLanding = currentStepAnimation().phase === 'landing'
+    const keyStep = get().targetKeyStep
     stopMotion()
-    if (beat !== undefined) commit(beat)
-    else if (isLanding) commit(shownRun()?.recording.stopAfter(cursor()) ?? cursor())
+    if (keyStep !== undefined) commit(keyStep)
+    else if (isLanding) commit(getVisibleRun()?.recording.stopAfter(cursor()) ?? cursor())
   }
 
-  function forwardBy(pace: Pace): void {
-    arrive()
+  function forwardBy(mode: SteppingMode): void {
+    finishAnimation()
     set({ playing: false })
-    if (get().isWaitingForRecording()) return forwardSoon(pace)
-    const opened = shownRun()
-    const beat = beatFrom(1, pace)
-    if (opened === undefined || beat === undefined) animateStep()
-    else travel(opened, beat)
+    if (get().isWaitingForRecording()) return forwardWhenRecorded(mode)
+    const opened = getVisibleRun()
+    const keyStep = adjacentKeyStep(1, mode)
+    if (opened === undefined || keyStep === undefined) animateStep()
+    else animateToKeyStep(opened, keyStep)
   }
 
   /** Moves forward as soon as the next step or key step has been recorded. */
-  function forwardSoon(pace: Pace): void {
+  function forwardWhenRecorded(mode: SteppingMode): void {
     stopWaiting()
-    const asked = useSession.getState().opened?.tree
+    const requestedTree = useSession.getState().opened?.tree
     stopWaiting = useSession.subscribe(({ opened }) => {
-      if (opened?.tree === asked && get().isWaitingForRecording()) return
+      if (opened?.tree === requestedTree && get().isWaitingForRecording()) return
       stopWaiting()
-      if (opened?.tree === asked) forwardBy(pace)
+      if (opened?.tree === requestedTree) forwardBy(mode)
     })
   }
 
-  function backBy(pace: Pace): void {
-    const opened = shownRun()
+  function backBy(mode: SteppingMode): void {
+    const opened = getVisibleRun()
     if (opened === undefined) return
-    const stop = Math.max(firstStop(opened, pace), opened.recording.stopBefore(opened.cursor))
-    get().seek(beatFrom(-1, pace) ?? stop)
+    const stop = Math.max(firstPlaybackStop(opened, mode), opened.recording.stopBefore(opened.cursor))
+    get().seek(adjacentKeyStep(-1, mode) ?? stop)
   }
 
   return {
@@ -228,16 +230,16 @@ export const usePlayer = create<Player>()((set, get) => {
     steppingMode: 'events',
     targetKeyStep: undefined,
     play() {
-      arrive()
-      const opened = shownRun()
-      if (opened !== undefined && atEnd()) commit(firstStop(opened, get().steppingMode))
+      finishAnimation()
+      const opened = getVisibleRun()
+      if (opened !== undefined && atEnd()) commit(firstPlaybackStop(opened, get().steppingMode))
       set({ playing: true })
-      playOn()
+      playNext()
     },
     pause() {
       set({ playing: false })
-      if (get().targetKeyStep !== undefined) arrive()
-      clearTimeout(waiting)
+      if (get().targetKeyStep !== undefined) finishAnimation()
+      clearTimeout(pauseTimer)
     },
     toggle() {
       if (get().playing) get().pause()
@@ -246,24 +248,24 @@ export const usePlayer = create<Player>()((set, get) => {
     setSpeed(speed) {
       set({ speed })
     },
-    setSteppingMode(pace) {
-      set({ steppingMode: pace })
+    setSteppingMode(mode) {
+      set({ steppingMode: mode })
     },
     forward: () => forwardBy(get().steppingMode),
     back: () => backBy(get().steppingMode),
-    forwardInOtherMode: () => forwardBy(otherPace()),
-    backInOtherMode: () => backBy(otherPace()),
+    forwardInOtherMode: () => forwardBy(otherMode()),
+    backInOtherMode: () => backBy(otherMode()),
     isPastKeySteps() {
-      const opened = shownRun()
+      const opened = getVisibleRun()
       if (opened === undefined || get().steppingMode === 'events') return false
-      const last = beatsOf(opened).at(-1)
+      const last = keyStepsOfRun(opened).at(-1)
       return !opened.isRecording && last !== undefined && last.step <= opened.cursor
     },
     isWaitingForRecording() {
-      const opened = shownRun()
+      const opened = getVisibleRun()
       if (opened?.isRecording !== true) return false
-      const goesByBeats = get().steppingMode === 'beats' && hasKeySteps(opened)
-      return goesByBeats ? beatFrom(1, 'beats') === undefined : atEnd()
+      const usesKeySteps = get().steppingMode === 'beats' && hasKeySteps(opened)
+      return usesKeySteps ? adjacentKeyStep(1, 'beats') === undefined : atEnd()
     },
     isAtStart: () => cursor() <= start(),
     toStart: () => get().seek(start()),

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
-import { firstTheme, keptIn } from './embedded.ts'
+import { initialTheme, storageUnlessEmbedded } from './embedded.ts'
 
 export type Theme = 'system' | 'light' | 'dark'
 
@@ -18,7 +18,7 @@ interface Preferences {
 export const usePreferences = create<Preferences>()(
   persist(
     (set) => ({
-      theme: firstTheme,
+      theme: initialTheme,
       letterKeys: true,
       isNewcomer: true,
       setTheme: (theme) => set({ theme }),
@@ -26,9 +26,9 @@ export const usePreferences = create<Preferences>()(
     }),
     {
       name: 'clusterscope.preferences',
-      storage: keptIn(() => localStorage),
+      storage: storageUnlessEmbedded(() => localStorage),
       // A user with saved preferences has visited before, even if the saved data has no `isNewcomer` field.
-      merge: (kept, first) => (kept ? { ...first, isNewcomer: false, ...kept } : first),
+      merge: (saved, defaults) => (saved ? { ...defaults, isNewcomer: false, ...saved } : defaults),
     },
   ),
 )

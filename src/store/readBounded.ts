@@ -2,7 +2,7 @@
  * Returns the text of a response, or undefined if it exceeds `maxBytes`. Counts the bytes while reading, because the
  * server's Content-Length header may be wrong.
  */
-export async function readBounded(response: Response, maxBytes: number): Promise<string | undefined> {
+export async function readResponseText(response: Response, maxBytes: number): Promise<string | undefined> {
   if (Number(response.headers.get('content-length') ?? 0) > maxBytes) return undefined
   if (response.body === null) return ''
   const reader = response.body.getReader()

@@ -5,15 +5,15 @@ import type { Recorder } from '../engine/record/recorder.ts'
  */
 const SLICE_ms = 8
 /** This many steps are always recorded in the first slice, even on a slow machine. */
-const SHORT = 32
+const MAX_SYNCHRONOUS_STEPS = 32
 
 /** The minimum time between progress reports. Each report redraws the timeline, which takes longer than a slice. */
-const QUIET_ms = 250
+const MIN_PROGRESS_INTERVAL_ms = 250
 /**
  * The next progress report waits this many times the duration of the last render, so that recording gets most of the
  * time.
  */
-const RECORDING_SHARE = 10
+const RECORD_TO_RENDER_RATIO = 10
 
 /** Callbacks for the progress of a recording. */
 export interface RecordingListener {
@@ -21,7 +21,7 @@ export interface RecordingListener {
    * Called after the first slice, periodically, when the awaited step is recorded, and at the end. The argument is
    * whether recording continues.
    */
-  onProgress(on: boolean): void
+  onProgress(inProgress: boolean): void
   /** Returns the step that the user is waiting for, if known. */
   awaitedStep?(): number
   /** Called if the simulation throws an error. */
@@ -40,17 +40,18 @@ export function recordInSlices(
   listener: RecordingListener,
 ): () => void {
   let stopped = false
-  let wordDue = 0
+  let nextReportTime = 0
   /** The time of the last progress report. Reset to undefined once the resulting render time has been measured. */
-  let said: number | undefined
-  const shortEnd = recorder.recording.length + SHORT
+  let lastReportTime: number | undefined
+  const shortEnd = recorder.recording.length + MAX_SYNCHRONOUS_STEPS
   const isShort = () => recorder.recording.length < shortEnd
   const slice = () => {
     if (stopped) return
     const start = performance.now()
     const end = start + SLICE_ms
-    if (said !== undefined) wordDue = start + Math.max(QUIET_ms, RECORDING_SHARE * (start - said))
-    said = undefined
+    if (lastReportTime !== undefined)
+      nextReportTime = start + Math.max(MIN_PROGRESS_INTERVAL_ms, RECORD_TO_RENDER_RATIO * (start - lastReportTime))
+    lastReportTime = undefined
     const { recording } = recorder
     const { length } = recording
     let done = recording.complete
@@ -63,14 +64,14 @@ export function recordInSlices(
       listener.onError(error)
       return
     }
-    const on = !done && recording.length < maxSteps
+    const inProgress = !done && recording.length < maxSteps
     const awaited = listener.awaitedStep?.() ?? 0
-    const isThere = length < awaited && recording.length >= awaited
-    if (!on || isThere || end >= wordDue) {
-      listener.onProgress(on)
-      said = performance.now()
+    const reachedAwaited = length < awaited && recording.length >= awaited
+    if (!inProgress || reachedAwaited || end >= nextReportTime) {
+      listener.onProgress(inProgress)
+      lastReportTime = performance.now()
     }
-    if (on) soon(slice)
+    if (inProgress) yieldThen(slice)
   }
   slice()
   return () => {
@@ -79,7 +80,7 @@ export function recordInSlices(
 }
 
 /** Runs `callback` after the page's pending tasks. Avoids setTimeout, because browsers throttle nested timers. */
-function soon(callback: () => void): void {
+function yieldThen(callback: () => void): void {
   const { port1, port2 } = new MessageChannel()
   port1.onmessage = () => {
     port1.close()

@@ -1,21 +1,21 @@
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { prepareScenario } from '../protocols/prepareScenario.ts'
-import { readBounded } from './readBounded.ts'
-import { precompute } from './userCode/precompute.ts'
+import { readResponseText } from './readBounded.ts'
+import { precomputeUserFunctions } from './userCode/precompute.ts'
 
-export type Attached =
+export type AttachFilesResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly lines: readonly string[] }
 
 const texts = new Map<string, string>()
 
 /** Loads the files that a scenario refers to, and precomputes the results of its user functions. */
-export async function attachFiles(scenario: Scenario): Promise<Attached> {
+export async function attachScenarioFiles(scenario: Scenario): Promise<AttachFilesResult> {
   try {
-    const prepared = await prepareScenario(scenario, { readFile: loadText, now: () => performance.now() })
+    const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
     const controller = new AbortController()
-    await precompute(prepared, controller)
+    await precomputeUserFunctions(prepared, controller)
     if (controller.signal.aborted)
       return { ok: false, lines: ['You canceled the job before its map and reduce functions finished.'] }
     return { ok: true, scenario: prepared }
@@ -28,7 +28,7 @@ export async function attachFiles(scenario: Scenario): Promise<Attached> {
  * Fetches and caches a text file, given its path relative to the page. Throws an error with a user-facing message on
  * failure.
  */
-export async function loadText(name: string): Promise<string> {
+export async function fetchTextFile(name: string): Promise<string> {
   const known = texts.get(name)
   if (known !== undefined) return known
   let response: Response
@@ -38,7 +38,7 @@ export async function loadText(name: string): Promise<string> {
     throw new Error(`Could not load ${name}. Check your connection, then try again.`)
   }
   if (!response.ok) throw new Error(`The server returned status ${response.status} for ${name}.`)
-  const text = await readBounded(response, MAX_SCENARIO_CHARACTERS)
+  const text = await readResponseText(response, MAX_SCENARIO_CHARACTERS)
   if (text === undefined) throw new Error(`${name} is too large to load.`)
   texts.set(name, text)
   return text

@@ -5,22 +5,36 @@ import type { ValidationError } from '../engine/scenario/fault.ts'
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import { type AnyProtocol, getLoadedProtocol } from '../protocols/registry.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branches.ts'
-import { builtInNamed, loadBuiltIn } from './builtIn.ts'
-import { act, edit, type LeftOut, type Outcome, snapshotOf } from './byHand.ts'
-import { type Deed, type Deeds, lastDeed, NO_DEEDS, nextDeed, statesOf, withDeed } from './deeds.ts'
+import { getCachedBuiltIn, loadBuiltInScenario } from './builtIn.ts'
+import {
+  applyScenarioEdit,
+  applyUserActions,
+  type RemovedActionsKind,
+  type SessionChangeResult,
+  toSessionSnapshot,
+} from './byHand.ts'
+import {
+  EMPTY_UNDO_HISTORY,
+  entryToRedo,
+  entryToUndo,
+  pushUndoEntry,
+  type UndoEntry,
+  type UndoHistory,
+  undoSnapshots,
+} from './deeds.ts'
 import { useNotices } from './notices.ts'
-import type { Opened, Snapshot, Source } from './opened.ts'
-import { overridable } from './overridable.ts'
+import type { OpenRun, ScenarioSource, SessionSnapshot } from './opened.ts'
+import { createOverridableStore } from './overridable.ts'
 import { recordInSlices } from './recordInSlices.ts'
 import { showSkippedActions } from './skippedActionNotice.ts'
-import { precompute } from './userCode/precompute.ts'
+import { precomputeUserFunctions } from './userCode/precompute.ts'
 import { useView } from './view.ts'
 
 /**
  * Returns the number of steps that the page records automatically. A longer run pauses there until the user asks for
  * more.
  */
-export function stepsAtATime({ recordedSteps = 200_000 }: AnyProtocol): number {
+export function recordingStepLimit({ recordedSteps = 200_000 }: AnyProtocol): number {
   return recordedSteps
 }
 
@@ -28,19 +42,19 @@ export function stepsAtATime({ recordedSteps = 200_000 }: AnyProtocol): number {
 const MAX_NODES = 100_000
 
 /** Throws a RangeError with a user-facing message if the scenario has too many nodes for the page. */
-export function refuseTooLarge({ format }: AnyProtocol, scenario: Scenario): void {
+export function assertScenarioFitsPage({ format }: AnyProtocol, scenario: Scenario): void {
   const count = format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return
-  const [found, most] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
+  const [found, limit] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
   throw new RangeError(
-    `The scenario has ${found} nodes, but the page can show at most ${most}. Run it with the command-line tool instead.`,
+    `The scenario has ${found} nodes, but the page can show at most ${limit}. Run it with the command-line tool instead.`,
   )
 }
 
 /** The undo history does not keep recordings with more steps than this. */
 const MAX_KEPT_STEPS = 5_000
 
-export interface Place {
+export interface SessionPosition {
   /** The branches of the scenario. If omitted, there is only the original run. */
   readonly tree?: BranchTree
   readonly branch?: BranchId
@@ -48,11 +62,15 @@ export interface Place {
 }
 
 interface Session {
-  readonly opened: Opened | undefined
+  readonly opened: OpenRun | undefined
   /** The user's actions and edits in the open scenario. */
-  readonly undoHistory: Deeds
+  readonly undoHistory: UndoHistory
   /** Opens a scenario at a position. Resolves once that position is recorded, and reports whether the step exists. */
-  open: (scenario: Scenario, source: Source, place?: Place) => Promise<{ readonly stepExists: boolean }>
+  open: (
+    scenario: Scenario,
+    source: ScenarioSource,
+    position?: SessionPosition,
+  ) => Promise<{ readonly stepExists: boolean }>
   /**
    * Edits the scenario, including the user's actions in the current branch, and runs it again immediately. Shows step
    * `cursor`, or else keeps the step number if that step exists.
@@ -70,10 +88,10 @@ interface Session {
   /** Adds a branch and opens it at its fork. */
   addBranch: (origin: BranchOrigin) => void
   /** Undoes or redoes the user's latest change, and returns its undo entry. */
-  undo: () => Deed | undefined
-  redo: () => Deed | undefined
+  undo: () => UndoEntry | undefined
+  redo: () => UndoEntry | undefined
   /** Restores the latest state in the undo history that satisfies the predicate. Returns whether a state matched. */
-  restoreSnapshot: (isMeant: (state: Snapshot) => boolean) => boolean
+  restoreSnapshot: (matches: (state: SessionSnapshot) => boolean) => boolean
   switchTo: (branch: BranchId) => void
   /** Stops recording, and keeps the steps recorded so far. */
   cancelRecording: () => void
@@ -95,7 +113,7 @@ const frameOf = (recording: Recording<unknown>, cursor: number) =>
   recording.frame(cursor, !useView.getState().predicting)
 
 /** Reports an error in the simulation, which indicates a bug in Clusterscope. The recorded steps stay on screen. */
-function sayItFailed(error: unknown): void {
+function showSimulationError(error: unknown): void {
   useNotices.getState().show({
     kind: 'error',
     title: 'The simulation stopped because of an error',
@@ -103,25 +121,28 @@ function sayItFailed(error: unknown): void {
   })
 }
 
-const LEFT_OUT: Readonly<Record<LeftOut, string>> = {
+const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
   byHand: 'Your actions on messages (such as drops) were removed',
   allOfScript: 'The scenario’s actions on messages (such as drops) were removed',
   someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
 }
 
 /** Shows a notice that the user's or the scenario's actions on messages were removed. */
-export function sayWhatIsLeftOut(leftOut: LeftOut, wayBack = 'Choose Undo to return to the previous run.'): void {
+export function showRemovedActionsNotice(
+  leftOut: RemovedActionsKind,
+  undoHint = 'Choose Undo to return to the previous run.',
+): void {
   useNotices.getState().show({
     kind: 'info',
     clearsOnNavigation: true,
-    title: LEFT_OUT[leftOut],
-    lines: [`These actions applied to messages that are never sent with the new settings. ${wayBack}`],
+    title: REMOVED_ACTIONS_TITLES[leftOut],
+    lines: [`These actions applied to messages that are never sent with the new settings. ${undoHint}`],
   })
 }
 
 const session = createStore<Session>()((set, get) => {
   /** The most recently requested step, which may not be recorded yet. */
-  let wanted = 0
+  let requestedStep = 0
 
   /**
    * Shows a branch and records its missing steps. Resolves when the requested step is recorded or recording ends.
@@ -129,10 +150,14 @@ const session = createStore<Session>()((set, get) => {
    * @param undoHistory the undo history that belongs to this state.
    * @param maxSteps the step at which recording stops.
    */
-  async function show(shown: Snapshot, deeds: Deeds, maxSteps = stepsAtATime(shown.protocol)): Promise<boolean> {
-    refuseTooLarge(shown.protocol, shown.scenario)
+  async function show(
+    shown: SessionSnapshot,
+    undoHistory: UndoHistory,
+    maxSteps = recordingStepLimit(shown.protocol),
+  ): Promise<boolean> {
+    assertScenarioFitsPage(shown.protocol, shown.scenario)
     const controller = restartWaiting()
-    const pending = precompute(shown.scenario, controller)
+    const pending = precomputeUserFunctions(shown.scenario, controller)
     if (pending !== undefined) await pending
     if (controller.signal.aborted) return false
     // Create the recorder before canceling the old one, so that the current run continues if the new scenario cannot
@@ -143,31 +168,31 @@ const session = createStore<Session>()((set, get) => {
     const { source, protocol, scenario, tree, branch } = shown
     // Use the branch's scenario, because user actions may run code that the original scenario does not.
     const listing = protocol.listing(tree.branch(branch).scenario)
-    wanted = shown.cursor
+    requestedStep = shown.cursor
     const publish = (recordingOn: boolean) => {
       const now = get().opened
       // Keep the current frame until the requested step is recorded. Rendering after each slice would slow down the
       // recording.
-      const stays = recordingOn && wanted > recording.length && now?.recording === recording
-      const cursor = stays ? now.cursor : Math.min(wanted, recording.length)
+      const keepsCursor = recordingOn && requestedStep > recording.length && now?.recording === recording
+      const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
       const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
       const { length } = recording
-      const place = { source, protocol, scenario, tree, branch, cursor }
-      set({ opened: { ...place, listing, recording, length, isRecording: recordingOn, frame }, undoHistory: deeds })
+      const position = { source, protocol, scenario, tree, branch, cursor }
+      set({ opened: { ...position, listing, recording, length, isRecording: recordingOn, frame }, undoHistory })
     }
-    const isThere = () => recording.length >= shown.cursor
+    const isStepRecorded = () => recording.length >= shown.cursor
     return new Promise((resolve, reject) => {
       const stop = recordInSlices(recorder, maxSteps, {
-        awaitedStep: () => wanted,
-        onProgress(on) {
-          publish(on)
+        awaitedStep: () => requestedStep,
+        onProgress(inProgress) {
+          publish(inProgress)
           // Deferred, because the caller may still change the page, which clears the notices about the previous run.
           queueMicrotask(() => {
             // A user's move often leaves a later scripted action with nothing to do. That is no mistake in the file.
             if (get().opened?.recording === recording)
-              showSkippedActions(on || branch > 0 || deeds.position > 0 ? [] : recorder.skippedActions())
+              showSkippedActions(inProgress || branch > 0 || undoHistory.position > 0 ? [] : recorder.skippedActions())
           })
-          if (!on || isThere()) resolve(isThere())
+          if (!inProgress || isStepRecorded()) resolve(isStepRecorded())
         },
         onError(error) {
           publish(false)
@@ -176,56 +201,56 @@ const session = createStore<Session>()((set, get) => {
       })
       cancel = () => {
         stop()
-        resolve(isThere())
+        resolve(isStepRecorded())
       }
     })
   }
 
   /** Shows the result of a user's action or edit, and adds it to the undo history. */
-  function finish(outcome: Outcome, what: Deed['change']): readonly ValidationError[] {
+  function finish(outcome: SessionChangeResult, what: UndoEntry['change']): readonly ValidationError[] {
     const { opened, undoHistory } = get()
     if (!outcome.ok) return outcome.faults
     if (opened === undefined) return []
     const { next, removedActions } = outcome
-    const before = snapshotOf(opened)
+    const before = toSessionSnapshot(opened)
     // An edited scenario shares no steps with the previous run, which may never be shown again, so free a large
     // recording.
     const isLarge = next.tree.branches.length === 1 && opened.length > MAX_KEPT_STEPS
-    const deed = {
+    const entry = {
       change: what,
       before: isLarge ? { ...before, tree: before.tree.withoutRecordings() } : before,
       after: next,
       done_ms: performance.now(),
     }
-    show(next, withDeed(undoHistory, deed)).catch(sayItFailed)
+    show(next, pushUndoEntry(undoHistory, entry)).catch(showSimulationError)
     // Show the notice after the new run, because showing a run clears the notices about the previous run.
-    if (removedActions !== undefined) sayWhatIsLeftOut(removedActions)
+    if (removedActions !== undefined) showRemovedActionsNotice(removedActions)
     return []
   }
 
   return {
     opened: undefined,
-    undoHistory: NO_DEEDS,
+    undoHistory: EMPTY_UNDO_HISTORY,
 
     async open(scenario, source, { tree: given, branch: wantedBranch = 0, cursor = 0 } = {}) {
       const protocol = getLoadedProtocol(scenario.lab)
       // An edited scenario takes its key steps and description from its original. It still runs if the original fails
       // to load.
-      if (scenario.basedOn !== undefined && !builtInNamed(scenario.basedOn)) {
+      if (scenario.basedOn !== undefined && !getCachedBuiltIn(scenario.basedOn)) {
         const { signal } = restartWaiting()
-        await loadBuiltIn(scenario.basedOn).catch(() => {})
+        await loadBuiltInScenario(scenario.basedOn).catch(() => {})
         if (signal.aborted) return { stepExists: false }
       }
       const tree = given ?? BranchTree.of(protocol, scenario)
       const branch = wantedBranch < tree.branches.length ? wantedBranch : 0
-      const stepExists = await show({ source, protocol, scenario, tree, branch, cursor }, NO_DEEDS)
+      const stepExists = await show({ source, protocol, scenario, tree, branch, cursor }, EMPTY_UNDO_HISTORY)
       return { stepExists }
     },
 
     edit(change, cursor, what = 'the scenario') {
       const { opened } = get()
       // Use the requested step, which may be beyond the end of the previous run.
-      return opened === undefined ? [] : finish(edit(opened, change, cursor ?? wanted), what)
+      return opened === undefined ? [] : finish(applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
     },
 
     goTo(step) {
@@ -234,7 +259,7 @@ const session = createStore<Session>()((set, get) => {
       const cursor = Math.min(Math.max(0, step), opened.recording.length)
       // If an edit made the run shorter and the user stays at its end, remember the step that was requested earlier.
       if (cursor === opened.cursor && !opened.isRecording) return
-      wanted = opened.isRecording ? Math.max(0, step) : cursor
+      requestedStep = opened.isRecording ? Math.max(0, step) : cursor
       if (cursor === opened.cursor) return
       set({ opened: { ...opened, cursor, frame: frameOf(opened.recording, cursor) } })
     },
@@ -242,7 +267,7 @@ const session = createStore<Session>()((set, get) => {
     act(action, steps = 1) {
       const { opened } = get()
       const actions = 'do' in action ? [action] : action
-      return opened === undefined ? [] : finish(act(opened, actions, steps), actions)
+      return opened === undefined ? [] : finish(applyUserActions(opened, actions, steps), actions)
     },
 
     addBranch(origin) {
@@ -250,39 +275,39 @@ const session = createStore<Session>()((set, get) => {
       if (opened === undefined) return
       const { action, later = [] } = origin
       const tree = opened.tree.addBranch(origin)
-      const place = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
-      finish({ ok: true, next: { ...snapshotOf(opened), ...place } }, [action, ...later])
+      const position = { tree, branch: tree.branches.length - 1, cursor: action.at_step ?? 0 }
+      finish({ ok: true, next: { ...toSessionSnapshot(opened), ...position } }, [action, ...later])
     },
 
     undo() {
       const { undoHistory } = get()
-      const deed = lastDeed(undoHistory)
-      if (deed !== undefined)
-        show(deed.before, { ...undoHistory, position: undoHistory.position - 1 }).catch(sayItFailed)
-      return deed
+      const entry = entryToUndo(undoHistory)
+      if (entry !== undefined)
+        show(entry.before, { ...undoHistory, position: undoHistory.position - 1 }).catch(showSimulationError)
+      return entry
     },
 
     redo() {
       const { undoHistory } = get()
-      const deed = nextDeed(undoHistory)
-      if (deed !== undefined)
-        show(deed.after, { ...undoHistory, position: undoHistory.position + 1 }).catch(sayItFailed)
-      return deed
+      const entry = entryToRedo(undoHistory)
+      if (entry !== undefined)
+        show(entry.after, { ...undoHistory, position: undoHistory.position + 1 }).catch(showSimulationError)
+      return entry
     },
 
-    restoreSnapshot(isMeant) {
+    restoreSnapshot(matches) {
       const { undoHistory } = get()
-      const states = statesOf(undoHistory)
-      const at = states.findLastIndex(isMeant)
+      const states = undoSnapshots(undoHistory)
+      const at = states.findLastIndex(matches)
       const state = states[at]
-      if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(sayItFailed)
+      if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(showSimulationError)
       return state !== undefined
     },
 
     switchTo(branch) {
       const { opened, undoHistory } = get()
       if (opened === undefined || branch === opened.branch) return
-      show({ ...opened, branch }, undoHistory).catch(sayItFailed)
+      show({ ...opened, branch }, undoHistory).catch(showSimulationError)
     },
 
     cancelRecording() {
@@ -294,7 +319,7 @@ const session = createStore<Session>()((set, get) => {
     resumeRecording() {
       const { opened, undoHistory } = get()
       if (opened !== undefined)
-        show(opened, undoHistory, opened.length + stepsAtATime(opened.protocol)).catch(sayItFailed)
+        show(opened, undoHistory, opened.length + recordingStepLimit(opened.protocol)).catch(showSimulationError)
     },
   }
 })
@@ -303,7 +328,7 @@ const session = createStore<Session>()((set, get) => {
 export const SessionOverride = createContext<Partial<Session> | undefined>(undefined)
 
 /** The page's session store: the open run and its undo history. Components select only the fields that they show. */
-export const useSession = overridable(session, SessionOverride)
+export const useSession = createOverridableStore(session, SessionOverride)
 
 useView.subscribe(({ predicting }, before) => {
   const { opened } = useSession.getState()

@@ -5,7 +5,7 @@ import { useSession } from './session.ts'
 export type SidebarTab = 'step' | 'invariants' | 'try'
 
 /** The tab that shows a pane on a wide screen. */
-export const tabOf = (pane: PaneId): SidebarTab =>
+export const sidebarTabOf = (pane: PaneId): SidebarTab =>
   pane === 'Checks' ? 'invariants' : pane === 'TryIt' ? 'try' : 'step'
 
 interface Sidebar {
@@ -23,7 +23,7 @@ const INITIAL = { tab: 'step', pane: undefined } as const
 export const useSidebar = create<Sidebar>()((set) => ({
   ...INITIAL,
   showTab: (tab) => set({ tab }),
-  reveal: (pane) => set({ pane, tab: tabOf(pane) }),
+  reveal: (pane) => set({ pane, tab: sidebarTabOf(pane) }),
 }))
 
 useSession.subscribe(({ opened }, { opened: before }) => {

@@ -1,25 +1,25 @@
-import { beatsOf } from './beats.ts'
+import { keyStepsOfRun } from './beats.ts'
 import { isEmbedded } from './embedded.ts'
-import type { Opened } from './opened.ts'
+import type { OpenRun } from './opened.ts'
 
 /** The stepping mode: "All messages" or "Key steps". */
-export type Pace = 'events' | 'beats'
+export type SteppingMode = 'events' | 'beats'
 
 /** The steps that → visits in Key steps mode: the key steps, then the end of the run. Empty without key steps. */
-export function keyStops(opened: Opened): number[] {
-  const steps = beatsOf(opened).map(({ step }) => step)
+export function keyStepStops(opened: OpenRun): number[] {
+  const steps = keyStepsOfRun(opened).map(({ step }) => step)
   const endsOnSummary = steps.length > 0 && !isEmbedded && !opened.isRecording
   return [...new Set(endsOnSummary ? [...steps, opened.length] : steps)]
 }
 
 /** The step that → visits next in All messages mode, or the cursor if there is none. An embed has no summary to go to. */
-export function nextStop({ recording, cursor, length, isRecording }: Opened): number {
+export function nextPlaybackStop({ recording, cursor, length, isRecording }: OpenRun): number {
   const next = recording.stopAfter(cursor)
   return next > cursor || isEmbedded || isRecording ? next : length
 }
 
 /** The step at which ← and Home stop. In Key steps mode they do not enter the setup before the first key step. */
-export function firstStop(opened: Opened, pace: Pace): number {
-  const first = pace === 'beats' && !isEmbedded ? (beatsOf(opened)[0]?.step ?? 0) : 0
+export function firstPlaybackStop(opened: OpenRun, mode: SteppingMode): number {
+  const first = mode === 'beats' && !isEmbedded ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
   return first <= opened.cursor ? first : 0
 }

@@ -2,12 +2,12 @@ import { createContext } from 'react'
 import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address, Sentence } from '../engine/kernel/role.ts'
-import type { Lens } from './lens.ts'
-import { overridable } from './overridable.ts'
+import type { LayerLens } from './lens.ts'
+import { createOverridableStore } from './overridable.ts'
 import type { PaneId } from './paneId.ts'
 
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
-export type Page =
+export type PageRoute =
   | { readonly kind: 'home' }
   /** The overview of a lecture. `id` is its name in the URL. */
   | { readonly kind: 'lecture'; readonly id: string }
@@ -34,9 +34,9 @@ interface View {
   /** The step that the narration asks about, and the user's answer once it is given. */
   readonly posedQuestion: { readonly step: number; readonly guess?: string } | undefined
   /** Undefined while the run is shown. */
-  readonly page: Page | undefined
+  readonly page: PageRoute | undefined
   /** The layer of the run that is shown in its own lab. Undefined means the whole run. */
-  readonly lens: Lens | undefined
+  readonly lens: LayerLens | undefined
   /** The pane that the user chose among the panes that share one area. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
@@ -53,7 +53,7 @@ interface View {
   showPane: (pane: PaneId | undefined) => void
   overrideNarration: (sentence: Sentence | undefined) => void
   followWord: (word: string | undefined) => void
-  showPage: (page: Page | undefined) => void
+  showPage: (page: PageRoute | undefined) => void
   setLayer: (name: string, on: boolean) => void
 }
 
@@ -88,4 +88,4 @@ const view = createStore<View>()((set) => ({
 /** Provides a different view state to the components below it. */
 export const ViewOverride = createContext<Partial<View> | undefined>(undefined)
 
-export const useView = overridable(view, ViewOverride)
+export const useView = createOverridableStore(view, ViewOverride)

@@ -6,9 +6,11 @@ import { useView } from './view.ts'
  * The screen that presenter mode is designed for (an embed or a projector): its size in CSS pixels, and the zoom at
  * that size.
  */
-const PROJECTION = isEmbedded ? { width: 800, height: 500, zoom: 0.92 } : { width: 1920, height: 1080, zoom: 1.45 }
+const REFERENCE_SCREEN = isEmbedded
+  ? { width: 800, height: 500, zoom: 0.92 }
+  : { width: 1920, height: 1080, zoom: 1.45 }
 /** At a lower zoom, text would be smaller than 13 px. */
-const SMALLEST = 0.72
+const MIN_ZOOM = 0.72
 
 const subscribe = (changed: () => void) => {
   window.addEventListener('resize', changed)
@@ -17,12 +19,12 @@ const subscribe = (changed: () => void) => {
 
 function presenterZoom(): number {
   const { innerWidth, innerHeight } = window
-  const fits = Math.min(innerWidth / PROJECTION.width, innerHeight / PROJECTION.height)
-  return Math.max(SMALLEST, PROJECTION.zoom * fits)
+  const fits = Math.min(innerWidth / REFERENCE_SCREEN.width, innerHeight / REFERENCE_SCREEN.height)
+  return Math.max(MIN_ZOOM, REFERENCE_SCREEN.zoom * fits)
 }
 
 /** Returns the scale of the page's content: 1 normally, or a factor that fits the window in presenter mode. */
-export function useZoom(): number {
+export function usePresenterZoom(): number {
   const presenting = useView((view) => view.presenting)
   const zoom = useSyncExternalStore(subscribe, presenterZoom)
   return presenting ? zoom : 1

@@ -3,8 +3,8 @@ import type { PropertyVerdict } from '../engine/explore/property.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import { invariantStatus } from '../scene/invariantStatus.ts'
-import { turnsOf } from '../scene/propertyHistory.ts'
-import { useCanBreak } from '../store/explore/canBreak.ts'
+import { findPropertyChanges } from '../scene/propertyHistory.ts'
+import { useModelCheckStore } from '../store/explore/canBreak.ts'
 import type { PaneId } from '../store/paneId.ts'
 import { useSession } from '../store/session.ts'
 import styles from './Checks.module.css'
@@ -42,11 +42,11 @@ export function Checks({
     () =>
       recording === undefined || suite === undefined || length < 0
         ? []
-        : suite.properties.map((property, i) => turnsOf(recording, property, i)),
+        : suite.properties.map((property, i) => findPropertyChanges(recording, property, i)),
     [recording, length, suite],
   )
   // While the user model-checks an invariant, the pane shows only that invariant and the result of the check.
-  const asked = useCanBreak((question) => question.target?.property)
+  const asked = useModelCheckStore((question) => question.target?.property)
   const ends = useEnds(opened)
   if (opened === undefined) return null
   // Invariants that the user's changes to the code affect come first.

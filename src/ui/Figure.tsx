@@ -12,7 +12,7 @@ import {
 } from 'react'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
-import type { Way } from '../scene/way.ts'
+import type { TravelPath } from '../scene/way.ts'
 import { isEmbedded } from '../store/embedded.ts'
 import { useView } from '../store/view.ts'
 import { viewportRect } from './cssZoom.ts'
@@ -86,7 +86,7 @@ export function Figure({
   menuOf(id: Address): readonly MenuItem[]
   /** The SVG content that does not move during a step. */
   staticLayer: ReactNode
-  messages: readonly DrawnMessage<Way>[]
+  messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   /** The table that replaces the figure while the table view is on. */
   tableView: ReactNode

@@ -1,8 +1,8 @@
 import { Split } from 'lucide-react'
 import { useState } from 'react'
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { byImportance, shownMessages } from '../scene/messages.ts'
-import { canAsk, useAsked } from '../store/futures/asked.ts'
+import { byMessageImportance, visibleMessages } from '../scene/messages.ts'
+import { isWhatIfAvailable, useWhatIfStore } from '../store/futures/asked.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import styles from './InFlight.module.css'
@@ -21,9 +21,9 @@ export function InFlight() {
   const [all, setAll] = useState(false)
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
   if (opened === undefined) return null
-  const flying = shownMessages(opened.frame)
+  const flying = visibleMessages(opened.frame)
     .filter(({ look }) => look.tone !== 'lost')
-    .sort((a, b) => byImportance(a.look, b.look))
+    .sort((a, b) => byMessageImportance(a.look, b.look))
   if (flying.length === 0) return <span className={styles.none}>no messages</span>
   const firstTwoLabels = flying.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
   const shown = firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1
@@ -55,14 +55,14 @@ export function InFlight() {
           {all ? 'Show fewer' : `+${flying.length - shown}`}
         </button>
       )}
-      {canAsk(opened) && (
+      {isWhatIfAvailable(opened) && (
         <button
           type="button"
           className={styles.futures}
           data-asks-futures
           aria-label="What if?"
           title="What if these messages arrive in a different order? (W)"
-          onClick={useAsked.getState().open}
+          onClick={useWhatIfStore.getState().open}
         >
           <Split size={16} aria-hidden="true" />
           <span>What if?</span>

@@ -2,8 +2,8 @@ import { memo, useEffect, useRef } from 'react'
 import type { Address, StepNote } from '../engine/kernel/role.ts'
 import { runningLine, type Step } from '../engine/record/step.ts'
 import type { ListingLine, ListingProcedure } from '../engine/run/protocol.ts'
-import { textOf } from '../store/explore/bending.ts'
-import { shownRun } from '../store/inside.ts'
+import { lineVariantText } from '../store/explore/bending.ts'
+import { getVisibleRun } from '../store/inside.ts'
 import { usePlayer } from '../store/player.ts'
 import { LineForms, useBend } from './explore/LineForms.tsx'
 import styles from './Listing.module.css'
@@ -99,7 +99,7 @@ const Line = memo(function Line({
   const skipped = notes.length === 0 && nodesHere === undefined
   const tone = running ? styles.running : skipped ? styles.skipped : ''
   const bent = useBend(line.id)
-  const text = bent === undefined ? line.text : textOf(bent.bend, bent.form, line.text)
+  const text = bent === undefined ? line.text : lineVariantText(bent.bend, bent.form, line.text)
   const isOut = bent?.form === 'out'
   const Text = isOut ? 's' : 'span'
   const isChanged = bent !== undefined && bent.form !== 'own'
@@ -159,7 +159,7 @@ function procedureOf(listing: readonly ListingProcedure[], line: string): Listin
 
 /** Moves the cursor to the next step that runs the line, wrapping around after the last such step. */
 function goToNextRunOf(line: string): void {
-  const opened = shownRun()
+  const opened = getVisibleRun()
   if (opened === undefined) return
   const runs = (step: Step<unknown>) => step.notes.some((note) => note.line === line)
   const { steps } = opened.recording

@@ -1,17 +1,17 @@
 import { type MouseEvent, useCallback, useLayoutEffect, useRef } from 'react'
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { type Curve, easeTravel } from '../scene/geometry.ts'
-import type { MessageLook } from '../scene/messages.ts'
-import { crossPath } from '../scene/spaceTime.ts'
-import { type Way, wayPath, wayPoint } from '../scene/way.ts'
-import { useAsked } from '../store/futures/asked.ts'
-import { currentMotion, type Motion, onMotion } from '../store/motion.ts'
+import { type BezierCurve, easeInOut } from '../scene/geometry.ts'
+import type { MessageAppearance } from '../scene/messages.ts'
+import { lossCrossPath } from '../scene/spaceTime.ts'
+import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../scene/way.ts'
+import { useWhatIfStore } from '../store/futures/asked.ts'
+import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../store/motion.ts'
 import { useView } from '../store/view.ts'
 import { OrderNumber } from './futures/OrderNumber.tsx'
 import styles from './MessageLayer.module.css'
 
 /** The view model of a message in flight, shared by all labs. */
-export interface DrawnMessage<W extends Way = Curve> extends MessageLook {
+export interface DrawnMessage<W extends TravelPath = BezierCurve> extends MessageAppearance {
   readonly id: MessageId
   readonly label: string
   readonly curve: W
@@ -38,7 +38,7 @@ export function MessageLayer({
   zoom,
   onOpen,
 }: {
-  messages: readonly DrawnMessage<Way>[]
+  messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   /** Called when the user opens a message's menu. */
   onOpen(id: MessageId, at: { x: number; y: number }): void
@@ -58,11 +58,11 @@ export function MessageLayer({
 }
 
 /** Calls `write` with the message's position along its curve, immediately and whenever the message moves. */
-function useMoving(message: DrawnMessage<Way>, write: (t: number) => void): void {
+function useMoving(message: DrawnMessage<TravelPath>, write: (t: number) => void): void {
   useLayoutEffect(() => {
-    const place = (motion: Motion) => write(positionOf(message, motion))
-    place(currentMotion())
-    return onMotion(place)
+    const place = (motion: StepAnimation) => write(positionOf(message, motion))
+    place(currentStepAnimation())
+    return onStepAnimation(place)
   }, [message, write])
 }
 
@@ -75,7 +75,7 @@ const BROAD = 1.7
  * Draws a message's path: solid behind the message and dotted ahead of it. A lost message leaves a dashed path up to
  * the point where it was lost.
  */
-function Line({ message, zoom }: { message: DrawnMessage<Way>; zoom: number }) {
+function Line({ message, zoom }: { message: DrawnMessage<TravelPath>; zoom: number }) {
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
   const { curve, tone, small, isData, lostAtReceiver } = message
@@ -83,8 +83,8 @@ function Line({ message, zoom }: { message: DrawnMessage<Way>; zoom: number }) {
     message,
     useCallback(
       (t) => {
-        tail.current?.setAttribute('d', wayPath(curve, 0, lostAtReceiver ? 1 : t))
-        ahead.current?.setAttribute('d', wayPath(curve, t, 1))
+        tail.current?.setAttribute('d', travelPathToSvg(curve, 0, lostAtReceiver ? 1 : t))
+        ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
       },
       [curve, lostAtReceiver],
     ),
@@ -101,7 +101,11 @@ function Line({ message, zoom }: { message: DrawnMessage<Way>; zoom: number }) {
         markerEnd={tone === 'lost' || small ? undefined : `url(#${head})`}
       />
       {lostAtReceiver && (
-        <path className={styles.cross} strokeWidth={2.5 * zoom} d={crossPath(wayPoint(curve, 1), 6 * zoom)} />
+        <path
+          className={styles.cross}
+          strokeWidth={2.5 * zoom}
+          d={lossCrossPath(pointOnTravelPath(curve, 1), 6 * zoom)}
+        />
       )}
     </g>
   )
@@ -115,14 +119,14 @@ function Capsule({
   zoom,
   onOpen,
 }: {
-  message: DrawnMessage<Way>
+  message: DrawnMessage<TravelPath>
   zoom: number
   onOpen(id: MessageId, at: { x: number; y: number }): void
 }) {
   const capsule = useRef<SVGGElement>(null)
   const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
   const hoverMessage = useView((view) => view.hoverMessage)
-  const place = useAsked(({ previewedOrder }) => previewedOrder.indexOf(message.id))
+  const place = useWhatIfStore(({ previewedOrder }) => previewedOrder.indexOf(message.id))
   const { curve, tone, small } = message
   // A message that was lost at its receiver has its cross at the receiver instead of in the label.
   const crossed = tone === 'lost' && !message.lostAtReceiver
@@ -131,7 +135,7 @@ function Capsule({
     message,
     useCallback(
       (t) => {
-        const { x, y } = wayPoint(curve, t)
+        const { x, y } = pointOnTravelPath(curve, t)
         capsule.current?.setAttribute('transform', `translate(${x} ${y})`)
       },
       [curve],
@@ -188,9 +192,9 @@ function sheetPath(width: number, height: number): string {
   return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`
 }
 
-function positionOf({ rest, arrives, sentNow }: DrawnMessage<Way>, { phase, progress }: Motion): number {
-  if (phase === 'landing' && arrives) return rest + (1 - rest) * easeTravel(progress)
+function positionOf({ rest, arrives, sentNow }: DrawnMessage<TravelPath>, { phase, progress }: StepAnimation): number {
+  if (phase === 'landing' && arrives) return rest + (1 - rest) * easeInOut(progress)
   if (phase === 'changing' && sentNow) return 0
-  if (phase === 'settingOut' && sentNow) return rest * easeTravel(progress)
+  if (phase === 'settingOut' && sentNow) return rest * easeInOut(progress)
   return rest
 }

@@ -1,6 +1,6 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { takeHold } from '../store/hand.ts'
-import { perform } from '../store/perform.ts'
+import { startDrag } from '../store/hand.ts'
+import { performAction } from '../store/perform.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { askWhy } from '../store/why.ts'
@@ -38,29 +38,29 @@ export function MessageMenu({
       onClose={onClose}
       items={[
         ...followableWords.map((word) => ({ label: `Follow the word “${word}”`, run: () => follow(word) })),
-        { label: 'Deliver now', disabled: !flying, run: () => perform({ do: 'deliver', message }) },
+        { label: 'Deliver now', disabled: !flying, run: () => performAction({ do: 'deliver', message }) },
         {
           label: `Delay by ${DELAY_ms} ms`,
           disabled: !flying,
-          run: () => perform({ do: 'delay', message, ms: DELAY_ms }),
+          run: () => performAction({ do: 'delay', message, ms: DELAY_ms }),
         },
         {
           label: 'Duplicate',
           hint: 'The message arrives twice',
           disabled: !flying,
-          run: () => perform({ do: 'duplicate', message }),
+          run: () => performAction({ do: 'duplicate', message }),
         },
         {
           label: 'Drop',
           hint: 'The message never arrives',
           disabled: !flying,
-          run: () => perform({ do: 'drop', message }),
+          run: () => performAction({ do: 'drop', message }),
         },
         {
           label: 'Reorder',
           hint: 'Or drag it past another message',
           disabled: !flying,
-          run: () => takeHold({ message }),
+          run: () => startDrag({ message }),
         },
         { label: 'Why was it sent?', run: () => askWhy({ step: record.sentStep }) },
       ]}

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react'
 import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../engine/kernel/role.ts'
-import { mentionIn } from '../scene/mention.ts'
+import { segmentToMention } from '../scene/mention.ts'
 import styles from './Narration.module.css'
 import { NodeId, type NodeTone } from './NodeId.tsx'
 import { Terms } from './pointing/Terms.tsx'
@@ -93,7 +93,7 @@ function Piece({
   first: boolean
   toneOf: (address: Address) => NodeTone
 }) {
-  const { kind, text } = mentionIn(segment)
+  const { kind, text } = segmentToMention(segment)
   const mention = { 'data-mention': kind, 'data-text': text }
   if ('node' in segment)
     return first ? (

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, SkipBack, SkipForward, StepBack, StepForward } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { PageSteps, StepMove } from '../store/pageSteps.ts'
+import type { PageStepHandlers, TimelineMove } from '../store/pageSteps.ts'
 import { Button } from './Button.tsx'
 import styles from './StepButtons.module.css'
 
@@ -21,14 +21,14 @@ export function StepButtons({
   milestone,
   children,
 }: {
-  moves: PageSteps
+  moves: PageStepHandlers
   /** The noun for a milestone in the "Previous" and "Next" labels, such as `action`. */
   milestone: string
   /** The content between the backward and the forward buttons. */
   children?: ReactNode
 }) {
   const button = ({ move, label, key, Icon }: (typeof BEFORE | typeof AFTER)[number]) => {
-    const isJump = (['toStart', 'toEnd'] as StepMove[]).includes(move)
+    const isJump = (['toStart', 'toEnd'] as TimelineMove[]).includes(move)
     const words = move.endsWith('Milestone') ? `${label} ${milestone}` : label
     return (
       <Button

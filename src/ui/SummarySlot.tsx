@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Opened } from '../store/opened.ts'
+import type { OpenRun } from '../store/opened.ts'
 
 /** The element in which the summary of the run is drawn. Without one, the summary goes into the sidebar. */
 export const useSummarySlot = create<{ readonly element: HTMLElement | null }>()(() => ({ element: null }))
@@ -12,5 +12,5 @@ export function SummarySlot({ className }: { className: string | undefined }) {
 }
 
 /** Whether the cursor is at the last step of a complete run. */
-export const isAtEndOfRun = ({ recording, cursor }: Opened): boolean =>
+export const isAtEndOfRun = ({ recording, cursor }: OpenRun): boolean =>
   recording.complete && cursor > 0 && cursor === recording.length

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type Way, wayPath, wayPoint } from '../scene/way.ts'
+import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../scene/way.ts'
 import type { DrawnMessage } from './MessageLayer.tsx'
 import styles from './ThumbnailParts.module.css'
 
@@ -9,12 +9,16 @@ export function Wordless({ children }: { children: ReactNode }) {
 }
 
 /** Draws each message of a thumbnail as a dot on its path. */
-export function MessageDots({ messages }: { messages: readonly Pick<DrawnMessage<Way>, 'id' | 'curve' | 'rest'>[] }) {
+export function MessageDots({
+  messages,
+}: {
+  messages: readonly Pick<DrawnMessage<TravelPath>, 'id' | 'curve' | 'rest'>[]
+}) {
   return messages.map(({ id, curve, rest }) => {
-    const at = wayPoint(curve, rest)
+    const at = pointOnTravelPath(curve, rest)
     return (
       <g key={id}>
-        <path className={styles.way} d={wayPath(curve)} markerEnd="url(#head-message)" />
+        <path className={styles.way} d={travelPathToSvg(curve)} markerEnd="url(#head-message)" />
         <circle className={styles.message} cx={at.x} cy={at.y} r={6} />
       </g>
     )

@@ -1,5 +1,5 @@
 import { LocateFixed, Maximize, Minus, Plus } from 'lucide-react'
-import { CLOSER, useCamera } from '../store/camera.ts'
+import { useCamera, ZOOM_STEP_FACTOR } from '../store/camera.ts'
 import styles from './ZoomButtons.module.css'
 
 /** The zoom controls of a figure. Renders nothing if the figure cannot be zoomed. */
@@ -14,7 +14,7 @@ export function ZoomButtons() {
           aria-label="Zoom in"
           title="Zoom in (+)"
           disabled={camera.k >= maxZoom}
-          onClick={() => controls.zoomBy(CLOSER)}
+          onClick={() => controls.zoomBy(ZOOM_STEP_FACTOR)}
         >
           <Plus size={18} aria-hidden="true" />
         </button>
@@ -23,7 +23,7 @@ export function ZoomButtons() {
           aria-label="Zoom out"
           title="Zoom out (−)"
           disabled={camera.k <= 1}
-          onClick={() => controls.zoomBy(1 / CLOSER)}
+          onClick={() => controls.zoomBy(1 / ZOOM_STEP_FACTOR)}
         >
           <Minus size={18} aria-hidden="true" />
         </button>

@@ -1,10 +1,10 @@
 import { createContext, useContext } from 'react'
-import { useZoom } from '../store/zoom.ts'
+import { usePresenterZoom } from '../store/zoom.ts'
 
 /** The scale factor of a figure. If undefined, the figure uses the page's zoom. */
 export const FigureZoom = createContext<number | undefined>(undefined)
 
 export function useFigureZoom(): number {
-  const ofPage = useZoom()
+  const ofPage = usePresenterZoom()
   return useContext(FigureZoom) ?? ofPage
 }

@@ -1,4 +1,4 @@
-import type { PageSteps } from '../store/pageSteps.ts'
+import type { PageStepHandlers } from '../store/pageSteps.ts'
 
 /** Returns the navigation callbacks, for buttons and keys, at a position on a timeline that several runs share. */
 export function movesAlong(
@@ -6,7 +6,7 @@ export function movesAlong(
   milestones: readonly number[],
   position: number,
   go: (position: number) => void,
-): PageSteps {
+): PageStepHandlers {
   const to = (target: number | undefined) =>
     target === undefined || target === position ? undefined : () => go(target)
   return {

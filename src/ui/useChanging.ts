@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react'
-import { easeTravel } from '../scene/geometry.ts'
-import { currentMotion, type Motion, onMotion } from '../store/motion.ts'
+import { easeInOut } from '../scene/geometry.ts'
+import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../store/motion.ts'
 
 /**
  * Calls `write` on every animation frame, outside React, with the progress (0 to 1) of the step's state change. Passes
@@ -8,8 +8,8 @@ import { currentMotion, type Motion, onMotion } from '../store/motion.ts'
  */
 export function useChanging(write: (t: number) => void): void {
   useLayoutEffect(() => {
-    const place = ({ phase, progress }: Motion) => write(phase === 'changing' ? easeTravel(progress) : 1)
-    place(currentMotion())
-    return onMotion(place)
+    const place = ({ phase, progress }: StepAnimation) => write(phase === 'changing' ? easeInOut(progress) : 1)
+    place(currentStepAnimation())
+    return onStepAnimation(place)
   })
 }

@@ -1,4 +1,4 @@
-import type { PageSteps } from '../store/pageSteps.ts'
+import type { PageStepHandlers } from '../store/pageSteps.ts'
 import { usePlaying } from './usePlaying.ts'
 import { useStepKeys } from './useStepKeys.ts'
 
@@ -18,7 +18,7 @@ export function usePlayback(
   { stops, milestones, now, last }: Line,
   rest_ms: number,
   onGo: (to: number) => void,
-): { moves: Required<PageSteps>; playing: boolean; goTo(target: number): void } {
+): { moves: Required<PageStepHandlers>; playing: boolean; goTo(target: number): void } {
   const next = stops.find((stop) => stop > now)
   const [playing, play] = usePlaying(rest_ms, () => {
     if (next !== undefined) onGo(next)

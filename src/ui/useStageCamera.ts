@@ -1,7 +1,7 @@
 import { select } from 'd3-selection'
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity, zoomTransform } from 'd3-zoom'
 import { type RefObject, useLayoutEffect, useRef } from 'react'
-import { boxOf, type Camera, contains, HOME } from '../scene/camera.ts'
+import { boundsContain, type Camera, DEFAULT_CAMERA, viewportBounds } from '../scene/camera.ts'
 import type { Point } from '../scene/geometry.ts'
 import { type CameraControls, useCamera } from '../store/camera.ts'
 import type { Size } from './useSize.ts'
@@ -71,7 +71,7 @@ export function useStageCamera<L>(
     const before = shown.current
     shown.current = { subject, sized }
     const isSame = before !== undefined && before.subject === subject
-    const { k, x, y } = isSame ? mapToLayout(zoomTransform(element), before.sized, sized) : HOME
+    const { k, x, y } = isSame ? mapToLayout(zoomTransform(element), before.sized, sized) : DEFAULT_CAMERA
     behaviour.transform(target, zoomIdentity.translate(x, y).scale(Math.min(k, maxZoom)))
     // A translation by zero makes d3 apply its constraints, which keep the view inside the drawing.
     behaviour.translateBy(target, 0, 0)
@@ -83,7 +83,7 @@ export function useStageCamera<L>(
     if (!movable) return
     return () => useCamera.getState().attach(undefined, 1)
   }, [movable])
-  return movable ? camera : HOME
+  return movable ? camera : DEFAULT_CAMERA
 }
 
 type Zoomed = D3ZoomEvent<HTMLDivElement, unknown>
@@ -129,7 +129,7 @@ function controlsOf(
   const target = select(element)
   const isInSight = ({ x, y }: Point, margin: number) => {
     const [left, top] = zoomTransform(element).apply([x, y])
-    return contains(boxOf(size, -margin), { x: left, y: top })
+    return boundsContain(viewportBounds(size, -margin), { x: left, y: top })
   }
   const bring = ({ x, y }: Point, place: Point) => behaviour.translateTo(target, x, y, [place.x, place.y])
   return {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { linkToRun } from '../../src/store/linkToRun.ts'
+import { linkToScenario } from '../../src/store/linkToRun.ts'
 import { chordDocument, chordScenario } from '../support/scenarios.ts'
 import { checkAppUrls } from './support/appUrls.ts'
 import { commandsOf } from './support/commands.ts'
@@ -67,7 +67,7 @@ describe('the URL checker', () => {
   })
 
   test('accepts a link that contains a scenario, unless the link is truncated', async () => {
-    const path = /\/chord\/~[^/]+/.exec(linkToRun(chordScenario([])) ?? '')?.[0] ?? ''
+    const path = /\/chord\/~[^/]+/.exec(linkToScenario(chordScenario([])) ?? '')?.[0] ?? ''
     expect(await checkAppUrls(page(`[a](../#${path})`))).toEqual([])
     expect(await checkAppUrls(page(`[a](../#${path.slice(0, -20)})`))).not.toEqual([])
   })

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { directoryBeats } from '../../src/labs/chord/directory/beats.ts'
-import { plainClaim } from '../../src/scene/beats.ts'
-import { pack } from '../../src/store/pack.ts'
+import { stripClaimMarkup } from '../../src/scene/beats.ts'
+import { compressForUrl } from '../../src/store/pack.ts'
 import { common } from './locators/common.ts'
 import { labPages } from './locators/labPages.ts'
 import { lecture } from './locators/presenting.ts'
@@ -94,7 +94,7 @@ const pages: readonly (readonly [place: string, done: string | ((page: Page) => 
   ['#/mapreduce/scan', '[data-way="scan"]'],
   ['#/mapreduce/result/declaration/plain/people', '[data-holds="true"]'],
   [
-    `#/mapreduce/result/~${pack({ v: 1, name: 'Inverted index', pairs: [[0, 'rose', 'd1, d2']] })}`,
+    `#/mapreduce/result/~${compressForUrl({ v: 1, name: 'Inverted index', pairs: [[0, 'rose', 'd1, d2']] })}`,
     labPages.resultPairs,
   ],
 ]
@@ -118,7 +118,7 @@ test('a lecture, and one of its pages in presenter mode, have no accessibility v
   await expect(lecture.start(page)).toBeVisible()
   await expectNoViolations(page, 'lecture 1')
   await lecture.stop(page, questionAt('directory')).click()
-  await expect(plainNarration(page)).toHaveText(plainClaim(directoryBeats.beats[0].claim))
+  await expect(plainNarration(page)).toHaveText(stripClaimMarkup(directoryBeats.beats[0].claim))
   await present(page)
   await expectNoViolations(page, 'chord/directory, presented')
 })

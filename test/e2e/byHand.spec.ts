@@ -1,4 +1,4 @@
-import { pack } from '../../src/store/pack.ts'
+import { compressForUrl } from '../../src/store/pack.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
@@ -8,7 +8,7 @@ import { expectStep, lastStep } from './support/ring.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const crashed = { parent: 0, action: { do: 'crash', node: 'master', at_step: 60 } }
-const masterDown = `#/mapreduce/mapreduce-word-count/60/${pack({ v: 2, branches: [crashed], current: 1 })}`
+const masterDown = `#/mapreduce/mapreduce-word-count/60/${compressForUrl({ v: 2, branches: [crashed], current: 1 })}`
 
 for (const viewport of [
   { width: 1440, height: 900 },

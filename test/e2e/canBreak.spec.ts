@@ -1,7 +1,7 @@
 import { findListingLine } from '../../src/engine/record/narrate.ts'
 import { BranchTree } from '../../src/store/branches.ts'
-import { withForm } from '../../src/store/explore/bending.ts'
-import { Search } from '../../src/store/explore/search.ts'
+import { withLineVariant } from '../../src/store/explore/bending.ts'
+import { CounterexampleSearch } from '../../src/store/explore/search.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -14,7 +14,9 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the shortest trace from a step to a violation, and the branch that replays it. */
 function counterexample({ protocol, scenario }: RunModel, property: string, step: number) {
-  const { way } = new Search(protocol, { scenario, step, property, bounds: {} }).runFor(Number.POSITIVE_INFINITY)
+  const { way } = new CounterexampleSearch(protocol, { scenario, step, property, bounds: {} }).runFor(
+    Number.POSITIVE_INFINITY,
+  )
   const tree = BranchTree.of(protocol, scenario).addBranch({ parent: 0, ...way.origin })
   return { way, branch: new RunModel(tree.branch(1).scenario) }
 }
@@ -25,7 +27,7 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
   await open(page, '#/chord/chord-join-50/10')
   const model = await modelOf('chord-join-50')
   const code = findListingLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
-  const mutated = new RunModel(withForm(model.scenario, 'stabilize.notify', 'out'))
+  const mutated = new RunModel(withLineVariant(model.scenario, 'stabilize.notify', 'out'))
   const result = modelChecker.result(page)
   const line = page.locator('[data-line="stabilize.notify"]')
   await modelChecker.mutateLine(page, code).focus()

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { loadProtocol } from '../../src/protocols/registry.ts'
 import { parseLink } from '../../src/store/link.ts'
-import { pack } from '../../src/store/pack.ts'
+import { compressForUrl } from '../../src/store/pack.ts'
 import { refusal } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { parameters, scenarios } from './locators/scenarios.ts'
@@ -139,7 +139,7 @@ test('truncated links, garbled links and links from a newer version are rejected
   for (const [hash, kinds] of [
     [link.slice(0, -9), ['truncated']],
     [`${link.slice(0, -12)}AAAAAAAAAAAA`, ['truncated', 'invalid']],
-    [`#/chord/chord-join-50/3/${pack({ v: 99, branches: [], current: 0 })}`, ['newer']],
+    [`#/chord/chord-join-50/3/${compressForUrl({ v: 99, branches: [], current: 0 })}`, ['newer']],
   ] as const) {
     const { problem } = parseLink(hash.slice(1))
     expect(kinds).toContain(problem.kind)

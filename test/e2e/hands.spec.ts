@@ -2,9 +2,9 @@ import type { Locator, Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { keyMoves, moveSentence } from '../../src/labs/chord/hands/nodeMove.ts'
 import { groundOf } from '../../src/labs/chord/picture/ground.ts'
-import { focusOf } from '../../src/scene/focus.ts'
+import { frameFocus } from '../../src/scene/focus.ts'
 import type { Point } from '../../src/scene/geometry.ts'
-import { allowedWords } from '../../src/store/challenge/allowed.ts'
+import { describeAllowedMoves } from '../../src/store/challenge/allowed.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { dragging, dragPreview, messageMenu } from './locators/manualActions.ts'
@@ -65,7 +65,7 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   const letGo = await drag(page, node(page, 32), await between(page, 20, 32))
   const model = await modelOf('chord-join-50')
   const frame = model.recording.frame(16)
-  const ground = groundOf(frame, focusOf(frame))
+  const ground = groundOf(frame, frameFocus(frame))
   const preview = (place: number) => sentenceToText(moveSentence(32, place, keyMoves(ground, 32, place)))
   await expect(plainNarration(page)).toContainText(preview(26))
   await press(page, 'Escape')
@@ -148,7 +148,7 @@ test.describe('by touch', () => {
     await page.setViewportSize({ width: 390, height: 844 })
     await open(page, '#/chord/chord-challenge-unheard/6')
     const putBack = await drag(page, node(page, 32), await between(page, 20, 32), 'finger')
-    await expect(narration(page)).toContainText(allowedWords(publicScenario('chord-challenge-unheard').allowed))
+    await expect(narration(page)).toContainText(describeAllowedMoves(publicScenario('chord-challenge-unheard').allowed))
     await press(page, 'Escape')
     await putBack()
     const letGo = await drag(page, messages(page), await between(page, 8, 20), 'finger')

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { pack } from '../../src/store/pack.ts'
+import { compressForUrl } from '../../src/store/pack.ts'
 import { common } from './locators/common.ts'
 import { FAILED_RING_NOTES, labPages } from './locators/labPages.ts'
 import { actions } from './locators/manualActions.ts'
@@ -290,7 +290,7 @@ const pages = [
   '#/tiers/stacks/part=mesos&without=mr',
   '#/mapreduce/scan',
   '#/mapreduce/result/declaration/plain/people',
-  `#/mapreduce/result/~${pack({ v: 1, name: 'Inverted index', pairs: [[0, 'rose', 'd1, d2']] })}`,
+  `#/mapreduce/result/~${compressForUrl({ v: 1, name: 'Inverted index', pairs: [[0, 'rose', 'd1, d2']] })}`,
 ]
 test('the home page and the lab pages other than runs fit every screen', async ({ page }) => {
   const found: string[] = []

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { reasonOf } from '../../src/scene/predict/results.ts'
+import { explainCorrectAnswer } from '../../src/scene/predict/results.ts'
 import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { common } from './locators/common.ts'
 import { predict, SPOILERS } from './locators/exercises.ts'
@@ -33,7 +33,7 @@ test('a wrong guess is shown beside the right answer, and the quiz continues by 
   await expectNoViolations(page, 'a question')
   await page.locator(`[data-choice="${wrong.label}"] rect`).click()
   const verdict = predict.verdict(page)
-  await expect(verdict.locator('p')).toContainText([wrong.whyNot, reasonOf(question, question.trace)])
+  await expect(verdict.locator('p')).toContainText([wrong.whyNot, explainCorrectAnswer(question, question.trace)])
   await expect(verdict.locator('mark')).toContainText(right.label)
   await expect(page.locator('[data-choice]')).toHaveText([`${wrong.label}✕`, `${right.label}✓`])
   await expectNoViolations(page, 'an answer')

@@ -1,4 +1,4 @@
-import { pack } from '../../src/store/pack.ts'
+import { compressForUrl } from '../../src/store/pack.ts'
 import { comparison, comparisonSummary } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { parameters } from './locators/scenarios.ts'
@@ -14,7 +14,10 @@ const crash = (node: number, at_step: number) => ({ parent: 0, action: { do: 'cr
 test('by keyboard, a branch is compared with its parent and then with another branch, and the link keeps both', async ({
   page,
 }) => {
-  await open(page, `#/chord/chord-join-50/2/${pack({ v: 2, branches: [crash(8, 2), crash(4, 1)], current: 1 })}`)
+  await open(
+    page,
+    `#/chord/chord-join-50/2/${compressForUrl({ v: 2, branches: [crash(8, 2), crash(4, 1)], current: 1 })}`,
+  )
   await page.keyboard.press('d')
   const differences = comparison.differences(page)
   await expect(differences).toHaveText(comparisonSummary.divergesAt(3))

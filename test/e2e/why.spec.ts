@@ -1,7 +1,7 @@
 import { CauseAnalyzer } from '../../src/engine/causes/causes.ts'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { glossary } from '../../src/labs/quorum/glossary.ts'
-import { causesOf, effectsOf } from '../../src/scene/why/story.ts'
+import { traceCauses, traceEffects } from '../../src/scene/why/story.ts'
 import { why, whyAnswers } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -11,7 +11,7 @@ import { modelOf, type RunModel } from './support/model.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the causes or the effects of a step, as the pane lists them. */
-function explain({ protocol, scenario, recording }: RunModel, story: typeof causesOf, step: number) {
+function explain({ protocol, scenario, recording }: RunModel, story: typeof traceCauses, step: number) {
   const causes = new CauseAnalyzer(recording, protocol.behavior(scenario))
   const run = { causes, recording, names: protocol, listing: protocol.listing(scenario) }
   return [...story(run, recording.step(step))].filter((link) => link !== undefined)
@@ -31,7 +31,7 @@ test('hovering over a node in the sentence highlights it in the figure, code and
   await expect(sentence.locator('[data-meant]')).toHaveText('notify(44)')
   await page.locator('[data-figure] [data-message]').click()
   await why.messageItem(page).click()
-  const write = explain(await modelOf('chord-join-50'), causesOf, 15).find(({ step }) => step === 11)
+  const write = explain(await modelOf('chord-join-50'), traceCauses, 15).find(({ step }) => step === 11)
   await expect(why.pane(page)).toContainText(write.relation)
 })
 
@@ -41,8 +41,8 @@ test('the keyboard shows the causes and effects of notify at node 58, and future
   await open(page, '#/chord/chord-join-50/11')
   await page.keyboard.press('y')
   const model = await modelOf('chord-join-50')
-  await expect(why.pane(page)).toContainText(explain(model, causesOf, 11)[1].relation)
-  const [counterfactual] = explain(model, effectsOf, 11).flatMap(({ counterfactual }) =>
+  await expect(why.pane(page)).toContainText(explain(model, traceCauses, 11)[1].relation)
+  const [counterfactual] = explain(model, traceEffects, 11).flatMap(({ counterfactual }) =>
     counterfactual ? [sentenceToText(counterfactual)] : [],
   )
   for (const key of ['Tab', 'Tab', 'Enter']) await page.keyboard.press(key)
@@ -83,7 +83,7 @@ test.describe('on a phone', () => {
     await why.staleVerdict(common.narration(page)).tap()
     await expect(page.getByRole('note')).toContainText(glossary['stale|stale read'])
     await why.explainTerm(page).tap()
-    const missed = explain(await modelOf('quorum-stale-read'), causesOf, 34).find(({ kind }) => kind === 'missed')
+    const missed = explain(await modelOf('quorum-stale-read'), traceCauses, 34).find(({ kind }) => kind === 'missed')
     await expect(why.pane(page)).toContainText(sentenceToText(missed.sentence))
     await why.termsTab(page).tap()
     await expect(why.pane(page).getByRole('term').first()).toHaveText(whyAnswers.staleTerm)

@@ -6,7 +6,7 @@ import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../sr
 import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry.ts'
 import { type BranchOrigin, BranchTree } from '../../src/store/branches.ts'
 import { formatLink, parseLink } from '../../src/store/link.ts'
-import { pack, unpack } from '../../src/store/pack.ts'
+import { compressForUrl, decompressFromUrl } from '../../src/store/pack.ts'
 import { publicNames, publicScenario } from '../support/scenarios.ts'
 import { tries } from '../support/tries.ts'
 
@@ -124,9 +124,9 @@ describe('link parsing', () => {
       fc.string({ maxLength: 40 }),
       fc.base64String({ maxLength: 80 }),
       fc.uint8Array({ maxLength: 60 }).map((bytes) => `~eN${Buffer.from(bytes).toString('base64url')}`),
-      fc.json().map((json) => `~${pack(JSON.parse(json))}`),
-      fc.json().map((json) => `~${pack({ v: 1, scenario: JSON.parse(json) })}`),
-      fc.json().map((json) => pack({ v: 1, branches: JSON.parse(json), current: 0 })),
+      fc.json().map((json) => `~${compressForUrl(JSON.parse(json))}`),
+      fc.json().map((json) => `~${compressForUrl({ v: 1, scenario: JSON.parse(json) })}`),
+      fc.json().map((json) => compressForUrl({ v: 1, branches: JSON.parse(json), current: 0 })),
       fc.constantFrom('chord', 'chord-join-50', '3', ''),
     )
     fc.assert(
@@ -147,12 +147,12 @@ describe('packed data', () => {
     fc.assert(
       fc.property(fc.json(), fc.nat(), fc.integer({ min: 1, max: 255 }), (json, at, change) => {
         const value = JSON.parse(json)
-        const text = pack(value)
-        expect(unpack(text, 1_000_000)).toEqual({ ok: true, value })
+        const text = compressForUrl(value)
+        expect(decompressFromUrl(text, 1_000_000)).toEqual({ ok: true, value })
         const bytes = new Uint8Array(Buffer.from(text, 'base64url'))
         const where = at % bytes.length
         bytes[where] = (bytes[where] as number) ^ change
-        const changed = unpack(Buffer.from(bytes).toString('base64url'), 1_000_000)
+        const changed = decompressFromUrl(Buffer.from(bytes).toString('base64url'), 1_000_000)
         // A few changes do not affect the data, such as a different compression level in the header.
         if (changed.ok) expect(changed.value).toEqual(value)
       }),

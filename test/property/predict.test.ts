@@ -11,9 +11,9 @@ import { askers as mesos } from '../../src/labs/mesos/questions.ts'
 import { askers as quorum } from '../../src/labs/quorum/questions.ts'
 import { askers as threads } from '../../src/labs/threads/questions.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
-import { type Choice, narrowed, type Question, type Trace } from '../../src/scene/predict/question.ts'
-import { csvOfAnswers, reasonOf } from '../../src/scene/predict/results.ts'
-import { questionOf, seriesOf } from '../../src/scene/predict/series.ts'
+import { limitChoices, type QuizChoice, type QuizContext, type QuizQuestion } from '../../src/scene/predict/question.ts'
+import { explainCorrectAnswer, formatAnswersCsv } from '../../src/scene/predict/results.ts'
+import { generateQuestion, selectQuizSteps } from '../../src/scene/predict/series.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { chordScenarios } from './arbitraries.ts'
 import { calmJobs } from './mapreduceArbitraries.ts'
@@ -24,18 +24,18 @@ function quizOf(scenario: Scenario) {
   const names = getLoadedProtocol(scenario.lab)
   const recorder = new Recorder(names, scenario)
   recorder.advance(150)
-  const trace: Trace = {
+  const trace: QuizContext = {
     recording: recorder.recording,
     names,
     listing: names.listing(scenario),
     config: scenario.config,
   }
   const own = { chord, quorum, mesos, mapreduce, threads }[scenario.lab] ?? []
-  const ask = (step: number) => questionOf(step, trace, own) ?? []
+  const ask = (step: number) => generateQuestion(step, trace, own) ?? []
   return {
     trace,
     all: () => trace.recording.steps.flatMap(({ index }) => ask(index)),
-    series: () => seriesOf(trace, own).flatMap(ask),
+    series: () => selectQuizSteps(trace, own).flatMap(ask),
   }
 }
 
@@ -43,7 +43,7 @@ function quizOf(scenario: Scenario) {
  * Checks a choice against the run itself, independently of the question. Returns undefined if this function cannot
  * decide.
  */
-function comesTrue(choice: Choice, { kind, step: index, choices }: Question, { recording }: Trace) {
+function comesTrue(choice: QuizChoice, { kind, step: index, choices }: QuizQuestion, { recording }: QuizContext) {
   const { label, line, figureSelector } = choice
   const step = recording.step(index) as Step<Record<string, unknown>>
   const differs = (field = '') => !isDeepStrictEqual(step.before?.[field], step.after?.[field])
@@ -94,9 +94,9 @@ describe('every question has exactly one correct answer', { timeout: 0 }, () => 
       const { trace, all } = quizOf(scenario)
       for (const question of all()) {
         kinds.add(question.kind)
-        const isTrue = (choice: Choice) => comesTrue(choice, question, trace) ?? choice.isRight
+        const isTrue = (choice: QuizChoice) => comesTrue(choice, question, trace) ?? choice.isRight
         expect(question.choices.filter(isTrue)).toEqual([question.right])
-        expect(narrowed(question.choices, 3, question.step)).toContain(question.right)
+        expect(limitChoices(question.choices, 3, question.step)).toContain(question.right)
       }
     }
     fc.assert(fc.property(scenarios, holds), { numRuns, seed: 18 })
@@ -117,8 +117,8 @@ test.each([
   ['mapreduce-word-count', 116, 'reducer', 2, /\b2\b/],
 ])('the quiz of %s asks before step %i a question of kind %s', (name, step, kind, right, facts) => {
   const { trace, series } = quizOf(publicScenario(name))
-  const question = series().find((one) => one.step === step) as Question
-  const reason = reasonOf(question, trace)
+  const question = series().find((one) => one.step === step) as QuizQuestion
+  const reason = explainCorrectAnswer(question, trace)
   expect([question.kind, question.choices.indexOf(question.right)]).toEqual([kind, right])
   expect(reason).toMatch(facts)
   expect([sentenceToText(question.prompt), question.right.label, reason]).toMatchSnapshot()
@@ -130,12 +130,14 @@ test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a
 
 test('each letter is the correct answer about equally often', () => {
   const choices = Array.from({ length: 9 }, (_, i) => ({ label: String(i), isRight: i === 4 }))
-  const places = Array.from({ length: 90 }, (_, step) => narrowed(choices, 3, step).findIndex(({ isRight }) => isRight))
+  const places = Array.from({ length: 90 }, (_, step) =>
+    limitChoices(choices, 3, step).findIndex(({ isRight }) => isRight),
+  )
   for (const place of [0, 1, 2]) expect(places.filter((one) => one === place).length).toBeGreaterThan(20)
 })
 
 test('a title that looks like a formula is escaped in the CSV results', () => {
   const { trace, series } = quizOf(publicScenario('chord-join-50'))
   const answers = series().map((question) => ({ question, choice: question.right }))
-  expect(csvOfAnswers('="a"', answers, trace)).toContain(`\r\n"'=""a""",11,`)
+  expect(formatAnswersCsv('="a"', answers, trace)).toContain(`\r\n"'=""a""",11,`)
 })

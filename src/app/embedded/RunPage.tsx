@@ -1,8 +1,8 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
-import { beatsOf } from '../../store/beats.ts'
-import type { Opened } from '../../store/opened.ts'
+import { keyStepsOfRun } from '../../store/beats.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -47,11 +47,11 @@ export function RunPage({ views, home, children }: Props) {
   )
 }
 
-function Run({ opened, views, home }: { opened: Opened; views: LabViews; home: ReactNode }) {
+function Run({ opened, views, home }: { opened: OpenRun; views: LabViews; home: ReactNode }) {
   const { cursor, length, recording, scenario } = opened
   const { back, forward } = usePlayer.getState()
   const byBeats = usePlayer((player) => player.steppingMode === 'beats')
-  const beats = byBeats ? beatsOf(opened) : []
+  const beats = byBeats ? keyStepsOfRun(opened) : []
   const isOver = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileAwaited()
   return (

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { shownRun } from '../../store/inside.ts'
-import type { Opened } from '../../store/opened.ts'
+import { getVisibleRun } from '../../store/inside.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -18,7 +18,7 @@ import type { Work } from './work.ts'
 
 interface Kind extends FileKind {
   readonly label: string
-  make: (opened: Opened, work: Work) => Promise<readonly BlobPart[]>
+  make: (opened: OpenRun, work: Work) => Promise<readonly BlobPart[]>
 }
 
 const PAGE: Kind = {
@@ -77,7 +77,7 @@ const animation = (from: number, to: number): Kind => ({
   type: 'image/gif',
   make: async (opened, work) => {
     const { gifOf } = await import('./gif.ts')
-    const steps = stretchOf(shownRun() ?? opened, Math.min(from, to), Math.max(from, to))
+    const steps = stretchOf(getVisibleRun() ?? opened, Math.min(from, to), Math.max(from, to))
     return [await gifOf(framesAt(opened, steps, work), steps.length)]
   },
 })

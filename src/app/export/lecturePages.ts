@@ -1,4 +1,4 @@
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { isAwaited } from '../asked.ts'
 import { type Lecture, pathOf } from '../lecture/lectures.ts'
@@ -24,7 +24,7 @@ export async function lecturePages(lecture: Lecture, work: Work): Promise<readon
 }
 
 /** Opens a built-in run without adding a history entry, and waits until it is fully recorded and rendered. */
-async function openRun(path: string, work: Work): Promise<Opened> {
+async function openRun(path: string, work: Work): Promise<OpenRun> {
   const [, lab, name] = path.split('/')
   location.replace(`#${path}`)
   for (;;) {

@@ -1,7 +1,7 @@
 import { eventNames } from '../../engine/run/eventNames.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { beatsOf } from '../../store/beats.ts'
-import type { Opened } from '../../store/opened.ts'
+import { keyStepsOfRun } from '../../store/beats.ts'
+import type { OpenRun } from '../../store/opened.ts'
 
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200
@@ -13,9 +13,9 @@ const shorten = (claim: string) =>
  * Returns the current branch's scenario with the key steps that the page shows, because an exported file cannot derive
  * key steps itself.
  */
-export function withShownKeySteps(opened: Opened): Scenario {
+export function withShownKeySteps(opened: OpenRun): Scenario {
   const { scenario } = opened.tree.branch(opened.branch)
-  const shown = beatsOf(opened)
+  const shown = keyStepsOfRun(opened)
   if (!shown.some(({ isDerived }) => isDerived)) return scenario
   const names = ['start', ...eventNames(opened.recording)]
   const beats = shown.map(({ step, beat, isDerived }) => {

@@ -1,8 +1,8 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import { captionOf, openingOf } from '../../scene/caption.ts'
-import { beatsOf, claimAt } from '../../store/beats.ts'
-import { shownRun } from '../../store/inside.ts'
-import type { Opened } from '../../store/opened.ts'
+import { frameCaption, openingCaption } from '../../scene/caption.ts'
+import { currentKeyStepClaim, keyStepsOfRun } from '../../store/beats.ts'
+import { getVisibleRun } from '../../store/inside.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -15,11 +15,11 @@ export const MOST_FRAMES = 100
 
 /** Shows each step on the page and yields an image of it, then returns to the original step. */
 async function* picturesAt(
-  { scenario, cursor }: Opened,
+  { scenario, cursor }: OpenRun,
   steps: readonly number[],
   withSentence: boolean,
   work: Work,
-): AsyncGenerator<{ readonly opened: Opened; readonly picture: Picture }> {
+): AsyncGenerator<{ readonly opened: OpenRun; readonly picture: Picture }> {
   const { seek } = usePlayer.getState()
   useWalk.setState({ isCapturing: true })
   try {
@@ -28,7 +28,7 @@ async function* picturesAt(
       await isPainted()
       const { opened } = useSession.getState()
       if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
-      yield { opened: shownRun() ?? opened, picture: await pictureOfStage(scenario.title, withSentence) }
+      yield { opened: getVisibleRun() ?? opened, picture: await pictureOfStage(scenario.title, withSentence) }
       await work.report((i + 1) / steps.length)
     }
   } finally {
@@ -48,9 +48,9 @@ export const isPainted = () =>
  * Captures the key steps of a run in presenter mode and the light theme. If the run has no key steps, captures its
  * milestones.
  */
-export async function beatPages(opened: Opened, work: Work): Promise<readonly BeatPage[]> {
-  const shown = shownRun() ?? opened
-  const beats = beatsOf(shown)
+export async function beatPages(opened: OpenRun, work: Work): Promise<readonly BeatPage[]> {
+  const shown = getVisibleRun() ?? opened
+  const beats = keyStepsOfRun(shown)
   const { milestones } = shown.recording
   const steps = beats.length > 0 ? beats.map(({ step }) => step) : [0, ...milestones.map(({ step }) => step)]
   const root = document.documentElement
@@ -62,13 +62,13 @@ export async function beatPages(opened: Opened, work: Work): Promise<readonly Be
   try {
     const distinct = [...new Set(steps)].slice(0, MOST_FRAMES)
     for await (const { opened: now, picture } of picturesAt(opened, distinct, false, work)) {
-      const claim = claimAt(now)
+      const claim = currentKeyStepClaim(now)
       // The question and notes belong to the headline. If the headline does not hold, export only the event's
       // narration.
       const beat = claim && beats.find(({ step }) => step === now.cursor)?.beat
       const { width, height } = picture
       pages.push({
-        claim: sentenceToText(claim ?? captionOf(now.frame, now.protocol, openingOf(now.scenario))),
+        claim: sentenceToText(claim ?? frameCaption(now.frame, now.protocol, openingCaption(now.scenario))),
         question: beat?.question,
         notes: beat?.notes,
         picture: { png: await pngOf(picture), width, height },
@@ -82,7 +82,7 @@ export async function beatPages(opened: Opened, work: Work): Promise<readonly Be
 }
 
 /** Returns the steps between `from` and `to` that playback stops at, up to `MAX_EXPORT_FRAMES`. */
-export function stretchOf({ recording }: Opened, from: number, to: number): readonly number[] {
+export function stretchOf({ recording }: OpenRun, from: number, to: number): readonly number[] {
   const steps = [from]
   for (let last = from; steps.length < MOST_FRAMES; ) {
     const next = recording.stopAfter(last)
@@ -96,7 +96,7 @@ export function stretchOf({ recording }: Opened, from: number, to: number): read
 const WIDEST = 960
 
 /** Yields the pixel data of one animation frame per step. */
-export async function* framesAt(opened: Opened, steps: readonly number[], work: Work): AsyncGenerator<ImageData> {
+export async function* framesAt(opened: OpenRun, steps: readonly number[], work: Work): AsyncGenerator<ImageData> {
   for await (const { picture } of picturesAt(opened, steps, true, work)) {
     const canvas = await paint(picture, Math.min(1, WIDEST / picture.width))
     const context = canvas.getContext('2d')

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { leaveLecture, useLecture } from '../../store/lecture.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -38,7 +38,7 @@ export function startFirstMinute(): void {
  * function.
  */
 export function watchFirstMinute(): () => void {
-  let before: Opened | undefined
+  let before: OpenRun | undefined
   const follow = () => {
     const { opened } = useSession.getState()
     const { page, presenting } = useView.getState()

@@ -1,7 +1,7 @@
 import { Menu, Share } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import type { Lab } from '../../labs/lab.ts'
-import { compareIn } from '../../store/versus/side.ts'
+import { openComparePage } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
 import menu from '../../ui/Menu.module.css'
 import type { MenuItem } from '../../ui/Menu.tsx'
@@ -80,7 +80,7 @@ export function MainMenu({ lab }: { lab: Lab | undefined }) {
               label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
               run: () => predict(!predicting),
             },
-            { label: 'Compare with another run (D)', run: () => compareIn(lab.id) },
+            { label: 'Compare with another run (D)', run: () => openComparePage(lab.id) },
           ])}
           <DropdownMenu.Separator className={menu.separator} />
           {renderItems(SHARE_ITEMS)}

@@ -1,7 +1,7 @@
 import { MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
 import type { LabViews, ListedLab } from '../../labs/lab.ts'
 import { useSession } from '../../store/session.ts'
-import { type Page, useView } from '../../store/view.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
 import parameterMenu from '../../ui/ParameterMenu.module.css'
 import { Popup } from '../../ui/Popup.tsx'
@@ -16,7 +16,7 @@ interface Props {
   /** Undefined on the home page. */
   readonly lab: ListedLab | undefined
   /** Undefined while a run is shown. */
-  readonly page: Page | undefined
+  readonly page: PageRoute | undefined
   readonly views: LabViews | undefined
 }
 

@@ -4,7 +4,7 @@ import { TOPICS, topicOf } from '../../labs/topics.ts'
 import { useLecture } from '../../store/lecture.ts'
 import { builtInNameOf } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
-import type { Page } from '../../store/view.ts'
+import type { PageRoute } from '../../store/view.ts'
 import menu from '../../ui/Menu.module.css'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
 import styles from './Header.module.css'
@@ -13,7 +13,7 @@ import { HeaderMenu } from './HeaderMenu.tsx'
 const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
 
 /** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
-export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: Page | undefined }) {
+export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: PageRoute | undefined }) {
   const followedLecture = useLecture(({ lecture }) => lecture)
   const scenarioName = useSession(({ opened }) => opened && builtInNameOf(opened))
   const currentLecture = page?.kind === 'lecture' ? page.id : page?.kind === 'home' ? undefined : followedLecture

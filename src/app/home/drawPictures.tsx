@@ -5,7 +5,7 @@ import { labs } from '../../labs/registry.ts'
 import { TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
-import { placeBeats } from '../../scene/beats.ts'
+import { locateKeySteps } from '../../scene/beats.ts'
 import { lectures, pathOf, type Stop } from '../lecture/lectures.ts'
 import { MAX_THUMBNAILS, pickerSections } from '../pickerSections.ts'
 import { chordCover } from './covers/chordCover.tsx'
@@ -95,7 +95,7 @@ async function record(name: string) {
 async function drawStop({ Drawing }: Thumbnail, name: string): Promise<StopPicture> {
   const { scenario, recording } = await record(name)
   const { config, beats = [] } = scenario
-  const placed = placeBeats(recording, beats, true)
+  const placed = locateKeySteps(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
   const svg = withoutStyles(renderToStaticMarkup(<Drawing frame={frame} config={config} {...STOP_PICTURE} />), name)
   return { svg, beats: placed.length }

@@ -1,8 +1,8 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect } from 'react'
 import { labs } from '../../labs/registry.ts'
-import { goInside } from '../../store/inside.ts'
-import type { Lens } from '../../store/lens.ts'
+import { setActiveLayer } from '../../store/inside.ts'
+import type { LayerLens } from '../../store/lens.ts'
 import { useView } from '../../store/view.ts'
 import { loadLabViews } from '../labParts.ts'
 import styles from './LayerBar.module.css'
@@ -10,7 +10,7 @@ import styles from './LayerBar.module.css'
 /**
  * A navigation bar that shows the current layer and links to the whole run and to the other layers at the same step.
  */
-export function LayerBar({ lens, whole }: { lens: Lens; whole: string }) {
+export function LayerBar({ lens, whole }: { lens: LayerLens; whole: string }) {
   const presenting = useView((view) => view.presenting)
   // Preload the other layers, or the whole run would flash during a switch. A load error is reported when the user
   // opens that layer.
@@ -23,13 +23,13 @@ export function LayerBar({ lens, whole }: { lens: Lens; whole: string }) {
         type="button"
         className={styles.back}
         title="Return to the view of all layers at this step (Esc)"
-        onClick={() => goInside(undefined)}
+        onClick={() => setActiveLayer(undefined)}
       >
         <ArrowLeft size="1.15em" aria-hidden="true" />
         Back to the {whole.toLowerCase()}
       </button>
       {lens.all().map((one) => (
-        <button key={one.id} type="button" aria-current={one === lens} onClick={() => goInside(one)}>
+        <button key={one.id} type="button" aria-current={one === lens} onClick={() => setActiveLayer(one)}>
           {one.title}
         </button>
       ))}

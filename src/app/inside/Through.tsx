@@ -1,12 +1,12 @@
 import { type ReactNode, useMemo } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Lens } from '../../store/lens.ts'
-import { perform } from '../../store/perform.ts'
+import type { LayerLens } from '../../store/lens.ts'
+import { performAction } from '../../store/perform.ts'
 import { SessionOverride, useSession } from '../../store/session.ts'
 import { InLayer } from '../../ui/inLayer.ts'
 
 /** Makes its children see only one layer of the session's run. Without a `lens`, they see the whole run. */
-export function Through({ lens, children }: { lens: Lens | undefined; children: ReactNode }) {
+export function Through({ lens, children }: { lens: LayerLens | undefined; children: ReactNode }) {
   const whole = useSession((session) => session.opened)
   const given = useMemo(
     () =>
@@ -17,7 +17,7 @@ export function Through({ lens, children }: { lens: Lens | undefined; children: 
           lens.actionsAt(node, whole).map(({ label, action, steps }) => ({
             label,
             hint: 'Affects all layers',
-            run: () => perform(action, steps),
+            run: () => performAction(action, steps),
           })),
       },
     [lens, whole],

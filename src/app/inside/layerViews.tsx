@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
-import type { Lens } from '../../store/lens.ts'
+import type { LayerLens } from '../../store/lens.ts'
 import { SessionOverride } from '../../store/session.ts'
 import { useView, ViewOverride } from '../../store/view.ts'
 import { Checks } from '../../ui/Checks.tsx'
@@ -10,7 +10,7 @@ import { LaneSourceContext } from '../../ui/useNodeTone.ts'
  * Adapts a lab's views to show one layer. Also returns a wrapper component whose children see the whole run again, as
  * the invariants and parameters must.
  */
-export function layerViews(lens: Lens, own: LabViews, whole: LabViews) {
+export function layerViews(lens: LayerLens, own: LabViews, whole: LabViews) {
   const source = { ...whole, glossary: { ...whole.glossary, ...own.glossary } }
 
   function Whole({ children }: { children: ReactNode }) {

@@ -1,11 +1,11 @@
 import type { LabViews } from '../../labs/lab.ts'
 import { labs } from '../../labs/registry.ts'
-import type { Lens } from '../../store/lens.ts'
+import type { LayerLens } from '../../store/lens.ts'
 import { useView } from '../../store/view.ts'
 import { useLabViews } from '../labParts.ts'
 
 export interface ShownLayer {
-  readonly lens: Lens
+  readonly lens: LayerLens
   /** The views of the layer's own lab. */
   readonly views: LabViews
 }

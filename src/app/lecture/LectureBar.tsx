@@ -1,6 +1,13 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
-import { shortClaim } from '../../scene/beats.ts'
-import { besidePageBeat, besideStop, goOn, goToPageBeat, pageBeats, useLecture } from '../../store/lecture.ts'
+import { shortenClaim } from '../../scene/beats.ts'
+import {
+  adjacentLectureStop,
+  adjacentPageKeyStep,
+  currentPageKeySteps,
+  goToPageKeyStep,
+  stepThroughLecture,
+  useLecture,
+} from '../../store/lecture.ts'
 import { usePlayer } from '../../store/player.ts'
 import { Button } from '../../ui/Button.tsx'
 import { BeatTrack } from '../../ui/timeline/BeatTrack.tsx'
@@ -13,17 +20,17 @@ import styles from './LectureBar.module.css'
 export function LectureBar() {
   const { stops, at } = useLecture()
   usePlayer(({ steppingMode }) => steppingMode)
-  const page = pageBeats()
+  const page = currentPageKeySteps()
   const [before, next] = [wordsBeside(-1), wordsBeside(1)]
   if (before === undefined && next === undefined) return null
   return (
     <nav className={styles.bar} aria-label="Lecture navigation">
-      <Button onClick={() => goOn(-1)} disabled={before === undefined} aria-label="Back">
+      <Button onClick={() => stepThroughLecture(-1)} disabled={before === undefined} aria-label="Back">
         <ArrowLeft size={18} aria-hidden="true" />
       </Button>
       <span>{before}</span>
       {page ? (
-        <BeatTrack claims={page.beats.map(({ claim }) => claim)} currentIndex={page.now} onSelect={goToPageBeat} />
+        <BeatTrack claims={page.beats.map(({ claim }) => claim)} currentIndex={page.now} onSelect={goToPageKeyStep} />
       ) : (
         <strong>{stops[at]?.question}</strong>
       )}
@@ -34,7 +41,7 @@ export function LectureBar() {
           </>
         )}
       </span>
-      <Button onClick={() => goOn(1)} disabled={next === undefined} aria-label="Next">
+      <Button onClick={() => stepThroughLecture(1)} disabled={next === undefined} aria-label="Next">
         <ArrowRight size={18} aria-hidden="true" />
       </Button>
     </nav>
@@ -43,8 +50,8 @@ export function LectureBar() {
 
 /** Returns a short label for the target of → (direction 1) or ← (direction -1). */
 function wordsBeside(side: -1 | 1): string | undefined {
-  const beat = besidePageBeat(side)
+  const beat = adjacentPageKeyStep(side)
   // The next headline would answer the question that the lecturer has just asked.
-  if (beat && side > 0) return `Key step ${(pageBeats()?.now ?? 0) + 2}`
-  return beat ? shortClaim(beat.claim) : besideStop(side)?.question
+  if (beat && side > 0) return `Key step ${(currentPageKeySteps()?.now ?? 0) + 2}`
+  return beat ? shortenClaim(beat.claim) : adjacentLectureStop(side)?.question
 }

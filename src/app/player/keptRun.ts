@@ -1,5 +1,5 @@
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
-import type { Pace } from '../../store/stops.ts'
+import type { SteppingMode } from '../../store/stops.ts'
 
 /** The run data stored in an exported HTML file. */
 export interface KeptRun {
@@ -10,7 +10,7 @@ export interface KeptRun {
   /** The step at which the run opens. */
   readonly step: number
   /** Whether a key press advances by one message or by one key step. */
-  readonly pace: Pace
+  readonly pace: SteppingMode
 }
 
 /** The opening tag of the element that holds the run data. It is empty in `player.html`. */
@@ -21,7 +21,7 @@ const RUN = '<script type="application/json" id="run">'
  *
  * @param playerHtml the contents of `player.html`.
  */
-export function pageWith(player: string, scenario: Scenario, step: number, pace: Pace = 'events'): string {
+export function pageWith(player: string, scenario: Scenario, step: number, pace: SteppingMode = 'events'): string {
   // Drop `basedOn`, because the exported page cannot load the original scenario file.
   const { basedOn: _, ...document } = toScenarioDocument(scenario)
   const run: KeptRun = { scenario: document, files: scenario.files, step, pace }

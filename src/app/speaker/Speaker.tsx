@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import { claimSentence } from '../../scene/beats.ts'
-import { LECTURE_ENDS } from '../../store/lecture.ts'
+import { parseClaim } from '../../scene/beats.ts'
+import { LECTURE_END_TITLE } from '../../store/lecture.ts'
 import { Button } from '../../ui/Button.tsx'
 import { QuietNarration } from '../../ui/Narration.tsx'
 import { Keys } from '../Keys.tsx'
@@ -112,7 +112,7 @@ const plainTone = () => 'plain' as const
 /** The headline of an upcoming key step. */
 function Claim({ words }: { words: string }) {
   const nodes = Array.from(words.matchAll(/\[([^\]]+)\]/g), ([, node = '']) => node)
-  return <QuietNarration sentence={claimSentence(words, nodes)} toneOf={plainTone} />
+  return <QuietNarration sentence={parseClaim(words, nodes)} toneOf={plainTone} />
 }
 
 function Notes({ shown }: { shown: Shown }) {
@@ -145,7 +145,11 @@ function Next({ shown, name }: { shown: Shown; name: string | undefined }) {
     <section className={styles.next} aria-label="Next">
       <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next key step'}</h2>
       <div className={styles.coming}>
-        {next ? <Claim words={next.words} /> : <p>{shown.lecture ? LECTURE_ENDS : 'There are no more key steps.'}</p>}
+        {next ? (
+          <Claim words={next.words} />
+        ) : (
+          <p>{shown.lecture ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
+        )}
         {name !== undefined && shown.ahead !== undefined && (
           <div className={styles.ahead}>
             <Mirror key={name} name={name} link={shown.ahead} isAhead />

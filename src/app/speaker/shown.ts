@@ -1,8 +1,8 @@
 import type { Sentence } from '../../engine/kernel/role.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { shortClaim } from '../../scene/beats.ts'
-import type { FollowedLecture } from '../../store/lecture.ts'
-import type { Pace } from '../../store/stops.ts'
+import { shortenClaim } from '../../scene/beats.ts'
+import type { LectureProgress } from '../../store/lecture.ts'
+import type { SteppingMode } from '../../store/stops.ts'
 
 /** The fields of a key step that the speaker view needs. */
 interface SpokenBeat {
@@ -22,14 +22,14 @@ export interface Shown {
   readonly ahead: string | undefined
   /** Whether the QR code covers the slide. */
   readonly isQrFullScreen: boolean
-  readonly pace: Pace
+  readonly pace: SteppingMode
   readonly cursor: number
   /** The key steps of the run or lecture page. For a page, `cursor` is an index into this list. */
   readonly beats: readonly SpokenBeat[]
   /** The headline of the key step at the cursor. Undefined between key steps, or if an edit made the headline false. */
   readonly claim: Sentence | undefined
   /** The active lecture, if the window shows one of its stops. */
-  readonly lecture: FollowedLecture | undefined
+  readonly lecture: LectureProgress | undefined
 }
 
 /** Returns the number of key steps up to the cursor. The last of them is the current key step. */
@@ -59,7 +59,7 @@ export function lineOf(shown: Shown): readonly Point[] {
   const now = reachedBeats(shown) - 1
   const points = shown.beats.map(({ beat }, i): Point => {
     const tense = i < now ? 'past' : i === now ? 'now' : 'future'
-    return { name: shortClaim(beat.claim), tense, isStop: false }
+    return { name: shortenClaim(beat.claim), tense, isStop: false }
   })
   const stop = nextStop(shown)
   return stop ? [...points, { name: stop.question, tense: 'future', isStop: true }] : points

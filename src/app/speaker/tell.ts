@@ -1,8 +1,8 @@
-import { beatsOf, claimAt } from '../../store/beats.ts'
-import { shownRun } from '../../store/inside.ts'
-import { besidePageBeat, besideStop, pageBeats, useLecture } from '../../store/lecture.ts'
+import { currentKeyStepClaim, keyStepsOfRun } from '../../store/beats.ts'
+import { getVisibleRun } from '../../store/inside.ts'
+import { adjacentLectureStop, adjacentPageKeyStep, currentPageKeySteps, useLecture } from '../../store/lecture.ts'
 import { formatLink } from '../../store/link.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -63,8 +63,8 @@ function run(id: string): void {
 
 function shownNow(): Shown {
   const { page } = useView.getState()
-  const opened = page === undefined ? shownRun() : undefined
-  const ofPage = page && pageBeats()
+  const opened = page === undefined ? getVisibleRun() : undefined
+  const ofPage = page && currentPageKeySteps()
   const ahead = pathAhead(opened)
   return {
     title: opened?.scenario.title,
@@ -73,18 +73,18 @@ function shownNow(): Shown {
     isQrFullScreen: useDialogs.getState().open === 'qr',
     pace: usePlayer.getState().steppingMode,
     cursor: opened?.cursor ?? ofPage?.now ?? 0,
-    beats: opened ? beatsOf(opened) : (ofPage?.beats.map((beat, step) => ({ step, beat })) ?? []),
-    claim: opened && claimAt(opened),
-    lecture: besideStop(-1) || besideStop(1) ? useLecture.getState() : undefined,
+    beats: opened ? keyStepsOfRun(opened) : (ofPage?.beats.map((beat, step) => ({ step, beat })) ?? []),
+    claim: opened && currentKeyStepClaim(opened),
+    lecture: adjacentLectureStop(-1) || adjacentLectureStop(1) ? useLecture.getState() : undefined,
   }
 }
 
 /** Returns the path of the next key step of the run or page, or else of the next lecture stop. */
-function pathAhead(run: Opened | undefined): string | undefined {
-  const beat = run && beatsOf(run).find(({ step }) => step > run.cursor)
+function pathAhead(run: OpenRun | undefined): string | undefined {
+  const beat = run && keyStepsOfRun(run).find(({ step }) => step > run.cursor)
   if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().steppingMode)
-  const stop = besideStop(1)
-  return besidePageBeat(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
+  const stop = adjacentLectureStop(1)
+  return adjacentPageKeyStep(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
 }
 
 function lookNow(): Look {

@@ -3,8 +3,8 @@ import { use, useMemo } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
 import type { Destination, Lesson, Suggestion } from '../../labs/lesson.ts'
 import { summarizeRun } from '../../scene/runSummary.ts'
-import { besideStop, goOn, useLecture } from '../../store/lecture.ts'
-import type { Opened } from '../../store/opened.ts'
+import { adjacentLectureStop, stepThroughLecture, useLecture } from '../../store/lecture.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabContext } from '../labContext.ts'
@@ -42,18 +42,18 @@ export function SummaryCard() {
 
 const follow = (suggestion: Suggestion) => ('path' in suggestion ? openPath(suggestion.path) : suggestion.run())
 
-function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: Opened; views: LabViews }) {
+function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: OpenRun; views: LabViews }) {
   return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])
 }
 
 /** During a lecture, the button goes to the next lecture stop instead of the next topic. */
 function NextButton({ next }: { next: Destination }) {
-  const isInLecture = useLecture(() => besideStop(1) !== undefined)
+  const isInLecture = useLecture(() => adjacentLectureStop(1) !== undefined)
   return (
     <Button
       weight="solid"
       className={styles.next}
-      onClick={() => (isInLecture ? goOn(1) : openPath(next.path))}
+      onClick={() => (isInLecture ? stepThroughLecture(1) : openPath(next.path))}
       data-next-topic
     >
       {isInLecture ? 'Continue the lecture' : `Next: ${next.title}`}

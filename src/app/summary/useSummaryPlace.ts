@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import type { Pane } from '../../labs/lab.ts'
-import type { Opened } from '../../store/opened.ts'
-import { useSummary } from '../../store/summary.ts'
+import type { OpenRun } from '../../store/opened.ts'
+import { useRunSummary } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
 import { isAtEndOfRun, useSummarySlot } from '../../ui/SummarySlot.tsx'
 import { useWalk } from '../export/useWalk.ts'
@@ -12,7 +12,7 @@ export const SUMMARY: Pane = { id: 'Summary', label: 'Summary', Content: Summary
 /**
  * Returns where to render the summary: the stage's slot or the sidebar. Returns undefined before the end of the run.
  */
-export function useSummaryPlace(opened: Opened | undefined): HTMLElement | 'sidebar' | undefined {
+export function useSummaryPlace(opened: OpenRun | undefined): HTMLElement | 'sidebar' | undefined {
   const slot = useSummarySlot(({ element }) => element)
   const predicting = useView((view) => view.predicting)
   const isExporting = useWalk((walk) => walk.isCapturing)
@@ -21,9 +21,9 @@ export function useSummaryPlace(opened: Opened | undefined): HTMLElement | 'side
   const isForSidebar = isDue && slot === null
   useEffect(() => {
     if (!isForSidebar) return
-    useSummary.setState({ isAvailable: true })
+    useRunSummary.setState({ isAvailable: true })
     return () => {
-      useSummary.setState({ isAvailable: false })
+      useRunSummary.setState({ isAvailable: false })
       if (useView.getState().pane === 'Summary') useView.getState().showPane(undefined)
     }
   }, [isForSidebar])

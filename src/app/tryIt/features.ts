@@ -2,24 +2,24 @@ import { CircleX, Columns2, Flag, ListX, type LucideIcon, MailX, Search, Split }
 import { topicOf } from '../../labs/topics.ts'
 import {
   findFromCursor,
-  lineToDisable,
-  messageToDrop,
-  nodesToCrash,
-  stepWithFuture,
+  suggestLineToDisable,
+  suggestMessageToDrop,
+  suggestNodesToCrash,
+  suggestStepForFault,
 } from '../../scene/startingPoints.ts'
-import { useCanBreak } from '../../store/explore/canBreak.ts'
-import { canAsk, useAsked } from '../../store/futures/asked.ts'
+import { useModelCheckStore } from '../../store/explore/canBreak.ts'
+import { isWhatIfAvailable, useWhatIfStore } from '../../store/futures/asked.ts'
 import { requestMenu } from '../../store/menuRequest.ts'
-import { builtInNameOf, type Opened } from '../../store/opened.ts'
+import { builtInNameOf, type OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
-import { compareIn } from '../../store/versus/side.ts'
+import { openComparePage } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
 import type { ShownLab } from '../labContext.ts'
 import { openPath } from '../openPath.ts'
 
 export interface FeatureContext extends ShownLab {
-  readonly opened: Opened
+  readonly opened: OpenRun
 }
 
 /** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
@@ -49,7 +49,7 @@ const seek = (step: number) => usePlayer.getState().seek(step)
 
 function planDrop({ opened: { recording, cursor }, views }: FeatureContext): Plan {
   if (views.tryIt?.hasNoNetwork) return undefined
-  const point = findFromCursor(recording, cursor, messageToDrop)
+  const point = findFromCursor(recording, cursor, suggestMessageToDrop)
   if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
   return {
     start() {
@@ -64,8 +64,8 @@ function planDrop({ opened: { recording, cursor }, views }: FeatureContext): Pla
 }
 
 function planCrash({ opened: { recording, cursor }, views }: FeatureContext): Plan {
-  const step = stepWithFuture(recording, cursor)
-  const nodes = nodesToCrash(recording, step)
+  const step = suggestStepForFault(recording, cursor)
+  const nodes = suggestNodesToCrash(recording, step)
   if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
   return {
     start() {
@@ -82,7 +82,7 @@ function planCrash({ opened: { recording, cursor }, views }: FeatureContext): Pl
 function planDisableLine({ opened: { recording, cursor, protocol, listing } }: FeatureContext): Plan {
   const lines = (protocol.format.mutations ?? []).filter(({ canDisable: canGo }) => canGo).map(({ line }) => line)
   if (lines.length === 0) return undefined
-  const point = findFromCursor(recording, cursor, (frame) => lineToDisable(frame, listing, lines))
+  const point = findFromCursor(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
   if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }
   return {
     start() {
@@ -99,7 +99,7 @@ function planDisableLine({ opened: { recording, cursor, protocol, listing } }: F
 }
 
 function planModelCheck({ opened: { recording, cursor, protocol, scenario }, views }: FeatureContext): Plan {
-  const step = stepWithFuture(recording, cursor)
+  const step = suggestStepForFault(recording, cursor)
   const { verdicts } = recording.frame(step)
   const hidden = views.hiddenProperties?.(scenario.config) ?? []
   const relevant = protocol.suite.properties
@@ -110,7 +110,7 @@ function planModelCheck({ opened: { recording, cursor, protocol, scenario }, vie
   return {
     start() {
       seek(step)
-      useCanBreak.getState().startCheck(property.name)
+      useModelCheckStore.getState().startCheck(property.name)
       useSidebar.getState().reveal('Checks')
     },
   }
@@ -118,12 +118,12 @@ function planModelCheck({ opened: { recording, cursor, protocol, scenario }, vie
 
 function planDeliveryOrders({ opened: { recording, cursor }, views }: FeatureContext): Plan {
   if (views.tryIt?.hasNoNetwork) return undefined
-  const point = findFromCursor(recording, cursor, (frame) => canAsk({ frame }) || undefined)
+  const point = findFromCursor(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
   if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }
   return {
     start() {
       seek(point.step)
-      useAsked.getState().open()
+      useWhatIfStore.getState().open()
     },
   }
 }
@@ -183,7 +183,7 @@ export const FEATURES: readonly Feature[] = [
     title: 'Compare two runs',
     description: 'See side by side where two runs diverge.',
     Icon: Columns2,
-    plan: ({ opened }) => ({ start: () => compareIn(opened.scenario.lab) }),
+    plan: ({ opened }) => ({ start: () => openComparePage(opened.scenario.lab) }),
   },
   {
     id: 'challenge',

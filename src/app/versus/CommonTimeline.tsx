@@ -1,5 +1,5 @@
 import { Link, Monitor } from 'lucide-react'
-import type { Pairing } from '../../scene/versus/pairing.ts'
+import type { RunPairing } from '../../scene/versus/pairing.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
 import { movesAlong } from '../../ui/movesAlong.ts'
@@ -16,7 +16,7 @@ import { Track } from './Track.tsx'
 const STEP_ms = 2000
 
 interface Props {
-  readonly pairing: Pairing
+  readonly pairing: RunPairing
   readonly position: number
   /** The last position that may be revealed. Predict mode hides later positions. */
   readonly revealedUntil: number

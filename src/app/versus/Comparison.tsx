@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
-import { differencesOf } from '../../scene/versus/differences.ts'
-import { type Both, both, pair } from '../../scene/versus/pairing.ts'
+import { diffFrames } from '../../scene/versus/differences.ts'
+import { type BothSides, mapBothSides, pairRuns } from '../../scene/versus/pairing.ts'
 import { SessionOverride } from '../../store/session.ts'
-import { OnSide, SIDES } from '../../store/versus/side.ts'
+import { COMPARE_SIDES, CompareSideContext } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
 import { CommonTimeline } from './CommonTimeline.tsx'
 import { DifferenceTable } from './DifferenceTable.tsx'
@@ -13,7 +13,7 @@ import styles from './VersusPage.module.css'
 import { summaryOf } from './words.ts'
 
 interface Props {
-  readonly sides: Both<Side>
+  readonly sides: BothSides<Side>
   /** The position in the URL. */
   readonly requestedPosition: number | undefined
   onSeek(position: number): void
@@ -23,12 +23,12 @@ interface Props {
 /** Shows two recorded runs side by side at one position of their shared timeline. */
 export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
   const foretells = useView((view) => !view.predicting)
-  const pairing = useMemo(() => pair(sides), [sides])
+  const pairing = useMemo(() => pairRuns(sides), [sides])
   const { alignment } = pairing
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
   const sessions = useMemo(
     () =>
-      both(sides, ({ opened }, i) => {
+      mapBothSides(sides, ({ opened }, i) => {
         const cursor = alignment.cursorAt(i, position)
         return { opened: { ...opened, cursor, frame: opened.recording.frame(cursor, foretells) } }
       }),
@@ -36,20 +36,20 @@ export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props
   )
   const differences = useMemo(
     () =>
-      differencesOf(
+      diffFrames(
         sides,
-        both(sessions, ({ opened }) => opened.frame),
+        mapBothSides(sessions, ({ opened }) => opened.frame),
       ),
     [sides, sessions],
   )
   return (
     <div className={styles.comparison} data-position={position}>
-      {both(sides, (side, i) => (
+      {mapBothSides(sides, (side, i) => (
         <SessionOverride key={i} value={sessions[i]}>
-          <section className={styles.side} aria-label={`Run ${SIDES[i]}`} data-step={sessions[i].opened.cursor}>
-            <OnSide value={SIDES[i]}>
+          <section className={styles.side} aria-label={`Run ${COMPARE_SIDES[i]}`} data-step={sessions[i].opened.cursor}>
+            <CompareSideContext value={COMPARE_SIDES[i]}>
               <SideHead
-                name={SIDES[i]}
+                name={COMPARE_SIDES[i]}
                 side={side}
                 other={sides[i === 0 ? 1 : 0]}
                 opened={sessions[i].opened}
@@ -60,13 +60,13 @@ export function Comparison({ sides, requestedPosition, onSeek, onChoose }: Props
                 }}
               />
               <SideStage
-                name={SIDES[i]}
+                name={COMPARE_SIDES[i]}
                 views={side.views}
                 opened={sessions[i].opened}
                 waits={alignment.isWaitingAt(i, position)}
                 marked={differences.nodes}
               />
-            </OnSide>
+            </CompareSideContext>
           </section>
         </SessionOverride>
       ))}

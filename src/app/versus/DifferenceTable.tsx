@@ -1,5 +1,5 @@
 import { formatNodeName } from '../../scene/nodeName.ts'
-import type { Differences, Standing } from '../../scene/versus/differences.ts'
+import type { ComparedInvariantStatus, FrameDifferences } from '../../scene/versus/differences.ts'
 import { PropertyIcon } from '../../ui/PropertyIcon.tsx'
 import styles from './DifferenceTable.module.css'
 
@@ -11,7 +11,7 @@ export function DifferenceTable({
   differences: { checks, values, isPartial },
   summary,
 }: {
-  differences: Differences
+  differences: FrameDifferences
   summary: string
 }) {
   return (
@@ -60,7 +60,7 @@ export function DifferenceTable({
   )
 }
 
-function Check({ standing }: { standing: Standing }) {
+function Check({ standing }: { standing: ComparedInvariantStatus }) {
   return (
     <td data-state={standing.state}>
       <PropertyIcon state={standing.state} /> {standing.words}

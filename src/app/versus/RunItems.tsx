@@ -1,7 +1,7 @@
 import { DropdownMenu } from 'radix-ui'
-import { statesOf } from '../../store/deeds.ts'
+import { undoSnapshots } from '../../store/deeds.ts'
 import { useSession } from '../../store/session.ts'
-import { pathToStart } from '../../store/versus/address.ts'
+import { formatRunStartPath } from '../../store/versus/address.ts'
 import menu from '../../ui/Menu.module.css'
 import { BranchItems } from '../../ui/timeline/BranchItems.tsx'
 import type { Side } from './useSide.ts'
@@ -18,13 +18,13 @@ export function RunItems({
 }) {
   const deeds = useSession((session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
-  const edited = statesOf(deeds).filter(
+  const edited = undoSnapshots(deeds).filter(
     ({ source, tree }) => source.builtIn === undefined && tree.branches.length === 1,
   )
   const groups = [
     {
       heading: 'Your earlier edits',
-      runs: edited.map((run) => ({ title: run.scenario.title, path: () => pathToStart(run) })),
+      runs: edited.map((run) => ({ title: run.scenario.title, path: () => formatRunStartPath(run) })),
     },
     ...(side.lab.id === other.lab.id ? [side] : [side, other]).map(({ lab }) => ({
       heading: `${lab.title} scenarios`,
@@ -37,7 +37,7 @@ export function RunItems({
         <BranchItems
           opened={branched}
           chosen={branched === side.opened ? branched.branch : undefined}
-          onChoose={(branch) => onChoose(pathToStart({ ...branched, branch }))}
+          onChoose={(branch) => onChoose(formatRunStartPath({ ...branched, branch }))}
         />
       )}
       {groups.map(({ heading, runs }) => (

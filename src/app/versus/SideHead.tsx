@@ -1,11 +1,11 @@
 import { ChevronDown, Maximize2, SlidersHorizontal } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { useEffect } from 'react'
-import { lendEdits } from '../../store/editScenario.ts'
+import { redirectEdits } from '../../store/editScenario.ts'
 import { formatLink } from '../../store/link.ts'
-import type { Opened } from '../../store/opened.ts'
-import { pathToStart } from '../../store/versus/address.ts'
-import type { SideName } from '../../store/versus/side.ts'
+import type { OpenRun } from '../../store/opened.ts'
+import { formatRunStartPath } from '../../store/versus/address.ts'
+import type { CompareSideName } from '../../store/versus/side.ts'
 import { Button } from '../../ui/Button.tsx'
 import menu from '../../ui/Menu.module.css'
 import parameters from '../../ui/ParameterMenu.module.css'
@@ -16,10 +16,10 @@ import type { Side } from './useSide.ts'
 import { titleOf } from './words.ts'
 
 interface Props {
-  readonly name: SideName
+  readonly name: CompareSideName
   readonly side: Side
   readonly other: Side
-  readonly opened: Opened
+  readonly opened: OpenRun
   readonly waits: boolean
   onChoose(path: string | undefined): void
 }
@@ -77,7 +77,7 @@ export function SideHead({ name, side, other, opened, waits, onChoose }: Props) 
 
 /** The lab's parameter controls. While they are open, edits apply to this side instead of the session. */
 function Settings({ side: { opened, views }, onChoose }: Pick<Props, 'side' | 'onChoose'>) {
-  useEffect(() => lendEdits({ opened, onEdited: (next) => onChoose(pathToStart(next)) }), [opened, onChoose])
+  useEffect(() => redirectEdits({ opened, onEdited: (next) => onChoose(formatRunStartPath(next)) }), [opened, onChoose])
   const Sliders = views.compareView?.Sliders
   return (
     <>

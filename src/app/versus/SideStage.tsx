@@ -1,9 +1,9 @@
 import { useMemo, useRef } from 'react'
 import { type Address, sentenceToText } from '../../engine/kernel/role.ts'
 import type { LabViews } from '../../labs/lab.ts'
-import { captionOf, openingOf } from '../../scene/caption.ts'
-import type { Opened } from '../../store/opened.ts'
-import type { SideName } from '../../store/versus/side.ts'
+import { frameCaption, openingCaption } from '../../scene/caption.ts'
+import type { OpenRun } from '../../store/opened.ts'
+import type { CompareSideName } from '../../store/versus/side.ts'
 import { useView, ViewOverride } from '../../store/view.ts'
 import { FigureZoom } from '../../ui/figureZoom.ts'
 import { QuietNarration } from '../../ui/Narration.tsx'
@@ -12,9 +12,9 @@ import styles from './Side.module.css'
 import { useNodeBoxes } from './useNodeBoxes.ts'
 
 interface Props {
-  readonly name: SideName
+  readonly name: CompareSideName
   readonly views: LabViews
-  readonly opened: Opened
+  readonly opened: OpenRun
   readonly waits: boolean
   /** The nodes whose state differs in the other run. */
   readonly marked: readonly Address[]
@@ -49,7 +49,7 @@ export function SideStage({ name, views, opened, waits, marked }: Props) {
 }
 
 function Sentence({ name, opened, waits }: Pick<Props, 'name' | 'opened' | 'waits'>) {
-  const sentence = captionOf(opened.frame, opened.protocol, openingOf(opened.scenario))
+  const sentence = frameCaption(opened.frame, opened.protocol, openingCaption(opened.scenario))
   return (
     <>
       <div className={styles.voice} data-waits={waits} aria-hidden="true">

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import type { Pairing } from '../../scene/versus/pairing.ts'
+import type { RunPairing } from '../../scene/versus/pairing.ts'
 import { useSize } from '../../ui/useSize.ts'
 import styles from './CommonTimeline.module.css'
 
@@ -18,7 +18,7 @@ export function Track({
   revealedUntil,
   onSeek,
 }: {
-  pairing: Pairing
+  pairing: RunPairing
   position: number
   revealedUntil: number
   onSeek(position: number): void

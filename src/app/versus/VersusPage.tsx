@@ -1,12 +1,17 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { PageProps } from '../../labs/lab.ts'
-import { type Both, both } from '../../scene/versus/pairing.ts'
-import { ONE_CHANGE_ms } from '../../store/deeds.ts'
-import { formatLink, MAX_LINK } from '../../store/link.ts'
+import { type BothSides, mapBothSides } from '../../scene/versus/pairing.ts'
+import { UNDO_MERGE_WINDOW_ms } from '../../store/deeds.ts'
+import { formatLink, MAX_LINK_LENGTH } from '../../store/link.ts'
 import { useNotices } from '../../store/notices.ts'
 import { useSession } from '../../store/session.ts'
-import { counterpartOf, formatVersus, readVersus, type Versus } from '../../store/versus/address.ts'
-import { SIDES } from '../../store/versus/side.ts'
+import {
+  type CompareUrlState,
+  findCounterpartPath,
+  formatCompareUrlState,
+  parseCompareUrlState,
+} from '../../store/versus/address.ts'
+import { COMPARE_SIDES } from '../../store/versus/side.ts'
 import { Button } from '../../ui/Button.tsx'
 import { grouped } from '../../ui/timeline/words.ts'
 import { useAddressState } from '../../ui/useAddressState.ts'
@@ -20,8 +25,8 @@ import styles from './VersusPage.module.css'
  */
 export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
   const [usual] = useState(() => runs ?? ofSession(lab))
-  const read = useCallback((text: string) => readVersus(text, usual ?? [`/${lab}`, `/${lab}`]), [usual, lab])
-  const format = useCallback((state: Versus) => formatVersus(state, runs), [runs])
+  const read = useCallback((text: string) => parseCompareUrlState(text, usual ?? [`/${lab}`, `/${lab}`]), [usual, lab])
+  const format = useCallback((state: CompareUrlState) => formatCompareUrlState(state, runs), [runs])
   const [versus, change] = useAddressState(urlState, saveUrlState, read, format)
   // Write the runs to the URL, because someone who opens the link has a different session.
   const nameRuns = useEffectEvent(() => (usual ? saveUrlState(format(read(''))) : sayTooLarge()))
@@ -34,9 +39,9 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
   const choose = (side: 0 | 1, path: string | undefined) => {
     if (!fits(path)) return sayTooLarge()
     // Only the URL stores an edited side, so Back needs a history entry to restore it. A slider drag makes one entry.
-    if (performance.now() - lastChoice_ms.current > ONE_CHANGE_ms) history.pushState(null, '', location.href)
+    if (performance.now() - lastChoice_ms.current > UNDO_MERGE_WINDOW_ms) history.pushState(null, '', location.href)
     lastChoice_ms.current = performance.now()
-    change((old) => ({ ...old, paths: both(old.paths, (kept, i) => (i === side ? path : kept)) }))
+    change((old) => ({ ...old, paths: mapBothSides(old.paths, (kept, i) => (i === side ? path : kept)) }))
   }
   const wrong = a.error ?? b.error
   const progress = a.progress ?? b.progress
@@ -44,7 +49,7 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
     return (
       <div className={styles.wrong} role="alert">
         <h1>
-          {SIDES[a.error ? 0 : 1]}: {wrong.title}
+          {COMPARE_SIDES[a.error ? 0 : 1]}: {wrong.title}
         </h1>
         <p>{wrong.lines.join(' ')}</p>
         <a href={`#/${lab}`}>Open the lab</a>
@@ -66,7 +71,7 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
       {progress && (
         <p className={styles.progress}>
           Simulating: {grouped(progress.steps)} steps
-          <Button onClick={() => both([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
+          <Button onClick={() => mapBothSides([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
         </p>
       )}
     </div>
@@ -74,15 +79,15 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
 }
 
 /** Each path may use half of the maximum link length, minus the separators. */
-const fits = (path: string | undefined): path is string => path !== undefined && path.length < MAX_LINK / 2 - 100
+const fits = (path: string | undefined): path is string => path !== undefined && path.length < MAX_LINK_LENGTH / 2 - 100
 
 /**
  * Returns the paths of the open run's counterpart and of the open run, or undefined if they are too large for a link.
  */
-function ofSession(lab: string): Both<string> | undefined {
+function ofSession(lab: string): BothSides<string> | undefined {
   const { opened, undoHistory } = useSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
-  const [a, b] = [counterpartOf(opened, undoHistory), formatLink(opened)]
+  const [a, b] = [findCounterpartPath(opened, undoHistory), formatLink(opened)]
   return fits(a) && fits(b) ? [a, b] : undefined
 }
 

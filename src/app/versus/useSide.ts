@@ -3,10 +3,10 @@ import type { Lab, LabViews, ListedLab } from '../../labs/lab.ts'
 import { labs } from '../../labs/registry.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import type { ComparedRun } from '../../scene/versus/pairing.ts'
-import { placeOf } from '../../store/linkedPlace.ts'
-import type { Opened } from '../../store/opened.ts'
+import { resolveLink } from '../../store/linkedPlace.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { recordInSlices } from '../../store/recordInSlices.ts'
-import { refuseTooLarge, stepsAtATime } from '../../store/session.ts'
+import { assertScenarioFitsPage, recordingStepLimit } from '../../store/session.ts'
 import { listLab, loadLabViews } from '../labParts.ts'
 import { loadTarget, type Wrong } from '../linkTarget.ts'
 
@@ -15,7 +15,7 @@ export interface Side extends ComparedRun {
   readonly lab: ListedLab
   readonly views: LabViews
   /** The run at the step that its link specifies. */
-  readonly opened: Opened
+  readonly opened: OpenRun
 }
 
 export interface SideLoad {
@@ -52,12 +52,12 @@ async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) 
   if ('title' in target) return { error: target }
   const { link, source } = target
   const protocol = getLoadedProtocol(target.scenario.lab)
-  refuseTooLarge(protocol, target.scenario)
+  assertScenarioFitsPage(protocol, target.scenario)
   const named = labs.find(({ id }) => id === protocol.lab) as Lab
   const [lab, views, place] = await Promise.all([
     listLab(named),
     loadLabViews(named),
-    placeOf(link, target.scenario, source.builtIn),
+    resolveLink(link, target.scenario, source.builtIn),
   ])
   if ('kind' in place) return { error: place }
   signal.throwIfAborted()
@@ -68,7 +68,7 @@ async function record(path: string, signal: AbortSignal, tell: (news: SideLoad) 
       cancel()
       done()
     }
-    const cancel = recordInSlices(recorder, stepsAtATime(protocol), {
+    const cancel = recordInSlices(recorder, recordingStepLimit(protocol), {
       onProgress: (on) => (on ? tell({ progress: { steps: recording.length, stop } }) : done()),
       onError: failed,
     })

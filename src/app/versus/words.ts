@@ -1,6 +1,6 @@
-import type { Differences } from '../../scene/versus/differences.ts'
-import type { Both, Pairing } from '../../scene/versus/pairing.ts'
-import { changesBetween, valuesOf } from '../../store/editedWords.ts'
+import type { FrameDifferences } from '../../scene/versus/differences.ts'
+import type { BothSides, RunPairing } from '../../scene/versus/pairing.ts'
+import { findParameterChanges, serializeRunParameters } from '../../store/editedWords.ts'
 import { branchWords } from '../../ui/timeline/BranchItems.tsx'
 import { grouped } from '../../ui/timeline/words.ts'
 import type { Side } from './useSide.ts'
@@ -14,19 +14,19 @@ export function titleOf(side: Side, other: Side): string {
     opened.tree.branches.length > 1 ? [`Branch ${opened.branch + 1}, ${branchWords(opened, opened.branch)}`] : []
   if (lab.id !== other.lab.id) return [`${lab.title}: ${scenario.title}`, ...branch].join(', ')
   if (originalOf(side) !== originalOf(other)) return [scenario.title, ...branch].join(', ')
-  const values = changesBetween(protocol, scenario, other.scenario).map(({ now }) => now)
+  const values = findParameterChanges(protocol, scenario, other.scenario).map(({ now }) => now)
   return [...values, ...branch].join(', ') || scenario.title
 }
 
 /** Describes where the runs diverge and how many invariants and nodes differ at the current step. */
 export function summaryOf(
-  sides: Both<Side>,
-  { divergences }: Pairing,
+  sides: BothSides<Side>,
+  { divergences }: RunPairing,
   position: number,
-  { nodes, checks, isPartial }: Differences,
+  { nodes, checks, isPartial }: FrameDifferences,
   foretells: boolean,
 ): string {
-  const [a, b] = sides.map(({ scenario }) => valuesOf(scenario) + JSON.stringify(scenario.actions))
+  const [a, b] = sides.map(({ scenario }) => serializeRunParameters(scenario) + JSON.stringify(scenario.actions))
   if (a === b && divergences.length === 0)
     return 'Runs A and B are identical. Change the settings of one run, or click its title to choose another run.'
   const counts = [counted(checks.length, 'invariant'), counted(nodes.length, 'node')].flat().join(' and ')
@@ -48,7 +48,7 @@ export function summaryOf(
 }
 
 /** Describes the first invariant that holds in one run and is violated in the other. */
-function conclusionOf(checks: Differences['checks']): string {
+function conclusionOf(checks: FrameDifferences['checks']): string {
   const decided = checks.find(({ statuses }) => statuses.every(({ state }) => state !== 'pending'))
   if (decided === undefined) return ''
   const [keeps, breaks] = decided.statuses[0].state === 'holds' ? ['A', 'B'] : ['B', 'A']

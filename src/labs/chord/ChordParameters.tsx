@@ -1,7 +1,7 @@
 import { use } from 'react'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { useSession } from '../../store/session.ts'
-import { OnSide } from '../../store/versus/side.ts'
+import { CompareSideContext } from '../../store/versus/side.ts'
 import { RunFields } from '../dht/RunFields.tsx'
 import { BitsStepper } from './BitsStepper.tsx'
 import { ProtocolFields } from './ProtocolFields.tsx'
@@ -10,7 +10,7 @@ import { ProtocolFields } from './ProtocolFields.tsx'
 export function ChordParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   // The comparison page has no quick settings, where m is normally set, so show the stepper here.
-  const isCompared = use(OnSide) !== undefined
+  const isCompared = use(CompareSideContext) !== undefined
   if (scenario === undefined) return null
   return (
     <>

@@ -3,9 +3,9 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { focusOf } from '../../scene/focus.ts'
-import { shownScenario } from '../../store/explore/bending.ts'
-import type { Opened } from '../../store/opened.ts'
+import { frameFocus } from '../../scene/focus.ts'
+import { currentBranchScenario } from '../../store/explore/bending.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
@@ -54,10 +54,10 @@ export function ChordStage() {
   return opened === undefined ? null : <Stage opened={opened} />
 }
 
-function Stage({ opened }: { opened: Opened }) {
+function Stage({ opened }: { opened: OpenRun }) {
   const { frame } = opened
   const world = frame as World<ChordState>
-  const scenario = shownScenario(opened)
+  const scenario = currentBranchScenario(opened)
   const config = opened.scenario.config as ChordConfig
   const identifiers = 2 ** config.bits
   const presenting = useView((view) => view.presenting)
@@ -90,7 +90,7 @@ function Stage({ opened }: { opened: Opened }) {
     [isAtEnd, hasSidePanel, frame],
   )
   const showsWholeRun = runChanges !== undefined
-  const stepFocus = useMemo(() => focusOf(frame), [frame])
+  const stepFocus = useMemo(() => frameFocus(frame), [frame])
   const focus = useMemo(() => {
     if (runChanges === undefined) return stepFocus
     const { changes } = runChanges

@@ -2,7 +2,7 @@ import { useId, useState } from 'react'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import { builtInNameOf, type Opened } from '../../store/opened.ts'
+import { builtInNameOf, type OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { BitsStepper } from './BitsStepper.tsx'
 import { parseNodeList, stableRing } from './ownRing.ts'
@@ -30,7 +30,7 @@ export function RingSettings() {
   return opened === undefined ? null : <Fields key={builtInNameOf(opened)} opened={opened} />
 }
 
-function Fields({ opened: { scenario, frame } }: { opened: Opened }) {
+function Fields({ opened: { scenario, frame } }: { opened: OpenRun }) {
   const id = useId()
   const [draft, setDraft] = useState<Draft>()
   const live = (frame.addresses as readonly DhtId[]).filter((node) => frame.status(node) === 'up')

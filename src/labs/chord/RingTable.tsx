@@ -3,7 +3,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { changeOf, type Focus } from '../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { Diff } from '../../ui/Diff.tsx'
 import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
@@ -25,7 +25,7 @@ export function RingTable({
   size,
 }: {
   frame: Frame<unknown>
-  focus: Focus
+  focus: FrameFocus
   ids: readonly DhtId[]
   size: number
 }) {
@@ -79,7 +79,7 @@ function captionOf(shown: number, all: number): string {
 }
 
 /** The finger table of a node, finger 0 first. */
-function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordState>; focus: Focus; bits: number }) {
+function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordState>; focus: FrameFocus; bits: number }) {
   const state = world.state(id)
   if (state === undefined) return null
   return (
@@ -107,14 +107,14 @@ function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordStat
 }
 
 /** Renders the successor list without its first entry. */
-function rest(id: DhtId, state: ChordState, focus: Focus) {
+function rest(id: DhtId, state: ChordState, focus: FrameFocus) {
   const { before, after } = successorLists(id, state, focus)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]
   return old === now ? now : <Diff before={old || 'nil'} after={now || 'nil'} />
 }
 
-function pointer(state: ChordState, focus: Focus, id: DhtId, field: 'successor' | 'predecessor') {
-  const change = changeOf(focus, id, field)
+function pointer(state: ChordState, focus: FrameFocus, id: DhtId, field: 'successor' | 'predecessor') {
+  const change = findFocusedChange(focus, id, field)
   if (change === undefined) return state[field] ?? 'nil'
   return <Diff before={pointerText(change.before)} after={pointerText(change.after)} />
 }

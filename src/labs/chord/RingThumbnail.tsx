@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { focusOf } from '../../scene/focus.ts'
+import { frameFocus } from '../../scene/focus.ts'
 import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { ringMarks } from './drawing/marks.ts'
@@ -34,8 +34,8 @@ function RingThumbnail({
       zoom: ZOOM,
     }
     const every = Math.ceil(frame.addresses.length / MOST)
-    if (every === 1) return ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
-    const all = ringMarks(frame, focusOf(frame), layout, undefined, {
+    if (every === 1) return ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
+    const all = ringMarks(frame, frameFocus(frame), layout, undefined, {
       ...LAYERS,
       keys: false,
       ownership: false,

@@ -1,7 +1,7 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import type { Destination, Lessons } from '../lesson.ts'
 import { showOutcomeWithConfig } from '../showOutcome.ts'
@@ -13,7 +13,7 @@ const MESOS: Destination = { title: 'Mesos', path: '/mesos' }
 const play =
   (...actions: ScenarioAction[]) =>
   () => {
-    if (perform(actions)) usePlayer.getState().play()
+    if (performAction(actions)) usePlayer.getState().play()
   }
 
 const BREAK_THE_RING = {

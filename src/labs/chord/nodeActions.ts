@@ -8,7 +8,7 @@ import type {
 } from '../../protocols/chord/messages.ts'
 import { chordSettingsOf, maintenanceRoundOf } from '../../protocols/chord/settings.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
@@ -35,7 +35,7 @@ export function nodeActions(node: DhtId, world: World<ChordState>, scenario: Sce
   const upkeep = [...new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())].flatMap((verb): MenuItem[] => {
     const words = UPKEEP[verb]
     if (words === undefined) return []
-    return [{ ...words, disabled: alone, run: () => perform({ do: verb, node }) }]
+    return [{ ...words, disabled: alone, run: () => performAction({ do: verb, node }) }]
   })
   const [stabilize, ...rest] = buttons
   const lookups = otherWays(node, world, scenario)
@@ -58,7 +58,7 @@ function otherWays(node: DhtId, world: World<ChordState>, scenario: Scenario): M
       run() {
         // The finger table of a selected node would hide the comparison.
         useView.getState().select(undefined)
-        perform({ do: 'lookup', key, from: node, routing: other })
+        performAction({ do: 'lookup', key, from: node, routing: other })
       },
     },
   ]
@@ -72,7 +72,7 @@ export function nodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
       {
         label: 'Recover',
         hint: 'Restart the node with the pointers that it had before the crash',
-        run: () => perform({ do: 'recover', node }),
+        run: () => performAction({ do: 'recover', node }),
       },
     ]
   }
@@ -82,17 +82,17 @@ export function nodeButtons(node: DhtId, world: World<ChordState>): MenuItem[] {
       label: 'Stabilize',
       hint: alone ? 'This node has no successor yet' : 'Check for a closer successor, then notify the successor',
       disabled: alone,
-      run: () => perform({ do: 'stabilize', node }),
+      run: () => performAction({ do: 'stabilize', node }),
     },
     {
       label: 'Leave',
       hint: 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring',
-      run: () => perform({ do: 'leave', node }),
+      run: () => performAction({ do: 'leave', node }),
     },
     {
       label: 'Crash',
       hint: 'Stop the node without warning its neighbors',
-      run: () => perform({ do: 'crash', node }),
+      run: () => performAction({ do: 'crash', node }),
     },
   ]
 }

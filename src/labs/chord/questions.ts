@@ -1,8 +1,8 @@
 import { say } from '../../engine/kernel/role.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { askReceiver } from '../../scene/predict/askers.ts'
-import { type Asker, type Choice, occasionOf } from '../../scene/predict/question.ts'
+import { generateReceiverQuestion } from '../../scene/predict/askers.ts'
+import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '../../scene/predict/question.ts'
 
 const POINTERS = ['successor', 'predecessor'] as const
 /**
@@ -10,7 +10,7 @@ const POINTERS = ['successor', 'predecessor'] as const
  */
 const MAY_CHANGE = /^(?:join|stabilize|notify|rectify)\./
 
-const askPointer: Asker = (step, trace) => {
+const askPointer: QuestionGenerator = (step, trace) => {
   if (step.kind !== 'message' || !step.notes.some(({ line = '' }) => MAY_CHANGE.test(line))) return undefined
   const stateOf = (id: number, cursor: number) => trace.recording.stateAt(id, cursor) as ChordState | undefined
   const own = step.before as ChordState | undefined
@@ -18,7 +18,7 @@ const askPointer: Asker = (step, trace) => {
   const pointers = ids
     .sort((a, b) => a - b)
     .flatMap((id) =>
-      POINTERS.map((kind): Choice => {
+      POINTERS.map((kind): QuizChoice => {
         const [was, is] = [step.index - 1, step.index].map((cursor) => stateOf(id, cursor)?.[kind] ?? 'nil')
         const why =
           id === step.node
@@ -36,20 +36,20 @@ const askPointer: Asker = (step, trace) => {
     )
   return {
     kind: 'pointer',
-    prompt: say`${occasionOf(step, trace)} Which pointer changes?`,
+    prompt: say`${describeStepTrigger(step, trace)} Which pointer changes?`,
     choices: [...pointers, { label: 'No pointer changes', isRight: !pointers.some(({ isRight }) => isRight) }],
   }
 }
 
 /** The user needs the finger table to predict the next hop, so the question lists the fingers. */
-const askHop: Asker = (step, trace) => {
+const askHop: QuestionGenerator = (step, trace) => {
   const own = step.before as ChordState | undefined
   if (step.kind !== 'message' || own === undefined) return undefined
   if ((trace.config as ChordConfig).routing === 'successor') return undefined
   const fingers = [...new Set(own.fingers)].filter((id) => id !== null)
   if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? ''))) return undefined
-  const draft = askReceiver(step, trace)
+  const draft = generateReceiverQuestion(step, trace)
   return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
 }
 
-export const askers: readonly Asker[] = [askPointer, askHop]
+export const askers: readonly QuestionGenerator[] = [askPointer, askHop]

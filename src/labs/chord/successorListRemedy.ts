@@ -3,8 +3,8 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { Opened } from '../../store/opened.ts'
-import { perform } from '../../store/perform.ts'
+import type { OpenRun } from '../../store/opened.ts'
+import { performAction } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { whenRecorded } from '../../store/steppingMode.ts'
@@ -19,7 +19,7 @@ const MAX_NODES = 64
  * A node with only one successor pointer cannot route past a crashed successor. This fix runs the scenario again with
  * successor lists, then lets the ring repair itself while the crashed nodes stay down.
  */
-export function successorListRemedy({ frame, scenario }: Opened): LabRemedy | undefined {
+export function successorListRemedy({ frame, scenario }: OpenRun): LabRemedy | undefined {
   const { successors } = scenario.config as ChordConfig
   if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
   const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
@@ -36,9 +36,9 @@ function repair(successors: number): void {
   void whenRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened))
 }
 
-function stabilizeAtEnd({ recording, length, scenario }: Opened): void {
+function stabilizeAtEnd({ recording, length, scenario }: OpenRun): void {
   const actions = repairActions(recording.frame(length), scenario.config as ChordConfig)
-  if (perform(actions)) usePlayer.getState().play()
+  if (performAction(actions)) usePlayer.getState().play()
 }
 
 /**

@@ -1,9 +1,9 @@
 import { use, useMemo } from 'react'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import type { Box } from '../../scene/camera.ts'
+import type { PixelBounds } from '../../scene/camera.ts'
 import type { RingLayout } from '../../scene/ring.ts'
-import { isDense } from '../../scene/ringNodes.ts'
-import { OnSide } from '../../store/versus/side.ts'
+import { isRingDense } from '../../scene/ringNodes.ts'
+import { CompareSideContext } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { InLayer } from '../../ui/inLayer.ts'
@@ -14,7 +14,7 @@ import { MEDIUM, stageLayout, summaryWidth, withLetters } from './drawing/stageL
 /** The division of the stage. Beside the ring there is either a side panel, or node cards and space for the summary. */
 export interface StagePlan {
   readonly ring: RingLayout
-  readonly side?: { readonly panel: SidePanel; readonly bounds: Box }
+  readonly side?: { readonly panel: SidePanel; readonly bounds: PixelBounds }
   /** The width of the summary card, if it fits beside the ring. */
   readonly summary?: number | undefined
 }
@@ -31,7 +31,8 @@ export function useStagePlan(
   const presenting = useView((view) => view.presenting)
   const pageZoom = useFigureZoom()
   // A dense ring needs the width for its zoom buttons.
-  const hasSummary = !isDense(nodeCount) && use(OnSide) === undefined && use(InLayer) === undefined && !presenting
+  const hasSummary =
+    !isRingDense(nodeCount) && use(CompareSideContext) === undefined && use(InLayer) === undefined && !presenting
   return useMemo(() => {
     if (size === undefined) return undefined
     const zoom = size.width < MEDIUM ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom

@@ -1,6 +1,6 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../scene/focus.ts'
-import { changeOf } from '../../scene/focus.ts'
+import type { FrameFocus } from '../../scene/focus.ts'
+import { findFocusedChange } from '../../scene/focus.ts'
 import pane from '../../ui/Inspector.module.css'
 
 /** Up to this many keys are always shown in full. A longer list is limited by its total number of digits. */
@@ -16,10 +16,10 @@ export function StoredKeys<K extends object>({
 }: {
   id: DhtId
   keys: K
-  focus: Focus
+  focus: FrameFocus
   formatTooltip(keys: K): string
 }) {
-  const change = changeOf(focus, id, 'keys')
+  const change = findFocusedChange(focus, id, 'keys')
   const before = (change?.before ?? keys) as K
   const after = (change?.after ?? keys) as K
   const all = [...new Set([...Object.keys(before), ...Object.keys(after)])]

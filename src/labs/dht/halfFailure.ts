@@ -1,5 +1,5 @@
 import { drawNodesToCrash } from '../../protocols/dht/liveNodes.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 
 /** Crashes a percentage of the live nodes after the current step. Returns whether the action was applied. */
@@ -7,5 +7,5 @@ export function failPart(percent: number, seed: number): boolean {
   const frame = useSession.getState().opened?.frame
   if (frame === undefined) return false
   // Each node crashes in its own step. Go to the last of these steps, when all of the nodes are down.
-  return perform({ do: 'failPart', percent, seed }, drawNodesToCrash(frame, percent, seed).length)
+  return performAction({ do: 'failPart', percent, seed }, drawNodesToCrash(frame, percent, seed).length)
 }

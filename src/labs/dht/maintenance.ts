@@ -1,8 +1,8 @@
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 
 /**
  * Runs one round of maintenance on every live node in turn. This repairs the routing tables after joins and crashes.
  */
 export function maintainAll(): boolean {
-  return perform({ do: 'maintain', rounds: 1 })
+  return performAction({ do: 'maintain', rounds: 1 })
 }

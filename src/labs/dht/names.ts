@@ -3,15 +3,15 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { hashNamesInPart, listNamedIdentifiers, type NamedIdentifier } from '../../protocols/dht/names.ts'
 import { isNumeral, isPrefixedNumber } from '../../protocols/dht/naming.ts'
-import { shownScenario } from '../../store/explore/bending.ts'
-import { perform } from '../../store/perform.ts'
+import { currentBranchScenario } from '../../store/explore/bending.ts'
+import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import type { FieldQuestion } from '../../ui/ActionForm.tsx'
 import { identifierQuestion } from './identifierQuestion.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
 export function useNames(): readonly NamedIdentifier[] {
-  const scenario: Scenario | undefined = useSession(({ opened }) => opened && shownScenario(opened))
+  const scenario: Scenario | undefined = useSession(({ opened }) => opened && currentBranchScenario(opened))
   return useMemo(() => (scenario === undefined ? [] : listNamedIdentifiers(scenario)), [scenario])
 }
 
@@ -29,7 +29,7 @@ export const identifierField = (bits: number) =>
 /** A name that the scenario already uses was confirmed before, or caused a warning when its file was opened. */
 function askUnlessKnown(text: string, bits: number): FieldQuestion | undefined {
   const { opened } = useSession.getState()
-  const scenario = opened && shownScenario(opened)
+  const scenario = opened && currentBranchScenario(opened)
   if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
   return identifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
 }
@@ -49,4 +49,4 @@ export function describeTypedNumber(text = ''): string[] {
  * @param typedNode the action's node as the user typed it.
  */
 export const performNamed = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
-  perform(hashNamesInPart(action, bits), 1, describeTypedNumber(typedNode))
+  performAction(hashNamesInPart(action, bits), 1, describeTypedNumber(typedNode))

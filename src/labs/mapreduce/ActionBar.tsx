@@ -7,7 +7,7 @@ import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { mapReducePreconditionErrors } from '../../protocols/mapreduce/objections.ts'
 import { readJobOutput } from '../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../protocols/mapreduce/state.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
@@ -50,7 +50,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
         {...control('crash')}
         label="Crash a worker"
         fields={[{ name: 'node', label: 'Worker', kind: 'choice', options: live, initial: first }]}
-        onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
+        onSubmit={({ node }) => performAction({ do: 'crash', node: node as string })}
       />
       <ActionForm
         {...control('slow')}
@@ -66,7 +66,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
             initial: String(SLOWER),
           },
         ]}
-        onSubmit={({ node, factor }) => perform({ do: 'slow', node: node as string, factor: Number(factor) })}
+        onSubmit={({ node, factor }) => performAction({ do: 'slow', node: node as string, factor: Number(factor) })}
       />
     </>
   )
@@ -83,7 +83,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
             </>
           )}
       {canSubmit && (
-        <Button onClick={() => perform({ do: 'submit' })}>
+        <Button onClick={() => performAction({ do: 'submit' })}>
           <Play size={15} aria-hidden="true" />
           Run the job
         </Button>
@@ -124,7 +124,13 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
               },
             ]}
             onSubmit={({ file, offset, length }) =>
-              perform({ do: 'read', client: MAPREDUCE_CLIENT, file, offset: Number(offset), length: Number(length) })
+              performAction({
+                do: 'read',
+                client: MAPREDUCE_CLIENT,
+                file,
+                offset: Number(offset),
+                length: Number(length),
+              })
             }
           />
         )}

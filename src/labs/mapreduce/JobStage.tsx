@@ -2,7 +2,7 @@ import { useMemo, useRef, useState } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../../protocols/mapreduce/state.ts'
-import { focusOf } from '../../scene/focus.ts'
+import { frameFocus } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
@@ -50,7 +50,7 @@ export function JobStage() {
   // On a narrow stage, the section that the user picks stays selected until the step changes.
   const [chosen, setChosen] = useState<{ cursor: number; part: Part }>()
 
-  const focus = useMemo(() => frame && focusOf(frame), [frame])
+  const focus = useMemo(() => frame && frameFocus(frame), [frame])
   const followed = useMemo(() => (frame ? partOf(frame) : 'map'), [frame])
   const part = chosen !== undefined && chosen.cursor === frame?.cursor ? chosen.part : followed
   const shape = useMemo(() => frame && config && shapeOf(frame as World<MapReduceState>, config), [frame, config])

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { focusOf } from '../../scene/focus.ts'
-import { curvePath, pointAt } from '../../scene/geometry.ts'
+import { frameFocus } from '../../scene/focus.ts'
+import { curveToSvgPath, pointOnCurve } from '../../scene/geometry.ts'
 import type { Thumbnail } from '../lab.ts'
 import type { Box } from './drawing/layout.ts'
 import { type SmallPiece, smallJob } from './drawing/thumbnail.ts'
@@ -28,7 +28,7 @@ function JobThumbnail({ config, ...rest }: Omit<Drawn, 'config'> & { readonly co
 
 function SmallJob({ frame, config, width, height }: Drawn) {
   const { picture, job } = useMemo(() => {
-    const picture = pictureOf(frame, focusOf(frame), config, true)
+    const picture = pictureOf(frame, frameFocus(frame), config, true)
     return { picture, job: smallJob(picture, frame, width, height) }
   }, [frame, config, width, height])
   return (
@@ -105,13 +105,13 @@ function Lines({ box, widths, quiet = false }: { box: Box; widths: readonly numb
 }
 
 function Piece({ piece: { curve, status, reducer, isNext } }: { piece: SmallPiece }) {
-  const at = pointAt(curve, 0.55)
+  const at = pointOnCurve(curve, 0.55)
   return (
     <>
       <path
         className={`${styles.way} ${isNext ? styles.next : status === 'here' ? styles.here : styles.coming}`}
         stroke={!isNext && status === 'here' ? `var(--cat-${(reducer % 5) + 1})` : undefined}
-        d={curvePath(curve)}
+        d={curveToSvgPath(curve)}
       />
       {isNext && <circle className={styles.message} cx={at.x} cy={at.y} r={6} />}
     </>

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/input.ts'
-import { builtInNamed } from '../../store/builtIn.ts'
+import { getCachedBuiltIn } from '../../store/builtIn.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Stepper } from '../../ui/Stepper.tsx'
@@ -61,7 +61,7 @@ function Mappers({ scenario }: { scenario: Scenario }) {
         if (split_bytes === undefined) return
         // Several sizes give the same number of splits. Prefer the built-in scenario's size, so that stepping back
         // restores that scenario.
-        const original = builtInNamed(scenario.basedOn)?.config as MapReduceConfig | undefined
+        const original = getCachedBuiltIn(scenario.basedOn)?.config as MapReduceConfig | undefined
         const isBack = original && splitsOf(files, splitBytesOf(original)) === splitsOf(files, split_bytes)
         editScenario('mappers', (old) => ({
           ...old,

@@ -7,7 +7,7 @@ import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useNotices } from '../../store/notices.ts'
 import { readTextFile } from '../../store/readTextFile.ts'
-import { loadText } from '../../store/scenarioFiles.ts'
+import { fetchTextFile } from '../../store/scenarioFiles.ts'
 import { useSession } from '../../store/session.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Popup } from '../../ui/Popup.tsx'
@@ -58,7 +58,7 @@ export function TextMenu() {
     )
   }
   const openBuiltIn = (chosen: BuiltInText) => {
-    loadText(chosen.path).then(
+    fetchTextFile(chosen.path).then(
       (text) => run(chosen.title, text),
       (error: unknown) => refuse(chosen.title, error),
     )

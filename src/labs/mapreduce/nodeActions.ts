@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** The "Slow down" action makes a worker this many times slower. */
@@ -18,12 +18,12 @@ export function nodeActions(node: string, world: World<MapReduceState>, { hasJob
       state.role === 'worker'
         ? 'Restart this worker. It keeps its HDFS blocks but loses its tasks.'
         : 'Restart this node'
-    return [{ label: 'Recover', hint, run: () => perform({ do: 'recover', node }) }]
+    return [{ label: 'Recover', hint, run: () => performAction({ do: 'recover', node }) }]
   }
   const crash: MenuItem = {
     label: 'Crash',
     hint: 'Stop this node without warning',
-    run: () => perform({ do: 'crash', node }),
+    run: () => performAction({ do: 'crash', node }),
   }
   if (state.role !== 'worker' || !hasJob) return [crash]
   const slow: MenuItem =
@@ -31,12 +31,12 @@ export function nodeActions(node: string, world: World<MapReduceState>, { hasJob
       ? {
           label: 'Normal speed',
           hint: 'From now on, this worker runs new work at normal speed',
-          run: () => perform({ do: 'slow', node, factor: 1 }),
+          run: () => performAction({ do: 'slow', node, factor: 1 }),
         }
       : {
           label: 'Slow down',
           hint: `From now on, this worker takes ${SLOWER} times as long for new work`,
-          run: () => perform({ do: 'slow', node, factor: SLOWER }),
+          run: () => performAction({ do: 'slow', node, factor: SLOWER }),
         }
   return [slow, crash]
 }

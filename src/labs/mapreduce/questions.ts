@@ -12,7 +12,7 @@ import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { decodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
-import type { Asker } from '../../scene/predict/question.ts'
+import type { QuestionGenerator } from '../../scene/predict/question.ts'
 import { valuesIn } from './picture/trail.ts'
 
 /** Candidate words are taken from this many bytes at the start of each partition. */
@@ -53,7 +53,7 @@ function ruleOf(key: ByteString, reducer: number, { partitioner, reducers }: Job
   ]
 }
 
-const askReducer: Asker = (step, { recording, config }) => {
+const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   if (map === undefined) return undefined
@@ -76,4 +76,4 @@ const askReducer: Asker = (step, { recording, config }) => {
   }
 }
 
-export const askers: readonly Asker[] = [askReducer]
+export const askers: readonly QuestionGenerator[] = [askReducer]

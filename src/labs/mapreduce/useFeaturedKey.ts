@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import { claimAt } from '../../store/beats.ts'
+import { currentKeyStepClaim } from '../../store/beats.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 
@@ -9,7 +9,7 @@ export function useFeaturedKey(): string | undefined {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   return useMemo(() => {
-    const claim = opened && isInKeySteps ? claimAt(opened) : undefined
+    const claim = opened && isInKeySteps ? currentKeyStepClaim(opened) : undefined
     return claim && /"([^"]+)"/.exec(sentenceToText(claim))?.[1]
   }, [opened, isInKeySteps])
 }

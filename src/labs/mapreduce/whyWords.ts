@@ -10,7 +10,7 @@ import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { encodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
-import type { Link } from '../../scene/why/story.ts'
+import type { CausalLink } from '../../scene/why/story.ts'
 import type { Explaining } from '../../ui/why/explaining.ts'
 import { keysOf } from './picture/keys.ts'
 import { sentenceOf } from './picture/touchWords.ts'
@@ -42,7 +42,7 @@ export const whyWords: NonNullable<Explaining['wordTracing']> = {
     const trail = trailOf(recording, length, word, shape).filter(({ step }) => step <= until)
     const way = trail
       .map(
-        (touch): Link => ({
+        (touch): CausalLink => ({
           step: touch.step,
           parentStep: trail.find(
             ({ step, kind, map = touch.map }) => step >= touch.step && kind === NEXT[touch.kind] && map === touch.map,

@@ -4,7 +4,7 @@ import { MESOS_LIMITS } from '../../protocols/mesos/config.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { useNotices } from '../../store/notices.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { type ActionField, ActionForm, type Option } from '../../ui/ActionForm.tsx'
@@ -48,7 +48,7 @@ export function AnswerButtons({ world }: { world: World<MesosState> }) {
       </Button>
       <Button
         title={`Decline everything offered to ${answer.framework}, so that other frameworks can use it`}
-        onClick={() => perform(refusalOf(answer))}
+        onClick={() => performAction(refusalOf(answer))}
       >
         Decline all
       </Button>
@@ -82,7 +82,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
           { name: 'mem_gb', label: 'Memory (GB)', ...amount, initial: '16' },
         ]}
         onSubmit={({ name, cpus, mem_gb }) =>
-          perform({
+          performAction({
             do: 'addAgent',
             agent: { name: String(name).trim(), cpus: Number(cpus), mem_gb: Number(mem_gb) },
           })
@@ -118,7 +118,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
             ...preferredField(names),
           ]}
           onSubmit={({ framework, prefers, ...values }) =>
-            perform({
+            performAction({
               do: 'submit',
               framework: framework as string,
               task: { ...taskOf(values), ...preferred(prefers) },
@@ -145,7 +145,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
             ...TASK,
           ]}
           onSubmit={({ name, policy, ...values }) =>
-            perform({
+            performAction({
               do: 'addFramework',
               framework: {
                 name: String(name).trim(),
@@ -156,7 +156,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
           }
         />
         {world.status(mesosLeaderOf(world)) === 'up' && (
-          <Button onClick={() => perform({ do: 'allocate' })}>Allocate now</Button>
+          <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>
         )}
       </MoreActions>
       <LayerMenu layers={LAYERS} />

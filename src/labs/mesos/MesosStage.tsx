@@ -3,7 +3,7 @@ import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
-import { focusOf } from '../../scene/focus.ts'
+import { frameFocus } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
@@ -71,7 +71,7 @@ function ClusterStage() {
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
   const frame = opened?.frame
   const layers = useLayers(LAYERS)
-  const focus = useMemo(() => frame && focusOf(frame), [frame])
+  const focus = useMemo(() => frame && frameFocus(frame), [frame])
   const layout = useMemo(() => {
     if (frame === undefined || size === undefined) return undefined
     const narrow = size.width < NARROW

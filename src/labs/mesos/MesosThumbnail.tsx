@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
-import { focusOf } from '../../scene/focus.ts'
+import { frameFocus } from '../../scene/focus.ts'
 import { Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { mesosMarks } from './drawing/marks.ts'
@@ -21,7 +21,7 @@ const LINES = [0, 1, 2] as const
 function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width: number; height: number }) {
   const { marks, layout } = useMemo(() => {
     const layout = thumbnailLayout(castOf(frame as World<MesosState>), width, height, ZOOM)
-    return { layout, marks: mesosMarks(frame, focusOf(frame), layout, undefined, { files: false }) }
+    return { layout, marks: mesosMarks(frame, frameFocus(frame), layout, undefined, { files: false }) }
   }, [frame, width, height])
   const { master, ticket } = layout
   const middle = ticket.x + ticket.width / 2

@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { changeFramework } from './frameworkSettings.ts'
 
@@ -15,7 +15,7 @@ export function nodeActions(node: string, world: World<MesosState>): MenuItem[] 
 const ALLOCATE: MenuItem = {
   label: 'Allocate now',
   hint: 'Offer the free resources without waiting for the next allocation round',
-  run: () => perform({ do: 'allocate' }),
+  run: () => performAction({ do: 'allocate' }),
 }
 
 /** Returns the inspector's buttons for a node: its menu items without those that also appear below the figure. */
@@ -23,9 +23,9 @@ export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] 
   const state = world.state(node)
   if (state === undefined || world.status(node) === 'stopped') return []
   if (world.status(node) !== 'up') {
-    return [{ label: 'Recover', hint: RECOVER_HINTS[state.role], run: () => perform({ do: 'recover', node }) }]
+    return [{ label: 'Recover', hint: RECOVER_HINTS[state.role], run: () => performAction({ do: 'recover', node }) }]
   }
-  const crash = { label: 'Crash', hint: crashHint(state), run: () => perform({ do: 'crash', node }) }
+  const crash = { label: 'Crash', hint: crashHint(state), run: () => performAction({ do: 'crash', node }) }
   switch (state.role) {
     case 'master':
       return [crash]
@@ -35,7 +35,7 @@ export function nodeButtons(node: string, world: World<MesosState>): MenuItem[] 
         {
           label: 'Remove',
           hint: 'Remove this agent from the cluster; its tasks are lost',
-          run: () => perform({ do: 'removeAgent', agent: node }),
+          run: () => performAction({ do: 'removeAgent', agent: node }),
         },
       ]
     case 'framework':
@@ -62,7 +62,7 @@ function answersOf(framework: string, { offers }: FrameworkState): MenuItem[] {
     {
       label: 'Decline offer',
       hint: 'Return all offered resources to the master',
-      run: () => perform({ do: 'decline', framework }),
+      run: () => performAction({ do: 'decline', framework }),
     },
   ]
 }
@@ -89,6 +89,6 @@ function removal(framework: string): MenuItem {
   return {
     label: 'Remove',
     hint: 'Remove this framework from the cluster and kill its tasks',
-    run: () => perform({ do: 'removeFramework', framework }),
+    run: () => performAction({ do: 'removeFramework', framework }),
   }
 }

@@ -4,11 +4,11 @@ import { formatShortList, type MesosMessage } from '../../protocols/mesos/messag
 import { addResources, formatResources, isOfferable } from '../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { masterAsSubject } from '../../protocols/mesos/subjects.ts'
-import { type Asker, nodeChoice, sentBy } from '../../scene/predict/question.ts'
+import { createNodeChoice, messagesSentByStep, type QuestionGenerator } from '../../scene/predict/question.ts'
 
-const askOffered: Asker = (step, trace) => {
+const askOffered: QuestionGenerator = (step, trace) => {
   const master = step.before as MesosState | undefined
-  const offer = sentBy(step, trace).find(({ message }) => (message as MesosMessage).kind === 'offer')
+  const offer = messagesSentByStep(step, trace).find(({ message }) => (message as MesosMessage).kind === 'offer')
   if (master?.role !== 'master' || offer === undefined) return undefined
   return {
     kind: 'offered',
@@ -17,7 +17,7 @@ const askOffered: Asker = (step, trace) => {
     choices: Object.entries(master.frameworks).map(([name, { allocated, offered, suppressed }]) => {
       const held = addResources(allocated, offered)
       return {
-        ...nodeChoice(name, name === offer.to),
+        ...createNodeChoice(name, name === offer.to),
         detail: `holds ${isOfferable(held) ? formatResources(held) : 'nothing'}`,
         ...(suppressed && { whyNot: `${name} has asked not to receive offers, so the master skips it.` }),
       }
@@ -25,10 +25,10 @@ const askOffered: Asker = (step, trace) => {
   }
 }
 
-const askAgent: Asker = (step, trace) => {
+const askAgent: QuestionGenerator = (step, trace) => {
   const offer = step.input as MesosMessage
   if (step.kind !== 'message' || offer.kind !== 'offer' || offer.tasks !== undefined) return undefined
-  const [launch] = sentBy(step, trace)
+  const [launch] = messagesSentByStep(step, trace)
     .map(({ message }) => message as MesosMessage)
     .flatMap((message) => (message.kind === 'accept' ? message.launches : []))
   const room = offer.parts.find(({ agent }) => agent === launch?.agent)
@@ -40,9 +40,12 @@ const askAgent: Asker = (step, trace) => {
     kind: 'agent',
     given: `${wish}. The framework picks the first agent with enough resources.`,
     prompt: say`Framework ${nodeSegment(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${formatResources(launch)}?`,
-    choices: offer.parts.map((part) => ({ ...nodeChoice(part.agent, part === room), detail: formatResources(part) })),
+    choices: offer.parts.map((part) => ({
+      ...createNodeChoice(part.agent, part === room),
+      detail: formatResources(part),
+    })),
     reason: `The framework chooses the agent, not the master. ${room.agent} is the first ${prefers.includes(room.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${formatResources(launch)} available.`,
   }
 }
 
-export const askers: readonly Asker[] = [askOffered, askAgent]
+export const askers: readonly QuestionGenerator[] = [askOffered, askAgent]

@@ -4,8 +4,8 @@ import { inputKindOf } from '../../engine/run/eventNames.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/config.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
-import { beatsOf } from '../../store/beats.ts'
-import { perform } from '../../store/perform.ts'
+import { keyStepsOfRun } from '../../store/beats.ts'
+import { performAction } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { whenRecorded } from '../../store/steppingMode.ts'
@@ -16,7 +16,7 @@ import { openAnswers } from './picture/answers.ts'
 
 function keySteps() {
   const { opened } = useSession.getState()
-  return opened === undefined ? [] : beatsOf(opened)
+  return opened === undefined ? [] : keyStepsOfRun(opened)
 }
 
 /**
@@ -39,7 +39,7 @@ export function performAtKeyStep(at: string, action: ScenarioAction): void {
   const found = keySteps().find(({ beat }) => beat.at === at)
   if (found === undefined) return
   usePlayer.getState().seek(found.step)
-  perform(action)
+  performAction(action)
 }
 
 /** Opens the answer sheet for the first offer that waits for the user. */

@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { OVERLAYS_BY_NAME } from '../../protocols/overlays/byName.ts'
-import type { Box } from '../../scene/geometry.ts'
+import type { PixelRect } from '../../scene/geometry.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
@@ -27,7 +27,7 @@ export function OverlayStage() {
 }
 
 /** Returns the part of the stage that remains after the action bar and the page margins, in pixels before zoom. */
-function roomOf({ width, height }: Size, zoom: number, presenting: boolean): Box {
+function roomOf({ width, height }: Size, zoom: number, presenting: boolean): PixelRect {
   const isPhone = width < 560
   const left = isPhone ? 12 : width < 860 && !presenting ? 20 : 32
   const right = presenting && width >= 860 ? 64 : left

@@ -1,6 +1,6 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
-import type { Box } from '../../scene/geometry.ts'
+import type { PixelRect } from '../../scene/geometry.ts'
 import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Size } from '../../ui/useSize.ts'
 import type { Thumbnail } from '../lab.ts'
@@ -22,7 +22,7 @@ import { pictureOf } from './picture/picture.ts'
 const ZOOM = 0.55
 
 /** Returns the figure without its explanatory panels. */
-function bare(picture: Picture, room: Box): Composition {
+function bare(picture: Picture, room: PixelRect): Composition {
   const { rules, request } = picture
   if (rules.overlay === 'can') {
     const side = Math.min(room.width, room.height)

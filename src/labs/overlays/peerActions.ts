@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { standingOf } from './picture/standing.ts'
 
@@ -13,7 +13,7 @@ export function peerActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] 
       {
         label: 'Recover',
         hint: 'Restart the node with the routing tables that it had before the crash',
-        run: () => perform({ do: 'recover', node }),
+        run: () => performAction({ do: 'recover', node }),
       },
     ]
   const isMember = standing === 'member'
@@ -22,12 +22,12 @@ export function peerActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] 
       label: 'Repair',
       hint: isMember ? 'Detect crashed nodes and repair this node’s routing tables' : 'This node has not joined yet',
       disabled: !isMember,
-      run: () => perform({ do: 'repair', node }),
+      run: () => performAction({ do: 'repair', node }),
     },
     {
       label: 'Crash',
       hint: 'Stop the node without notifying the other nodes',
-      run: () => perform({ do: 'crash', node }),
+      run: () => performAction({ do: 'crash', node }),
     },
   ]
 }

@@ -6,7 +6,7 @@ import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../protocols/quorum/placement.ts'
 import { useNotices } from '../../store/notices.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { InLayer } from '../../ui/inLayer.ts'
@@ -37,7 +37,7 @@ export function ActionBar() {
   const sides = sideFields(frame, config)
   const ask = (action: ScenarioAction): boolean => {
     const faults = validateQuorumRequest(action, config)
-    if (faults.length === 0) return perform(action)
+    if (faults.length === 0) return performAction(action)
     const title = `Cannot run ${action.do}()`
     useNotices.getState().show({ kind: 'error', clearsOnStep: true, title, lines: formatErrorSentences(faults) })
     return false

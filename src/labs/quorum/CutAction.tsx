@@ -1,8 +1,8 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
-import { cutOff } from '../../store/cutOff.ts'
-import { perform } from '../../store/perform.ts'
+import { partitionNodes } from '../../store/cutOff.ts'
+import { performAction } from '../../store/perform.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { useCutting } from './cutting.ts'
@@ -27,7 +27,7 @@ export function CutAction({
     return (
       <Button
         title="End the partition, so that all nodes can communicate again"
-        onClick={() => perform({ do: 'heal' })}
+        onClick={() => performAction({ do: 'heal' })}
       >
         Heal the network
       </Button>
@@ -53,7 +53,7 @@ export function CutAction({
           initial: half.join(','),
         },
       ]}
-      onSubmit={({ side }) => cutOff(all, side)}
+      onSubmit={({ side }) => partitionNodes(all, side)}
     />
   )
 }

@@ -1,11 +1,11 @@
 import { use, useMemo, useRef } from 'react'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
-import { focusOf } from '../../scene/focus.ts'
-import { violationsIn } from '../../scene/violations.ts'
+import { frameFocus } from '../../scene/focus.ts'
+import { findViolationRanges } from '../../scene/violations.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { useSession } from '../../store/session.ts'
-import { OnSide } from '../../store/versus/side.ts'
+import { CompareSideContext } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
@@ -50,7 +50,7 @@ export function QuorumStage() {
   const frame = opened?.frame
   const scenario = opened?.scenario
   const layers = useLayers(LAYERS)
-  const focus = useMemo(() => frame && focusOf(frame), [frame])
+  const focus = useMemo(() => frame && frameFocus(frame), [frame])
   const shown = useMemo(() => {
     if (frame === undefined || scenario === undefined) return undefined
     const found = shownOf(frame)
@@ -71,7 +71,8 @@ export function QuorumStage() {
   const isEverWrong = useMemo(
     () =>
       recording !== undefined &&
-      violationsIn(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config).length > 0,
+      findViolationRanges(recording, opened?.protocol.suite.properties ?? [], { first: 0, last: length }, config)
+        .length > 0,
     [recording, length, opened?.protocol, config],
   )
   // The scenario of the current branch includes the user's actions.
@@ -84,7 +85,7 @@ export function QuorumStage() {
     [presenting, cast, size, zoom, isEverCompared],
   )
   // In a side-by-side comparison, the figure also uses the space of the replies table.
-  const fills = use(OnSide) !== undefined && !isEverCompared
+  const fills = use(CompareSideContext) !== undefined && !isEverCompared
   const drawnHeight = size ? (fills ? size.height - 8 : figureHeight(size, zoom, presenting, asTabs)) : 0
   // If the run has a violation, reserve the space for its explanation from the first step.
   const strip = isEverWrong && size && !isLow && !projection ? stripHeight(size) : 0

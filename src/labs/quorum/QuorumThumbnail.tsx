@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { focusOf } from '../../scene/focus.ts'
+import { frameFocus } from '../../scene/focus.ts'
 import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { layOut } from './drawing/layout.ts'
@@ -31,7 +31,7 @@ function QuorumThumbnail({
     const whole = castOf(frame, config as QuorumConfig, [], shown.key)
     const cast = { ...whole, others: [], order: whole.replicas }
     const layout = layOut(cast, width, height, ZOOM)
-    const focus = focusOf(frame)
+    const focus = frameFocus(frame)
     return quorumMarks({ frame, focus, shown, cast, layout, selected: undefined }, LAYERS)
   }, [frame, config, width, height])
   return (

@@ -1,4 +1,4 @@
-import { editedRun, editScenario } from '../../store/editScenario.ts'
+import { editScenario, getRunBeingEdited } from '../../store/editScenario.ts'
 import { isAtEndOfRun } from '../../ui/SummarySlot.tsx'
 import { LAST_STEP } from '../showOutcome.ts'
 import { replicaSlider } from './replicaSlider.ts'
@@ -11,7 +11,7 @@ const withN = replicaSlider()
 
 /** Reruns the open scenario with a different N, W or R. The slider scenario continues to show the worst case. */
 export function editSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
-  const run = editedRun()
+  const run = getRunBeingEdited()
   if (run !== undefined && isSliderRun(run)) setSliderSizes(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
   else if ('n' in change) editScenario('N', (old) => withN(old, change.n))
   else editScenario(formatSizeNames(change), (old) => withQuorums(old, change))

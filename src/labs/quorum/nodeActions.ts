@@ -2,7 +2,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumClientState, QuorumNodeName, QuorumReplicaState } from '../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../protocols/quorum/placement.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** The maximum number of "Compare with" items in a replica's menu. */
@@ -20,7 +20,7 @@ export function nodeActions(node: QuorumNodeName, frame: Frame<unknown>, config:
         hint: isReplica
           ? 'Restart the replica with the data on its disk'
           : 'Restart the client. It forgets its unfinished operations',
-        run: () => perform({ do: 'recover', node }),
+        run: () => performAction({ do: 'recover', node }),
       },
     ]
   }
@@ -30,7 +30,7 @@ export function nodeActions(node: QuorumNodeName, frame: Frame<unknown>, config:
 const crash = (node: QuorumNodeName, hint: string): MenuItem => ({
   label: 'Crash',
   hint,
-  run: () => perform({ do: 'crash', node }),
+  run: () => performAction({ do: 'crash', node }),
 })
 
 function replicaActions(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConfig): MenuItem[] {
@@ -40,18 +40,18 @@ function replicaActions(node: QuorumNodeName, frame: Frame<unknown>, config: Quo
     {
       label: isRefusing ? 'Accept writes' : 'Refuse next write',
       hint: isRefusing ? 'Let this replica store writes again' : 'Make the next write fail on this replica',
-      run: () => perform({ do: 'refuse', node, count: isRefusing ? 0 : 1 }),
+      run: () => performAction({ do: 'refuse', node, count: isRefusing ? 0 : 1 }),
     },
     crash(node, 'Stop the replica; the data stays on its disk'),
     {
       label: 'Erase disk',
       hint: 'Delete all data on this replica',
-      run: () => perform({ do: 'wipe', node }),
+      run: () => performAction({ do: 'wipe', node }),
     },
     ...(config.scheme === 'quorum' ? peersOf(node, frame, config) : []).map((peer) => ({
       label: `Compare with ${peer}`,
       hint: 'Run anti-entropy: compare Merkle trees and exchange the values that differ',
-      run: () => perform({ do: 'antiEntropy', node, with: peer }),
+      run: () => performAction({ do: 'antiEntropy', node, with: peer }),
     })),
   ]
 }
@@ -72,7 +72,7 @@ function clientActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] 
   const clock = (label: string, hint: string, ms: number): MenuItem => ({
     label,
     hint,
-    run: () => perform({ do: 'clockSkew', node, ms }),
+    run: () => performAction({ do: 'clockSkew', node, ms }),
   })
   return [
     crash(node, 'Stop the client; its pending operations never complete'),

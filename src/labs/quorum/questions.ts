@@ -12,9 +12,14 @@ import {
   type QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
 import { mentionClientAtStart } from '../../protocols/quorum/words.ts'
-import { type Asker, nodeChoice, occasionOf, sentBy } from '../../scene/predict/question.ts'
+import {
+  createNodeChoice,
+  describeStepTrigger,
+  messagesSentByStep,
+  type QuestionGenerator,
+} from '../../scene/predict/question.ts'
 
-const askOverlap: Asker = (step, trace) => {
+const askOverlap: QuestionGenerator = (step, trace) => {
   const { recording } = trace
   const invoked = recording.operationRecords.find(({ invokedStep }) => invokedStep === step.index)
   const get = invoked?.operation.description as QuorumRequest | undefined
@@ -25,7 +30,7 @@ const askOverlap: Asker = (step, trace) => {
       return verb === 'put' && key === get.key && hasReturnedOk(operation)
     }),
   )
-  const read = [...new Set(sentBy(step, trace).map(({ to }) => String(to)))].sort()
+  const read = [...new Set(messagesSentByStep(step, trace).map(({ to }) => String(to)))].sort()
   if (put === undefined || read.length === 0) return undefined
   const { acks } = put.result as QuorumPutResult
   const { value } = put.description as QuorumRequest & { do: 'put' }
@@ -34,14 +39,14 @@ const askOverlap: Asker = (step, trace) => {
     kind: 'overlap',
     prompt: say`${mentionClientAtStart(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${callSegment(`put(${get.key}, ${value})`)}?`,
     choices: [
-      ...read.map((name) => nodeChoice(name, both.includes(name))),
+      ...read.map((name) => createNodeChoice(name, both.includes(name))),
       { label: 'None of them', isRight: both.length === 0 },
     ],
     reason: `The write quorum is ${acks.join(', ')}. ${both.length === 0 ? `The quorums do not overlap, so the read can miss the value ${value}.` : `A response from ${both.join(' or ')} makes the quorums overlap.`}`,
   }
 }
 
-const askStale: Asker = (step, trace) => {
+const askStale: QuestionGenerator = (step, trace) => {
   const { recording } = trace
   const get = recording.operationRecords.find(({ returnedStep }) => returnedStep === step.index)?.operation
   const judged = (get?.judgement as QuorumOperationVerdict | undefined)?.get
@@ -51,7 +56,7 @@ const askStale: Asker = (step, trace) => {
   const before = last ? `The write of ${last.value} had` : 'No write had'
   return {
     kind: 'stale',
-    prompt: say`${occasionOf(step, trace)} The read now returns. Is its result fresh or stale?`,
+    prompt: say`${describeStepTrigger(step, trace)} The read now returns. Is its result fresh or stale?`,
     given: 'A read is stale if it misses a write that completed before the read began.',
     choices: [
       { label: 'Fresh', isRight: judged.fresh },
@@ -61,4 +66,4 @@ const askStale: Asker = (step, trace) => {
   }
 }
 
-export const askers: readonly Asker[] = [askStale, askOverlap]
+export const askers: readonly QuestionGenerator[] = [askStale, askOverlap]

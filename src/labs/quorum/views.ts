@@ -1,4 +1,4 @@
-import { plainLanes } from '../../scene/plainLanes.ts'
+import { defaultLaneSource } from '../../scene/plainLanes.ts'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { HistoryPane } from './history/HistoryPane.tsx'
@@ -39,5 +39,5 @@ export const quorumViews: LabViews = {
   ],
   glossary,
   legend: quorumSigns,
-  ...plainLanes,
+  ...defaultLaneSource,
 }

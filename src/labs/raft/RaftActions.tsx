@@ -1,6 +1,6 @@
 import { findRaftLeader } from '../../protocols/raft/cluster.ts'
-import { cutOff } from '../../store/cutOff.ts'
-import { perform } from '../../store/perform.ts'
+import { partitionNodes } from '../../store/cutOff.ts'
+import { performAction } from '../../store/perform.ts'
 import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
@@ -32,7 +32,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
     onSubmit: (values: Readonly<Record<string, string>>) => boolean,
     submitLabel?: (values: Readonly<Record<string, string>>) => string,
   ) => <ActionForm label={words} fields={fields} onSubmit={onSubmit} submitLabel={submitLabel} {...opening(words)} />
-  const doing = (verb: string) => (values: object) => perform({ do: verb, ...values })
+  const doing = (verb: string) => (values: object) => performAction({ do: verb, ...values })
   const leader =
     servers.find(({ name }) => name === findRaftLeader(frame)?.[0]) ??
     servers.find(({ isUp }) => isUp) ??
@@ -53,7 +53,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
       )}
       {form('Crash a server', [choice('node', 'Server', config.servers, leader.name)], doing('crash'))}
       {frame.networkPartition ? (
-        <Button onClick={() => perform({ do: 'heal' })}>Heal the network</Button>
+        <Button onClick={() => performAction({ do: 'heal' })}>Heal the network</Button>
       ) : (
         form(
           'Partition the network',
@@ -66,7 +66,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
               initial: minority.join(','),
             },
           ],
-          ({ side }) => cutOff(frame.addresses, side),
+          ({ side }) => partitionNodes(frame.addresses, side),
         )
       )}
       <MoreActions>
@@ -93,7 +93,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
               initial: leader.configuration.members.join(','),
             },
           ],
-          ({ members }) => perform({ do: 'change', members: members ? members.split(',') : [] }),
+          ({ members }) => performAction({ do: 'change', members: members ? members.split(',') : [] }),
           () => 'Request membership change',
         )}
         {timeActions(picture).map((item) => (

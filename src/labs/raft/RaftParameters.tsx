@@ -1,6 +1,6 @@
 import { MAX_RAFT_SERVERS, type RaftConfig } from '../../protocols/raft/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import { shownScenario } from '../../store/explore/bending.ts'
+import { currentBranchScenario } from '../../store/explore/bending.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
@@ -30,7 +30,7 @@ const set = (what: string, values: Partial<RaftConfig>) =>
 
 /** The controls for Raft's parameters. Each change reruns the scenario immediately. */
 export function RaftParameters() {
-  const scenario = useSession(({ opened }) => opened && shownScenario(opened))
+  const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
   if (scenario?.lab !== 'raft') return null
   const config = scenario.config as RaftConfig
   return (

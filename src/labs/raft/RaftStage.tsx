@@ -2,10 +2,10 @@ import { useMemo, useRef } from 'react'
 import type { NetworkPartition } from '../../engine/network/partition.ts'
 import { lastLogIndex } from '../../protocols/raft/log.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
-import { pair } from '../../scene/geometry.ts'
+import { formatSvgPoint } from '../../scene/geometry.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { useZoom } from '../../store/zoom.ts'
+import { usePresenterZoom } from '../../store/zoom.ts'
 import { Figure } from '../../ui/Figure.tsx'
 import { useLayers } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
@@ -71,7 +71,7 @@ function Stage({ picture }: { picture: Picture }) {
   const { config, frame } = picture
   const { heartbeats, table } = useLayers(LAYERS)
   const presenting = useView((view) => view.presenting)
-  const pageZoom = useZoom()
+  const pageZoom = usePresenterZoom()
   const extent = useExtent()
   const chosen = useView((view) => view.selected)
   const box = useRef<HTMLDivElement>(null)
@@ -95,7 +95,7 @@ function Stage({ picture }: { picture: Picture }) {
       selected={selected}
       menuOf={(name) => nodeActions(name, picture)}
       staticLayer={
-        <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`} data-key-object>
+        <g className={styles.figure} transform={`translate(${formatSvgPoint(corner)}) scale(${zoom})`} data-key-object>
           <Logs picture={picture} plan={plan} focusedServer={selected} />
           <Nodes picture={picture} plan={plan} chosen={chosen} />
           <Conditions picture={picture} plan={plan} />

@@ -1,5 +1,5 @@
 import type { RaftConfig } from '../../protocols/raft/config.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { Destination, Lessons } from '../lesson.ts'
 import { inSequence } from '../lessonSequence.ts'
 import { showOutcome, showOutcomeWithConfig, showOutcomeWithout } from '../showOutcome.ts'
@@ -20,7 +20,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'If the new leader S5 also crashes, can the last three servers elect a leader?',
           label: 'Crash S5',
-          run: () => perform({ do: 'crash', node: 'S5' }),
+          run: () => performAction({ do: 'crash', node: 'S5' }),
         },
       },
       'raft-split-vote': {

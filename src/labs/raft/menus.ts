@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { areRaftTimersFrozen } from '../../protocols/raft/cluster.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import type { Picture } from './picture/picture.ts'
 
@@ -14,7 +14,7 @@ interface Deed extends MenuItem {
 const item = (words: string, hint: string, action: ScenarioAction, steps = 1): Deed => ({
   label: words,
   hint,
-  run: () => perform(action, steps),
+  run: () => performAction(action, steps),
 })
 
 /** Returns a value that distinguishes the next put from earlier puts. */
@@ -33,7 +33,7 @@ export function comeBack(node: Address, { frame }: Picture): Deed {
       hint: 'Crash the node and recover it immediately',
       // These are two separate calls. In a single action list, the recovery would wait until the other nodes had
       // reacted to the crash.
-      run: () => perform({ do: 'crash', node }) && perform({ do: 'recover', node }),
+      run: () => performAction({ do: 'crash', node }) && performAction({ do: 'recover', node }),
     }
   return s.role !== 'client' && s.isPaused
     ? item('Resume', 'Let the paused server continue with its state unchanged', { do: 'recover', node })

@@ -1,4 +1,4 @@
-import { plainLanes } from '../../scene/plainLanes.ts'
+import { defaultLaneSource } from '../../scene/plainLanes.ts'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { lessons } from './lessons.ts'
@@ -22,5 +22,5 @@ export const raftViews: LabViews = {
   describeViolation: breachWords,
   glossary,
   legend: raftSigns,
-  ...plainLanes,
+  ...defaultLaneSource,
 }

@@ -1,5 +1,5 @@
 import { writtenWordCounts } from '../../protocols/stack/layers.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
@@ -38,11 +38,11 @@ export function StackActions({ picture }: { picture: Picture }) {
         <ActionForm
           label="Read a word count"
           fields={[{ name: 'key', label: 'Word', kind: 'text', initial: word }]}
-          onSubmit={({ key }) => perform({ do: 'get', key })}
+          onSubmit={({ key }) => performAction({ do: 'get', key })}
           {...opening('get')}
         />
         {ofMachine('Recover a machine', 'recover')}
-        <Button disabled={!maySubmit(picture)} onClick={() => perform({ do: 'submit' })}>
+        <Button disabled={!maySubmit(picture)} onClick={() => performAction({ do: 'submit' })}>
           Submit the job
         </Button>
       </MoreActions>

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
 import { nodesOnMachine } from '../../protocols/stack/parts.ts'
-import { pair } from '../../scene/geometry.ts'
+import { formatSvgPoint } from '../../scene/geometry.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Figure } from '../../ui/Figure.tsx'
@@ -63,7 +63,7 @@ export function StackStage() {
       menuTitle={(node) => machineOf(node, config) ?? String(node)}
       menuOf={(node) => nodeActions(node, picture)}
       staticLayer={
-        <g className={styles.figure} transform={`translate(${pair(corner)}) scale(${zoom})`} data-key-object>
+        <g className={styles.figure} transform={`translate(${formatSvgPoint(corner)}) scale(${zoom})`} data-key-object>
           <Columns picture={picture} plan={plan} extent={extent} chosen={chosen} />
           <Margins picture={picture} plan={plan} chosen={chosen} />
         </g>

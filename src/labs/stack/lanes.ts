@@ -1,5 +1,5 @@
 import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
-import { plainLanes } from '../../scene/plainLanes.ts'
+import { defaultLaneSource } from '../../scene/plainLanes.ts'
 import type { LaneSource } from '../../scene/spaceTime.ts'
 import { isUnnoticed, outagesOf } from './picture/outages.ts'
 import { layerOf, TITLES } from './picture/places.ts'
@@ -9,7 +9,7 @@ const LANES = { ...TITLES, mapreduce: 'Job' }
 
 /** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */
 export const layerLanes: LaneSource = {
-  ...plainLanes,
+  ...defaultLaneSource,
   lanes: () => STACK_LAYERS.map((layer) => LANES[layer]),
   shared: {
     laneOf: (node, input) => LANES[layerOf(node, input)],

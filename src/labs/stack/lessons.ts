@@ -1,4 +1,4 @@
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { Destination, Lessons } from '../lesson.ts'
 import { inSequence } from '../lessonSequence.ts'
 import { switchMachine } from './menus.ts'
@@ -16,7 +16,7 @@ export const lessons: Lessons = {
         suggestion: {
           question: 'The job also counted the word “be”. Which machines answer a read of its count?',
           label: 'Read the count of “be”',
-          run: () => perform({ do: 'get', key: 'be' }),
+          run: () => performAction({ do: 'get', key: 'be' }),
         },
       },
       'stack-machine-dies': {

@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { isStackMachineUp, mapReduceClusterIn, writtenWordCounts } from '../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../protocols/stack/parts.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import type { Picture } from './picture/picture.ts'
 import { layerOf, machineOf, TITLES } from './picture/places.ts'
@@ -9,7 +9,7 @@ import { zoomInto } from './zoom/zoomInto.ts'
 
 /** Crashes or recovers a machine. This takes one step for each node on the machine. */
 export const switchMachine = (verb: 'crash' | 'recover', node: string): boolean =>
-  perform({ do: verb, node }, nodesOnMachine(node).length)
+  performAction({ do: verb, node }, nodesOnMachine(node).length)
 
 export const maySubmit = ({ frame }: Picture): boolean => mapReduceClusterIn(frame).client.phase === 'idle'
 
@@ -38,12 +38,12 @@ export function nodeActions(node: Address, picture: Picture): MenuItem[] {
     items.push({
       label: 'Submit',
       hint: 'The client submits its MapReduce job',
-      run: () => perform({ do: 'submit' }),
+      run: () => performAction({ do: 'submit' }),
     })
   if (layer === 'quorum') {
     const words = machines.find((one) => one.name === name)?.words ?? writtenWordCounts(frame)
     for (const key of [...words.keys()].slice(0, MOST_WORDS))
-      items.push({ label: `Read “${key}”`, hint: '', run: () => perform({ do: 'get', key }) })
+      items.push({ label: `Read “${key}”`, hint: '', run: () => performAction({ do: 'get', key }) })
   }
   return [
     ...items,

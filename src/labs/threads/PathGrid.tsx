@@ -1,5 +1,5 @@
 import type { ThreadState } from '../../protocols/threads/state.ts'
-import { pair } from '../../scene/geometry.ts'
+import { formatSvgPoint } from '../../scene/geometry.ts'
 import type { Picture } from './picture.ts'
 import styles from './StatePane.module.css'
 
@@ -34,7 +34,9 @@ export function PathGrid({
   const path = stops.map((step) => at(passed('A', step), passed('B', step)))
   const [read, write] = [ids.indexOf('add.read') + 0.5, ids.indexOf('add.write') + 0.5]
   const [from, to] = [at(read, write), at(write, read)]
-  const grid = [...ids.keys(), ids.length].map((i) => `M${pair(at(i, 0))}v${-HEIGHT}M${pair(at(0, i))}h${WIDTH}`)
+  const grid = [...ids.keys(), ids.length].map(
+    (i) => `M${formatSvgPoint(at(i, 0))}v${-HEIGHT}M${formatSvgPoint(at(0, i))}h${WIDTH}`,
+  )
   return (
     <figure>
       <figcaption>
@@ -62,7 +64,7 @@ export function PathGrid({
         <text {...at(0, ids.length / 2)} dx={-LEFT} dy={4} fontWeight={700}>
           B
         </text>
-        <path className={styles.path} d={`M${path.map(pair).join('L')}`} />
+        <path className={styles.path} d={`M${path.map(formatSvgPoint).join('L')}`} />
         <circle cx={path.at(-1)?.x} cy={path.at(-1)?.y} r={6} />
       </svg>
     </figure>

@@ -6,7 +6,7 @@ import {
   type ThreadsConfig,
 } from '../../protocols/threads/config.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState } from '../../protocols/threads/state.ts'
-import { editedRun, editScenario } from '../../store/editScenario.ts'
+import { editScenario, getRunBeingEdited } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
@@ -24,7 +24,7 @@ const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THRE
  */
 function edit(what: string, change: (config: ThreadsConfig) => ThreadsConfig): void {
   editScenario(what, (old) => {
-    const recording = editedRun()?.recording
+    const recording = getRunBeingEdited()?.recording
     if (recording === undefined) return old
     const before = old.config as ThreadsConfig
     const { scheduler } = recording.stateAt(SHARED_MEMORY_ADDRESS, recording.length) as SharedMemoryState

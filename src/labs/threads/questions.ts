@@ -1,13 +1,13 @@
 import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import { runningLine } from '../../engine/record/step.ts'
-import { askValue } from '../../scene/predict/askers.ts'
-import { type Asker, procedureOf } from '../../scene/predict/question.ts'
+import { generateValueQuestion } from '../../scene/predict/askers.ts'
+import { findStartingProcedure, type QuestionGenerator } from '../../scene/predict/question.ts'
 
 // The page shows each line as one step, so questions do not mention the messages between a thread and the memory.
 
-const askResult: Asker = (step, trace) => {
-  const draft = askValue(step, trace)
-  const line = procedureOf(step, trace)?.lines.find(({ id }) => id === runningLine(step))
+const askResult: QuestionGenerator = (step, trace) => {
+  const draft = generateValueQuestion(step, trace)
+  const line = findStartingProcedure(step, trace)?.lines.find(({ id }) => id === runningLine(step))
   return (
     draft &&
     line && {
@@ -17,14 +17,14 @@ const askResult: Asker = (step, trace) => {
   )
 }
 
-const askTurn: Asker = (step, trace) => ({
+const askTurn: QuestionGenerator = (step, trace) => ({
   kind: 'line',
   prompt: say`Thread ${nodeSegment(step.node)} is scheduled next. Which line does it run?`,
-  choices: (procedureOf(step, trace)?.lines ?? []).map(({ id, text }, i) => ({
+  choices: (findStartingProcedure(step, trace)?.lines ?? []).map(({ id, text }, i) => ({
     label: `${i + 1}: ${text}`,
     line: id,
     isRight: step.notes.some(({ line }) => line === id),
   })),
 })
 
-export const askers: readonly Asker[] = [askResult, askTurn]
+export const askers: readonly QuestionGenerator[] = [askResult, askTurn]

@@ -3,7 +3,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { programSetupOf, ThreadProgramCode } from '../../protocols/threads/code.ts'
 import type { ThreadsSnapshot } from '../../protocols/threads/survey.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -18,7 +18,7 @@ function betweenLines(action: ScenarioAction): boolean {
   const started = ThreadProgramCode.of(programSetupOf(scenario)).threads.length
   const at_step = endOfLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
-  if (!perform({ ...action, at_step })) return false
+  if (!performAction({ ...action, at_step })) return false
   // The new branch may not be fully recorded yet.
   const show = () => {
     const now = useSession.getState().opened

@@ -1,6 +1,6 @@
 import { TIERS_USERS, type TiersConfig } from '../../protocols/tiers/config.ts'
 import { getAllCacheReplicas } from '../../protocols/tiers/names.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
 import { LayerMenu } from '../../ui/LayerSwitches.tsx'
 import { MoreActions } from '../../ui/MoreActions.tsx'
@@ -23,7 +23,7 @@ export function TiersActions({ config }: { config: TiersConfig }) {
       label={label}
       fields={asking}
       {...opening(verb)}
-      onSubmit={({ key, user }) => perform({ do: verb, key: Number(key), user })}
+      onSubmit={({ key, user }) => performAction({ do: verb, key: Number(key), user })}
     />
   )
   const replicaAction = (verb: 'stall' | 'clear' | 'crash', label: string) => (
@@ -31,7 +31,7 @@ export function TiersActions({ config }: { config: TiersConfig }) {
       label={label}
       fields={copy}
       {...opening(verb)}
-      onSubmit={(values) => perform({ do: verb, ...values })}
+      onSubmit={(values) => performAction({ do: verb, ...values })}
     />
   )
   return (

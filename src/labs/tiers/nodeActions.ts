@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
-import { perform } from '../../store/perform.ts'
+import { performAction } from '../../store/perform.ts'
 import type { MenuItem } from '../../ui/Menu.tsx'
 
 /** Returns the menu items for a node in its current state. */
@@ -9,7 +9,7 @@ export function nodeActions(node: Address, world: World<TiersState>): MenuItem[]
   const item = (verb: string, label: string, hint: string): MenuItem => ({
     label,
     hint,
-    run: () => perform({ do: verb, node }),
+    run: () => performAction({ do: verb, node }),
   })
   if (world.status(node) !== 'up')
     return [item('recover', 'Recover', 'Restart the node; the contents of its memory are lost')]
@@ -19,7 +19,7 @@ export function nodeActions(node: Address, world: World<TiersState>): MenuItem[]
       {
         label: 'Rebuild index',
         hint: 'Start a background job that builds a new index',
-        run: () => perform({ do: 'rebuild' }),
+        run: () => performAction({ do: 'rebuild' }),
       },
       crash,
     ]

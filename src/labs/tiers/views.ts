@@ -1,4 +1,4 @@
-import { plainLanes } from '../../scene/plainLanes.ts'
+import { defaultLaneSource } from '../../scene/plainLanes.ts'
 import { Checks } from '../../ui/Checks.tsx'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
@@ -28,5 +28,5 @@ export const tiersViews: LabViews = {
   glossary,
   tryIt: { examples: { disable: 'tiers-hedged' } },
   legend: tiersSigns,
-  ...plainLanes,
+  ...defaultLaneSource,
 }

@@ -6,7 +6,7 @@ import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import type { FieldLabels } from '../fieldNames.ts'
 
 /** One possible answer to a Predict question. */
-export interface Choice {
+export interface QuizChoice {
   /** The text of the choice, unique within its question. */
   readonly label: string
   /** Whether the choice matches the step. Each choice is checked independently. */
@@ -22,25 +22,25 @@ export interface Choice {
 }
 
 /** A proposed question about the next step. It is used only if exactly one choice is correct. */
-export interface Draft {
+export interface QuizQuestionDraft {
   readonly kind: string
   readonly prompt: Sentence
   /** Information that the user needs for the answer and that the figure does not show. */
   readonly given?: string
   /** The order of the choices must not depend on which choice is correct. */
-  readonly choices: readonly Choice[]
+  readonly choices: readonly QuizChoice[]
   /** The explanation of the correct answer, if the step's narration and conditions do not already give it. */
   readonly reason?: string
 }
 
 /** A Predict question with exactly one correct choice. */
-export interface Question extends Draft {
+export interface QuizQuestion extends QuizQuestionDraft {
   readonly step: number
-  readonly right: Choice
+  readonly right: QuizChoice
 }
 
 /** The run data from which Predict questions are generated. */
-export interface Trace {
+export interface QuizContext {
   readonly recording: Recording<unknown>
   readonly names: NarrationLabels & { readonly fieldLabels?: FieldLabels }
   readonly listing: readonly ListingProcedure[]
@@ -51,29 +51,29 @@ export interface Trace {
 export type NodeStep = Step<unknown> & { readonly node: Address }
 
 /** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
-export type Asker = (step: NodeStep, trace: Trace) => Draft | undefined
+export type QuestionGenerator = (step: NodeStep, context: QuizContext) => QuizQuestionDraft | undefined
 
-export function nodeChoice(address: Address, isRight: boolean): Choice {
+export function createNodeChoice(address: Address, isRight: boolean): QuizChoice {
   const label = String(address)
   return { label, isRight, figureSelector: `[data-node=${JSON.stringify(label)}]` }
 }
 
 /** Returns the procedure in which a step begins. Showing the procedure in which it ends could reveal the answer. */
-export function procedureOf(step: Step<unknown>, { listing }: Trace): ListingProcedure | undefined {
+export function findStartingProcedure(step: Step<unknown>, { listing }: QuizContext): ListingProcedure | undefined {
   return findListingLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
 }
 
 /** Describes the event that triggers a step, without revealing the step's result. */
-export function occasionOf(step: NodeStep, trace: Trace): Sentence {
+export function describeStepTrigger(step: NodeStep, context: QuizContext): Sentence {
   if (step.kind === 'message' && step.from !== null && step.from !== step.node)
-    return say`${nodeSegment(step.node)} receives ${callSegment(trace.names.label(step.input))} from ${nodeSegment(step.from)}.`
-  const procedure = procedureOf(step, trace)
+    return say`${nodeSegment(step.node)} receives ${callSegment(context.names.label(step.input))} from ${nodeSegment(step.from)}.`
+  const procedure = findStartingProcedure(step, context)
   return procedure
     ? say`${nodeSegment(step.node)} runs ${callSegment(procedure.signature)}.`
     : say`${nodeSegment(step.node)} takes the next step.`
 }
 
-export function sentBy(step: Step<unknown>, { recording }: Trace) {
+export function messagesSentByStep(step: Step<unknown>, { recording }: QuizContext) {
   return step.sent.flatMap((id) => recording.message(id) ?? [])
 }
 
@@ -81,11 +81,11 @@ export function sentBy(step: Step<unknown>, { recording }: Trace) {
  * Returns at most `max` choices, including the correct choice, in their original order. The selection is deterministic,
  * so every window shows the same choices.
  */
-export function narrowed(choices: readonly Choice[], most: number, step: number): readonly Choice[] {
-  if (choices.length <= most) return choices
+export function limitChoices(choices: readonly QuizChoice[], max: number, step: number): readonly QuizChoice[] {
+  if (choices.length <= max) return choices
   // Neighbors in the list are the most plausible wrong answers. Hashing the step number keeps the position of the
   // correct choice unpredictable.
-  const place = (Math.imul(step, 0x9e3779b1) >>> 16) % most
-  const first = choices.findIndex(({ isRight }) => isRight) - place
-  return choices.filter((_, i) => (i - first + choices.length) % choices.length < most)
+  const position = (Math.imul(step, 0x9e3779b1) >>> 16) % max
+  const first = choices.findIndex(({ isRight }) => isRight) - position
+  return choices.filter((_, i) => (i - first + choices.length) % choices.length < max)
 }

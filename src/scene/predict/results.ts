@@ -1,17 +1,20 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
 import { findListingLine } from '../../engine/record/narrate.ts'
-import type { Choice, Question, Trace } from './question.ts'
+import type { QuizChoice, QuizContext, QuizQuestion } from './question.ts'
 
-export interface Answer {
-  readonly question: Question
-  readonly choice: Choice
+export interface QuizAnswer {
+  readonly question: QuizQuestion
+  readonly choice: QuizChoice
 }
 
 /**
  * Explains the correct answer with the lab's reason, or else with the step's last condition. Returns an empty string if
  * neither exists, because the narration then explains the step.
  */
-export function reasonOf({ step: index, kind, reason }: Question, { recording, listing }: Trace): string {
+export function explainCorrectAnswer(
+  { step: index, kind, reason }: QuizQuestion,
+  { recording, listing }: QuizContext,
+): string {
   const step = recording.step(index)
   if (reason !== undefined || step === undefined) return reason ?? ''
   // A reply goes to the sender of the request regardless of the condition, so the condition explains nothing.
@@ -23,16 +26,16 @@ export function reasonOf({ step: index, kind, reason }: Question, { recording, l
 }
 
 /** Formats the answers as CSV (RFC 4180), with one row per answer. */
-export function csvOfAnswers(title: string, answers: readonly Answer[], trace: Trace): string {
+export function formatAnswersCsv(title: string, answers: readonly QuizAnswer[], context: QuizContext): string {
   const rows = answers.map(({ question, choice }) => [
-    quoted(title),
+    quoteCsvField(title),
     question.step,
-    ...[sentenceToText(question.prompt), choice.label, question.right.label].map(quoted),
+    ...[sentenceToText(question.prompt), choice.label, question.right.label].map(quoteCsvField),
     Number(choice.isRight),
-    quoted(reasonOf(question, trace)),
+    quoteCsvField(explainCorrectAnswer(question, context)),
   ])
   return `${['scenario,step,question,answer,right_answer,points,reason', ...rows].join('\r\n')}\r\n`
 }
 
 /** Names come from untrusted scenarios, so escape any text that a spreadsheet would treat as a formula. */
-const quoted = (text: string) => `"${text.replace(/^\s*[=+@-]/, "'$&").replaceAll('"', '""')}"`
+const quoteCsvField = (text: string) => `"${text.replace(/^\s*[=+@-]/, "'$&").replaceAll('"', '""')}"`

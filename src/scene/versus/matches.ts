@@ -1,5 +1,5 @@
 /** The indexes of an equal entry in two lists. */
-export type Match = readonly [number, number]
+export type MatchedIndexes = readonly [number, number]
 
 /**
  * Returns a longest common subsequence as pairs of indexes.
@@ -7,12 +7,16 @@ export type Match = readonly [number, number]
  * @param maxCells the size limit of the dynamic programming table. For larger inputs, only the common prefix is
  * matched.
  */
-export function matches(a: readonly string[], b: readonly string[], mostCells: number): Match[] {
-  const found: Match[] = []
+export function longestCommonSubsequence(
+  a: readonly string[],
+  b: readonly string[],
+  maxCells: number,
+): MatchedIndexes[] {
+  const found: MatchedIndexes[] = []
   let start = 0
   for (; start < a.length && a[start] === b[start]; start++) found.push([start, start])
   const [rows, columns] = [a.length - start, b.length - start]
-  if (rows * columns > mostCells) return found
+  if (rows * columns > maxCells) return found
   const table = new Uint16Array((rows + 1) * (columns + 1))
   const longest = (i: number, j: number) => table[i * (columns + 1) + j] as number
   const isSame = (i: number, j: number) => a[start + i] === b[start + j]

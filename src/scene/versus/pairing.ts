@@ -2,12 +2,15 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
-import { type Alignment, align } from '../alignment.ts'
-import { type Match, matches } from './matches.ts'
+import { alignRuns, type RunAlignment } from '../alignment.ts'
+import { longestCommonSubsequence, type MatchedIndexes } from './matches.ts'
 
-export type Both<T> = readonly [T, T]
+export type BothSides<T> = readonly [T, T]
 
-export const both = <T, U>([a, b]: Both<T>, make: (one: T, side: 0 | 1) => U): Both<U> => [make(a, 0), make(b, 1)]
+export const mapBothSides = <T, U>([a, b]: BothSides<T>, transform: (one: T, side: 0 | 1) => U): BothSides<U> => [
+  transform(a, 0),
+  transform(b, 1),
+]
 
 export interface ComparedRun {
   readonly protocol: AnyProtocol
@@ -17,8 +20,8 @@ export interface ComparedRun {
 }
 
 /** Two runs aligned on one timeline. */
-export interface Pairing {
-  readonly alignment: Alignment
+export interface RunPairing {
+  readonly alignment: RunAlignment
   /** The positions at which both runs start the same action. */
   readonly actions: readonly { readonly position: number; readonly label: string }[]
   /** The ranges of positions (inclusive) in which the runs have different events. */
@@ -26,62 +29,65 @@ export interface Pairing {
 }
 
 /** The total table size for matching two runs. This takes some tens of milliseconds. */
-const MOST_CELLS = 4_000_000
+const MAX_LCS_CELLS = 4_000_000
 
 /**
  * Aligns two runs, even from different labs, at the actions that they share, identified by their marks. Between two
  * such actions, it aligns equal events, so that one extra step on one side does not make all later steps differ.
  */
-export function pair(runs: Both<ComparedRun>): Pairing {
-  const stops = both(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
-  const events = both(runs, ({ protocol }, side) => stops[side].map((step) => eventOf(step, protocol)))
-  const begun = both(runs, ({ scenario }, side) => beginnings(stops[side], scenario.actions))
-  const shared = matches(...both(begun, (all) => all.map(({ name }) => name)), MOST_CELLS).map((match) =>
-    both(match, (i, side) => begun[side][i] as Beginning),
-  )
-  const cuts = meetings(
+export function pairRuns(runs: BothSides<ComparedRun>): RunPairing {
+  const stops = mapBothSides(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
+  const events = mapBothSides(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
+  const actionStarts = mapBothSides(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
+  const shared = longestCommonSubsequence(
+    ...mapBothSides(actionStarts, (all) => all.map(({ name }) => name)),
+    MAX_LCS_CELLS,
+  ).map((match) => mapBothSides(match, (i, side) => actionStarts[side][i] as ActionStart))
+  const syncPoints = findSyncPoints(
     events,
-    shared.map((action) => both(action, ({ stop }) => stop)),
+    shared.map((action) => mapBothSides(action, ({ stop }) => stop)),
   )
-  const alignment = align(
-    both(stops, (steps, side) =>
-      [0, ...cuts.map((cut) => cut[side])].map((from, i, all) =>
+  const alignment = alignRuns(
+    mapBothSides(stops, (steps, side) =>
+      [0, ...syncPoints.map((syncPoint) => syncPoint[side])].map((from, i, all) =>
         steps.slice(from, all[i + 1]).map(({ index }) => index),
       ),
     ),
   )
   const actions = shared.map(([{ step, label }]) => ({ position: alignment.positionOf(0, step), label }))
-  const deeds = both(stops, (steps, side) => steps.map(({ sent }, i) => `${events[side][i]} ${sent.length}`))
-  return { alignment, actions, divergences: stretchesApart(alignment, deeds) }
+  const stepKeys = mapBothSides(stops, (steps, side) => steps.map(({ sent }, i) => `${events[side][i]} ${sent.length}`))
+  return { alignment, actions, divergences: findDivergences(alignment, stepKeys) }
 }
 
 /** Returns the index pairs at which the runs are aligned: the shared actions and the equal events between them. */
-function meetings(events: Both<readonly string[]>, actions: readonly Match[]): Match[] {
-  const ends = [...actions, both(events, ({ length }) => length)]
+function findSyncPoints(events: BothSides<readonly string[]>, actions: readonly MatchedIndexes[]): MatchedIndexes[] {
+  const ends = [...actions, mapBothSides(events, ({ length }) => length)]
   return ends.flatMap((end, i) => {
-    const from = both<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)
-    const between = both(events, (all, side) => all.slice(from[side], end[side]))
-    const met = matches(...between, MOST_CELLS / ends.length).map((match) =>
-      both(match, (stop, side) => from[side] + stop),
+    const from = mapBothSides<number, number>(ends[i - 1] ?? [-1, -1], (stop) => stop + 1)
+    const between = mapBothSides(events, (all, side) => all.slice(from[side], end[side]))
+    const met = longestCommonSubsequence(...between, MAX_LCS_CELLS / ends.length).map((match) =>
+      mapBothSides(match, (stop, side) => from[side] + stop),
     )
     return i < actions.length ? [...met, end] : met
   })
 }
 
-function stretchesApart(alignment: Alignment, deeds: Both<readonly string[]>): Pairing['divergences'] {
-  const apart: { from: number; to: number }[] = []
+function findDivergences(alignment: RunAlignment, stepKeys: BothSides<readonly string[]>): RunPairing['divergences'] {
+  const divergences: { from: number; to: number }[] = []
   const done: [number, number] = [0, 0]
   for (let position = 1; position <= alignment.length; position++) {
-    const [a, b] = both(deeds, (all, side) => (alignment.isWaitingAt(side, position) ? undefined : all[done[side]++]))
+    const [a, b] = mapBothSides(stepKeys, (all, side) =>
+      alignment.isWaitingAt(side, position) ? undefined : all[done[side]++],
+    )
     if (a === b) continue
-    const last = apart.at(-1)
+    const last = divergences.at(-1)
     if (last?.to === position - 1) last.to = position
-    else apart.push({ from: position, to: position })
+    else divergences.push({ from: position, to: position })
   }
-  return apart
+  return divergences
 }
 
-interface Beginning {
+interface ActionStart {
   readonly stop: number
   readonly step: number
   readonly name: string
@@ -91,8 +97,8 @@ interface Beginning {
 /**
  * Returns the first non-background step of each action. A user action without a mark is treated as an ordinary event.
  */
-function beginnings(stops: readonly Step<unknown>[], actions: readonly ScenarioAction[]): Beginning[] {
-  const found = new Map<ScenarioAction, Beginning>()
+function findActionStarts(stops: readonly Step<unknown>[], actions: readonly ScenarioAction[]): ActionStart[] {
+  const found = new Map<ScenarioAction, ActionStart>()
   stops.forEach((step, stop) => {
     const action = actions[step.action ?? -1]
     if (action === undefined || found.has(action)) return
@@ -108,8 +114,8 @@ function beginnings(stops: readonly Step<unknown>[], actions: readonly ScenarioA
   return [...found.values()]
 }
 
-function eventOf(step: Step<unknown>, protocol: AnyProtocol): string {
+function getEventKey(step: Step<unknown>, protocol: AnyProtocol): string {
   const { kind, node, from, input, messageId, lost } = step
-  const what = kind === 'command' ? JSON.stringify(input) : messageId === null ? '' : protocol.label(input)
-  return [kind, node, from, lost, protocol.describeEvent?.(step) ?? what].join(' ')
+  const detail = kind === 'command' ? JSON.stringify(input) : messageId === null ? '' : protocol.label(input)
+  return [kind, node, from, lost, protocol.describeEvent?.(step) ?? detail].join(' ')
 }

@@ -2,14 +2,16 @@ import { type Sentence, say } from '../../engine/kernel/role.ts'
 import { narrateStep, nodeWithNoun } from '../../engine/record/narrate.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { Asking } from './story.ts'
+import type { CausalContext } from './story.ts'
 
-type Run = Pick<Asking, 'causes' | 'recording' | 'names'> & { readonly actions: Scenario['actions'] }
+type DirectCauseContext = Pick<CausalContext, 'causes' | 'recording' | 'names'> & {
+  readonly actions: Scenario['actions']
+}
 
 /** Returns the short answer to "Why this step?": the earlier event that led to the step most directly. */
-export function directCause(step: Step<unknown> | undefined, run: Run): Sentence {
+export function describeDirectCause(step: Step<unknown> | undefined, run: DirectCauseContext): Sentence {
   if (step === undefined) return ['The run has not started yet. Step forward to see the first event and its cause.']
-  const cause = causeOf(step, run)
+  const cause = findDirectCause(step, run)
   if (cause !== undefined) {
     const hasSetTimer = step.kind === 'timer' && cause.index === step.causedBy
     return [hasSetTimer ? 'A timer fired. It was set earlier: ' : 'Earlier: ', ...narrateStep(cause, run.names)]
@@ -44,7 +46,10 @@ function timerFired({ node, input }: Step<unknown>): Sentence {
  * Returns the step that lost the message, sent it or set the timer. If there is none, returns the latest step that
  * changed the outcome.
  */
-export function causeOf(step: Step<unknown>, { causes, recording }: Run): Step<unknown> | undefined {
+export function findDirectCause(
+  step: Step<unknown>,
+  { causes, recording }: DirectCauseContext,
+): Step<unknown> | undefined {
   const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
   if (cause !== undefined || step.kind !== 'message') return cause
   // A background step, such as a heartbeat, is a useful answer only if it has narration and is not just a reply.

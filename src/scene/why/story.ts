@@ -14,12 +14,12 @@ import type { ListingProcedure } from '../../engine/run/protocol.ts'
 import { type FieldLabels, formatFieldPath } from '../fieldNames.ts'
 import { formatNodeName } from '../nodeName.ts'
 import { formatStepNumber } from '../stepNumber.ts'
-import { valueWords } from './values.ts'
+import { formatShortValue } from './values.ts'
 
 type AnyStep = Step<unknown>
 
 /** One step in a chain of causes or effects in the "Why?" panel. */
-export interface Link {
+export interface CausalLink {
   readonly step: number
   /** The step in the chain that this step is attached to. */
   readonly parentStep?: number | undefined
@@ -38,7 +38,7 @@ export interface Link {
 }
 
 /** The run data needed to trace causes and effects. */
-export interface Asking {
+export interface CausalContext {
   readonly causes: CauseAnalyzer
   readonly recording: Recording<unknown>
   readonly names: NarrationLabels
@@ -49,50 +49,50 @@ export interface Asking {
 }
 
 /** A lazy sequence of links. An `undefined` entry lets the consumer pause during a long search. */
-export type Story = Iterable<Link | undefined>
+export type CausalChain = Iterable<CausalLink | undefined>
 
-const MOST_FOUND = 2
+const MAX_LINE_RESULTS = 2
 /**
  * Only the latest writers are listed. For example, the registrations of a hundred agents would not explain an offer.
  */
-const MOST_WRITERS = 3
+const MAX_WRITERS = 3
 
 /**
  * Yields the chain of messages that led to a step, latest first. Each step is followed by the other steps that
  * influenced it.
  */
-export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = {}): Story {
+export function* traceCauses(run: CausalContext, target: AnyStep, attachment: Partial<CausalLink> = {}): CausalChain {
   const { causes } = run
   const chain: AnyStep[] = []
-  for (let step: AnyStep | undefined = asked; step !== undefined; step = causes.trigger(step)) chain.push(step)
-  const told = new Set(chain)
+  for (let step: AnyStep | undefined = target; step !== undefined; step = causes.trigger(step)) chain.push(step)
+  const listed = new Set(chain)
   for (const [i, step] of chain.entries()) {
     const effect = chain[i - 1]
     yield {
-      ...linkOf(run, step),
+      ...createLink(run, step),
       parentStep: effect?.index,
-      relation: effect ? howLed(run, step, effect) : '',
-      ...(effect ? {} : hanging),
+      relation: effect ? describeTrigger(run, step, effect) : '',
+      ...(effect ? {} : attachment),
     }
     const obstacle = causes.obstacle(step)
     if (obstacle)
       yield {
-        ...linkOf(run, obstacle),
+        ...createLink(run, obstacle),
         parentStep: step.index,
         kind: 'state',
         relation: `Caused the message loss in step ${formatStepNumber(run.recording, step.index)}`,
       }
-    yield* missedBy(run, step)
-    const writers = causes.writers(step).filter((writer) => !told.has(writer.step))
-    const own = writers.filter((writer) => writer.step.node === step.node)
-    for (const writer of writers.slice(0, MOST_WRITERS)) {
-      if (told.has(writer.step)) continue
-      told.add(writer.step)
-      const hangs = {
+    yield* missedMessageLinks(run, step)
+    const writers = causes.writers(step).filter((writer) => !listed.has(writer.step))
+    const localWriters = writers.filter((writer) => writer.step.node === step.node)
+    for (const writer of writers.slice(0, MAX_WRITERS)) {
+      if (listed.has(writer.step)) continue
+      listed.add(writer.step)
+      const writerAttachment = {
         parentStep: step.index,
         kind: 'state',
-        how: `Changed ${written(run, writer, step)}`,
-        counterfactual: instead(
+        how: `Changed ${describeWrittenFields(run, writer, step)}`,
+        counterfactual: describeAlternative(
           run,
           step,
           writer.otherwise,
@@ -101,39 +101,40 @@ export function* causesOf(run: Asking, asked: AnyStep, hanging: Partial<Link> = 
       } as const
       // If no message leads further back, as in a thread, continue from the only earlier step of this node that the
       // step depends on.
-      if (step === chain.at(-1) && own.length === 1 && writer === own[0]) yield* causesOf(run, writer.step, hangs)
-      else yield { ...linkOf(run, writer.step), ...hangs }
+      if (step === chain.at(-1) && localWriters.length === 1 && writer === localWriters[0])
+        yield* traceCauses(run, writer.step, writerAttachment)
+      else yield { ...createLink(run, writer.step), ...writerAttachment }
     }
   }
 }
 
 /** Yields the later steps that a step triggers or influences, directly or indirectly. */
-export function* effectsOf(run: Asking, asked: AnyStep): Story {
+export function* traceEffects(run: CausalContext, target: AnyStep): CausalChain {
   const { causes, recording } = run
-  const reached = new Set<AnyStep | undefined>([asked])
-  yield linkOf(run, asked)
-  for (const step of recording.steps.slice(asked.index, run.horizon)) {
+  const reached = new Set<AnyStep | undefined>([target])
+  yield createLink(run, target)
+  for (const step of recording.steps.slice(target.index, run.horizon)) {
     if (isRoutineStep(step)) continue
     const cause = [causes.trigger(step), causes.obstacle(step)].find((one) => reached.has(one))
     const writer = !cause ? causes.writers(step).find((one) => reached.has(one.step)) : undefined
     const missed =
-      asked.lost && !cause && !writer
-        ? causes.missed(step).find(({ record }) => record.id === asked.messageId)
+      target.lost && !cause && !writer
+        ? causes.missed(step).find(({ record }) => record.id === target.messageId)
         : undefined
-    const of = (cause ?? writer?.step ?? (missed && asked))?.index
+    const of = (cause ?? writer?.step ?? (missed && target))?.index
     if (of === undefined) {
       yield undefined
       continue
     }
     reached.add(step)
     yield {
-      ...linkOf(run, step),
+      ...createLink(run, step),
       parentStep: of,
       kind: cause ? 'chain' : 'state',
       relation: writer
-        ? `Reads ${written(run, writer, step)}, written in step ${formatStepNumber(run.recording, of)}`
+        ? `Reads ${describeWrittenFields(run, writer, step)}, written in step ${formatStepNumber(run.recording, of)}`
         : `Caused by step ${formatStepNumber(run.recording, of)}`,
-      counterfactual: instead(
+      counterfactual: describeAlternative(
         run,
         step,
         (writer ?? missed)?.otherwise,
@@ -143,9 +144,9 @@ export function* effectsOf(run: Asking, asked: AnyStep): Story {
   }
 }
 
-function* missedBy(run: Asking, step: AnyStep): Story {
+function* missedMessageLinks(run: CausalContext, step: AnyStep): CausalChain {
   for (const { record, otherwise: notes } of run.causes.missed(step)) {
-    const otherwise = instead(run, step, notes, 'If this message had arrived first: ')
+    const otherwise = describeAlternative(run, step, notes, 'If this message had arrived first: ')
     // Do not reveal the effect of an in-flight message that the user may be about to predict.
     if (otherwise === undefined || record.endStep > (run.horizon ?? Infinity)) continue
     const fate = errorSegment(record.endStep < step.index ? 'was lost' : 'is still in flight')
@@ -160,7 +161,7 @@ function* missedBy(run: Asking, step: AnyStep): Story {
   }
 }
 
-function linkOf({ names, listing }: Asking, step: AnyStep): Link {
+function createLink({ names, listing }: CausalContext, step: AnyStep): CausalLink {
   const valued = step.notes.filter(({ value }) => value !== undefined)
   const conditions = valued.filter(({ outcome }) => outcome !== undefined)
   const found = (conditions.length > 0 ? conditions : valued.slice(0, 1)).map(({ line = '', value, outcome }) => ({
@@ -172,36 +173,40 @@ function linkOf({ names, listing }: Asking, step: AnyStep): Link {
     kind: 'chain',
     relation: '',
     sentence: narrateStep(step, names),
-    lineResults: found.slice(-MOST_FOUND),
+    lineResults: found.slice(-MAX_LINE_RESULTS),
   }
 }
 
-function howLed({ names, recording }: Asking, cause: AnyStep, effect: AnyStep): string {
+function describeTrigger({ names, recording }: CausalContext, cause: AnyStep, effect: AnyStep): string {
   if (effect.causedBy !== cause.index) return `Triggered step ${formatStepNumber(recording, effect.index)}`
   return effect.kind === 'timer'
     ? `Set the timer that fired in step ${formatStepNumber(recording, effect.index)}`
     : `Sent ${names.label(effect.input)}`
 }
 
-function written({ recording, fieldLabels }: Asking, { paths, state }: CausalWrite, reader: AnyStep): string {
+function describeWrittenFields(
+  { recording, fieldLabels }: CausalContext,
+  { paths, state }: CausalWrite,
+  reader: AnyStep,
+): string {
   const shown = paths.filter(([field = '']) => !recording.bookkeeping.includes(field))
   const [path] = shown
   if (path === undefined) return `the list of events that ${formatNodeName(reader.node)} is waiting for`
   if (shown.length > 1 || path.length > 1)
     return [...new Set(shown.map((one) => formatFieldPath(one.slice(0, 1), fieldLabels)))].slice(0, 2).join(', ')
-  const value = valueWords(valueAtStatePath(state, path))
+  const value = formatShortValue(valueAtStatePath(state, path))
   const field = formatFieldPath(path, fieldLabels)
   return value === undefined ? field : `${field} (now ${value})`
 }
 
 /** Narrates a step with alternative notes. Returns undefined if the result equals the actual narration. */
-function instead(
-  { names }: Asking,
+function describeAlternative(
+  { names }: CausalContext,
   step: AnyStep,
   notes: readonly StepNote[] | undefined,
-  lead: string,
+  prefix: string,
 ): Sentence | undefined {
   if (!notes?.some(({ says, sends }) => says ?? sends)) return undefined
   const other = narrateStep({ ...step, kind: step.kind, node: step.node, notes }, names)
-  return sentenceToText(other) === sentenceToText(narrateStep(step, names)) ? undefined : [lead, ...other]
+  return sentenceToText(other) === sentenceToText(narrateStep(step, names)) ? undefined : [prefix, ...other]
 }

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 
-interface Hints {
+interface HintState {
   /** The number of revealed hints, by the text of the goal. */
   readonly taken: Readonly<Record<string, number>>
   take: (goal: string) => void
@@ -10,7 +10,7 @@ interface Hints {
  * Stores how many hints the student has revealed in each challenge. The counts persist when the student opens another
  * run.
  */
-export const useHints = create<Hints>()((set) => ({
+export const useHintStore = create<HintState>()((set) => ({
   taken: {},
   take: (goal) => set(({ taken }) => ({ taken: { ...taken, [goal]: (taken[goal] ?? 0) + 1 } })),
 }))

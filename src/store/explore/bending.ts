@@ -3,57 +3,61 @@ import { traceScenario } from '../../engine/run/outline.ts'
 import { type CodeMutation, codeVariantOf } from '../../engine/scenario/bends.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { editScenario } from '../editScenario.ts'
-import type { Opened } from '../opened.ts'
+import type { OpenRun } from '../opened.ts'
 import { useSession } from '../session.ts'
 
-/** The state of a pseudocode line: original (`own`), disabled (`out`), or replaced by a named alternative. */
-export type Form = 'own' | 'out' | { readonly as: string }
+/** The state of a pseudocode line: original (`originalText`), disabled (`out`), or replaced by a named alternative. */
+export type LineVariant = 'own' | 'out' | { readonly as: string }
 
-export function formIn(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): Form {
+export function getLineVariant(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): LineVariant {
   const code = codeVariantOf(scenario)
-  const form = code.formOf(line)
+  const variant = code.formOf(line)
   if (!code.has(line)) return 'out'
-  return form === undefined ? 'own' : { as: form }
+  return variant === undefined ? 'own' : { as: variant }
 }
 
 /** Returns the text that the listing shows for a variant of a line. */
-export const textOf = (bend: CodeMutation, form: Form, own: string): string =>
-  typeof form === 'string' ? own : (bend.instead?.[form.as] ?? own)
+export const lineVariantText = (mutation: CodeMutation, variant: LineVariant, originalText: string): string =>
+  typeof variant === 'string' ? originalText : (mutation.instead?.[variant.as] ?? originalText)
 
 /** Switches a line to another variant and recomputes the run. The view stays at the same event. */
-export function setForm(line: string, text: string, form: Form): void {
+export function setLineVariant(line: string, text: string, variant: LineVariant): void {
   const { opened } = useSession.getState()
   if (opened === undefined) return
-  const change = (scenario: Scenario) => withForm(scenario, line, form)
-  editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(shownScenario(opened))))
+  const change = (scenario: Scenario) => withLineVariant(scenario, line, variant)
+  editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(currentBranchScenario(opened))))
 }
 
-export const shownScenario = ({ tree, branch }: Opened): Scenario => tree.branch(branch).scenario
+export const currentBranchScenario = ({ tree, branch }: OpenRun): Scenario => tree.branch(branch).scenario
 
-export function withForm({ without = [], instead = {}, ...rest }: Scenario, line: string, form: Form): Scenario {
-  const gone = without.filter((one) => one !== line)
-  if (form === 'out') gone.push(line)
-  const bent = Object.entries(instead).filter(([one]) => one !== line)
-  if (typeof form === 'object') bent.push([line, form.as])
+export function withLineVariant(
+  { without = [], instead = {}, ...rest }: Scenario,
+  line: string,
+  variant: LineVariant,
+): Scenario {
+  const disabled = without.filter((one) => one !== line)
+  if (variant === 'out') disabled.push(line)
+  const replaced = Object.entries(instead).filter(([one]) => one !== line)
+  if (typeof variant === 'object') replaced.push([line, variant.as])
   return {
     ...rest,
-    ...(gone.length > 0 && { without: gone }),
-    ...(bent.length > 0 && { instead: Object.fromEntries(bent) }),
+    ...(disabled.length > 0 && { without: disabled }),
+    ...(replaced.length > 0 && { instead: Object.fromEntries(replaced) }),
   }
 }
 
 /** The changed run is searched for the current event up to this many steps past the event's old position. */
-const MOST_MORE = 1000
+const MAX_EXTRA_STEPS = 1000
 
 /**
  * Returns the step of the current event in the changed run. If the event no longer happens, uses the last earlier event
  * that does.
  */
-function stepOfSameEvent({ protocol, recording, cursor }: Opened, changed: Scenario): number {
+function stepOfSameEvent({ protocol, recording, cursor }: OpenRun, changed: Scenario): number {
   const { steps, messages } = recording
   const before = eventNames({ steps: steps.slice(0, cursor), messages })
   const after = new Map(
-    eventNames(traceScenario(protocol, changed, cursor + MOST_MORE)).map((name, i) => [name, i + 1]),
+    eventNames(traceScenario(protocol, changed, cursor + MAX_EXTRA_STEPS)).map((name, i) => [name, i + 1]),
   )
   return after.get(before.findLast((name) => after.has(name)) ?? '') ?? 0
 }

@@ -4,35 +4,35 @@ import type { BranchId } from '../branches.ts'
 import { usePlayer } from '../player.ts'
 import { useSession } from '../session.ts'
 import { useView } from '../view.ts'
-import type { Order, Report } from './worker.ts'
+import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './worker.ts'
 
 /** The maximum number of each kind of fault that the user allows the model checker to inject. */
-export type Allowed = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'rounds'>
+export type FaultBudget = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'rounds'>
 
-const NOTHING: Allowed = { losses: 0, duplicates: 0, crashes: 0, rounds: 0 }
+const NO_FAULTS: FaultBudget = { losses: 0, duplicates: 0, crashes: 0, rounds: 0 }
 
 /** The search pauses after this many states, which takes a few seconds. The user can then continue it. */
-const STATES = 250_000
+const INITIAL_STATE_LIMIT = 250_000
 
 /** A worker that runs out of memory takes the whole tab with it, and phones allow a tab about 1 GB. */
 const MAX_MEMORY_MB = 600
 
 /** The property to check, and the branch and step at which the search starts. */
-interface Place {
+interface CheckTarget {
   readonly property: string
   readonly branch: BranchId
   readonly step: number
 }
 
-interface CanBreak {
+interface ModelCheckState {
   /** Undefined if no check is open. */
-  readonly target: Place | undefined
-  readonly faultBudget: Allowed
+  readonly target: CheckTarget | undefined
+  readonly faultBudget: FaultBudget
   /** The worker's latest report. Undefined until the first report arrives. */
-  readonly report: Report | undefined
+  readonly report: ModelCheckWorkerReport | undefined
   /** Starts a search for a violation of the property, beginning at the current step. */
   startCheck: (property: string) => void
-  setFaultBudget: (change: Partial<Allowed>) => void
+  setFaultBudget: (change: Partial<FaultBudget>) => void
   stop: () => void
   /** Resumes the search where it stopped. */
   continueSearch: () => void
@@ -42,34 +42,34 @@ interface CanBreak {
 }
 
 /** The state of "Can this break?", which runs the model checker on the current run. */
-export const useCanBreak = create<CanBreak>()((set, get) => {
+export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
   let worker: Worker | undefined
-  const tell = (order: Order) => worker?.postMessage(order)
+  const postCommand = (command: ModelCheckWorkerCommand) => worker?.postMessage(command)
 
-  function search(asked: Place, allowed: Allowed): void {
+  function search(target: CheckTarget, faultBudget: FaultBudget): void {
     worker?.terminate()
-    set({ target: asked, faultBudget: allowed, report: undefined })
+    set({ target, faultBudget, report: undefined })
     const { opened } = useSession.getState()
     if (opened === undefined) return
-    const { property, branch, step } = asked
+    const { property, branch, step } = target
     worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-    worker.addEventListener('message', ({ data }: MessageEvent<Report>) => set({ report: data }))
+    worker.addEventListener('message', ({ data }: MessageEvent<ModelCheckWorkerReport>) => set({ report: data }))
     worker.addEventListener('error', (event) => {
       event.preventDefault()
       const why = event.message || 'Could not load the model checker. Check your connection.'
       set({ report: { kind: 'failed', why } })
     })
-    tell({
+    postCommand({
       scenario: opened.tree.branch(branch).scenario,
       step,
       property,
-      bounds: { ...allowed, states: STATES, memory: MAX_MEMORY_MB },
+      bounds: { ...faultBudget, states: INITIAL_STATE_LIMIT, memory: MAX_MEMORY_MB },
     })
   }
 
   return {
     target: undefined,
-    faultBudget: NOTHING,
+    faultBudget: NO_FAULTS,
     report: undefined,
 
     startCheck(property) {
@@ -82,25 +82,25 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
       if (target !== undefined) search(target, { ...faultBudget, ...change })
     },
 
-    stop: () => tell('stop'),
+    stop: () => postCommand('stop'),
 
     continueSearch() {
       const { report } = get()
       if (report?.kind === 'resting') set({ report: { ...report, kind: 'working' } })
-      tell('further')
+      postCommand('further')
     },
 
     showCounterexample() {
       const { target, report } = get()
-      const way = report?.kind === 'resting' ? report.found.way : undefined
+      const counterexample = report?.kind === 'resting' ? report.found.way : undefined
       const { opened, addBranch, switchTo } = useSession.getState()
-      if (target === undefined || way === undefined || opened === undefined) return
+      if (target === undefined || counterexample === undefined || opened === undefined) return
       // Reuse the existing branch if this counterexample was opened before.
-      const known = opened.tree.branches.find(({ origin }) => origin?.action === way.origin.action)
-      if (known === undefined) addBranch({ parent: target.branch, ...way.origin })
-      else switchTo(known.id)
+      const existingBranch = opened.tree.branches.find(({ origin }) => origin?.action === counterexample.origin.action)
+      if (existingBranch === undefined) addBranch({ parent: target.branch, ...counterexample.origin })
+      else switchTo(existingBranch.id)
       usePlayer.getState().setSteppingMode('events')
-      usePlayer.getState().seek(way.steps[0]?.step ?? target.step)
+      usePlayer.getState().seek(counterexample.steps[0]?.step ?? target.step)
     },
 
     close() {
@@ -113,15 +113,15 @@ export const useCanBreak = create<CanBreak>()((set, get) => {
 
 /** The result applies only to one run. Restart the check after an edit, and close it when another scenario opens. */
 useSession.subscribe(({ opened, undoHistory }, before) => {
-  const { target, startCheck, close } = useCanBreak.getState()
+  const { target, startCheck, close } = useModelCheckStore.getState()
   if (target === undefined) return
-  const isThere = opened?.tree.branches[target.branch] !== undefined
-  if (isThere && opened.scenario === before.opened?.scenario) return
+  const branchExists = opened?.tree.branches[target.branch] !== undefined
+  if (branchExists && opened.scenario === before.opened?.scenario) return
   if (undoHistory.entries.length > 0 && opened?.protocol === before.opened?.protocol) startCheck(target.property)
   else close()
 })
 
 /** If a check is open when presenter mode starts, keep it visible beside the figure. */
 useView.subscribe(({ presenting, showPane }, before) => {
-  if (presenting && !before.presenting && useCanBreak.getState().target !== undefined) showPane('Checks')
+  if (presenting && !before.presenting && useModelCheckStore.getState().target !== undefined) showPane('Checks')
 })

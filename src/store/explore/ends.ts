@@ -8,7 +8,7 @@ import type { AnyProtocol } from '../../protocols/registry.ts'
  * The verdict of each property at the end of a run, with the original code (`written`) and with the modified code
  * (`changed`).
  */
-export interface Ends {
+export interface FinalVerdicts {
   readonly written: readonly PropertyVerdict[]
   readonly changed: readonly PropertyVerdict[]
 }
@@ -16,12 +16,12 @@ export interface Ends {
 /** A run that never ends is checked after this many steps. */
 const MAX_STEPS = 200_000
 
-export function endsOf(protocol: AnyProtocol, bent: Scenario): Ends {
-  const { without: _without, instead: _instead, ...whole } = bent
-  const endOf = (scenario: Scenario) => {
+export function computeFinalVerdicts(protocol: AnyProtocol, mutated: Scenario): FinalVerdicts {
+  const { without: _without, instead: _instead, ...whole } = mutated
+  const checkAtEnd = (scenario: Scenario) => {
     const run = new ScenarioRun(protocol, scenario)
     run.toEnd(MAX_STEPS)
     return protocol.suite.check(run.kernel)
   }
-  return { written: endOf(realignUserActions(protocol, whole).scenario), changed: endOf(bent) }
+  return { written: checkAtEnd(realignUserActions(protocol, whole).scenario), changed: checkAtEnd(mutated) }
 }

@@ -14,7 +14,7 @@ import type { AnyProtocol } from '../../protocols/registry.ts'
 import type { BranchOrigin } from '../branches.ts'
 
 /** A request to search for a violation of a property, starting at a given step. */
-export interface Asked {
+export interface ModelCheckRequest {
   readonly scenario: Scenario
   readonly step: number
   readonly property: string
@@ -22,18 +22,18 @@ export interface Asked {
 }
 
 /** The result of the search so far. The outcome is `unfinished` while the search is running or after it was stopped. */
-export interface Found extends ModelCheckResult {
+export interface ModelCheckProgress extends ModelCheckResult {
   readonly bounds: ReportedSearchBounds
   /** The assumptions of the search, one sentence each: which events were tried and which were excluded. */
   readonly rules: readonly string[]
-  readonly way?: WayShown
+  readonly way?: NarratedCounterexample
 }
 
 /**
  * The shortest trace that violates the property. There is no trace if the property is already violated at the starting
  * step.
  */
-export interface WayShown {
+export interface NarratedCounterexample {
   readonly origin: Omit<BranchOrigin, 'parent'>
   /** See `ModelCheckSpec.move`. If it is set, `steps` omits background events. */
   readonly move: string | undefined
@@ -41,10 +41,10 @@ export interface WayShown {
 }
 
 /** Continuing a search that has reached its bounds multiplies the depth and state bounds by this factor. */
-const FURTHER = 4
+const BOUND_GROWTH_FACTOR = 4
 
 /** Runs the model checker in short time slices to find a violation of a property. */
-export class Search {
+export class CounterexampleSearch {
   readonly #question: ModelCheckQuery<unknown, unknown, unknown, unknown>
   readonly #checker: ModelChecker<unknown, unknown, unknown, unknown>
   readonly #move: string | undefined
@@ -52,7 +52,7 @@ export class Search {
   readonly #rules: readonly string[]
   #bounds: ModelCheckBounds
 
-  constructor(protocol: AnyProtocol, { scenario, step, property, bounds }: Asked) {
+  constructor(protocol: AnyProtocol, { scenario, step, property, bounds }: ModelCheckRequest) {
     this.#question = createModelCheckQuery(protocol, scenario, step, { property, bounds })
     this.#step = step
     this.#move = defaultSearchSettings(protocol, scenario, property).move
@@ -62,37 +62,35 @@ export class Search {
   }
 
   /** Continues the search for about the given time. */
-  runFor(milliseconds: number): Found {
+  runFor(milliseconds: number): ModelCheckProgress {
     const end = performance.now() + milliseconds
-    const explored = this.#checker.search(() => performance.now() >= end)
+    const result = this.#checker.search(() => performance.now() >= end)
     const bounds = describeSearchBounds({ ...this.#question, bounds: this.#bounds })
-    const found = { ...explored, bounds, rules: this.#rules }
-    return explored.outcome === 'violated' && explored.depth > 0
-      ? { ...found, way: this.#buildCounterexample() }
-      : found
+    const found = { ...result, bounds, rules: this.#rules }
+    return result.outcome === 'violated' && result.depth > 0 ? { ...found, way: this.#buildCounterexample() } : found
   }
 
   /** Raises the depth and state bounds, and keeps the states that were already visited. */
   raiseBounds(): void {
     const { depth, states } = this.#bounds
-    this.#bounds = { ...this.#bounds, depth: depth * FURTHER, states: states * FURTHER }
+    this.#bounds = { ...this.#bounds, depth: depth * BOUND_GROWTH_FACTOR, states: states * BOUND_GROWTH_FACTOR }
     this.#checker.raiseLimits(this.#bounds)
   }
 
-  #buildCounterexample(): WayShown {
-    const { protocol, run, scenario: asked } = this.#question
+  #buildCounterexample(): NarratedCounterexample {
+    const { protocol, run, scenario: original } = this.#question
     const { scenario, steps } = traceToScenario(this.#question, this.#checker.counterexampleTrace())
     const from = run.kernel.steps
     const [action, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step) as [
       ScenarioAction,
       ...ScenarioAction[],
     ]
-    const scripted = asked.actions.filter(({ at_step }) => at_step === undefined).length
+    const scripted = original.actions.filter(({ at_step }) => at_step === undefined).length
     const { choices, until_ms = 0 } = scenario
     const way = {
       begun: scripted - run.planned.length,
       ...(choices && { choices }),
-      ...(until_ms > (asked.until_ms ?? until_ms) && { until_ms: Math.ceil(until_ms) }),
+      ...(until_ms > (original.until_ms ?? until_ms) && { until_ms: Math.ceil(until_ms) }),
     }
     const recorder = new Recorder(protocol, scenario)
     while (recorder.recording.length < steps && !recorder.advance(1));

@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import type { Opened } from '../opened.ts'
+import type { OpenRun } from '../opened.ts'
 import { useSession } from '../session.ts'
 
-interface Asked {
+interface WhatIfState {
   /** Whether the "What if?" panel is open. */
   readonly isOpen: boolean
   /** The delivery order that the user is previewing. The figure and the timeline number its messages. */
@@ -15,7 +15,7 @@ interface Asked {
 
 const NONE: readonly MessageId[] = []
 
-export const useAsked = create<Asked>()((set) => ({
+export const useWhatIfStore = create<WhatIfState>()((set) => ({
   isOpen: false,
   previewedOrder: NONE,
   open: () => set({ isOpen: true }),
@@ -24,11 +24,11 @@ export const useAsked = create<Asked>()((set) => ({
 }))
 
 /** Returns whether the messages in flight after the current step can be reordered. */
-export function canAsk({ frame }: Pick<Opened, 'frame'>): boolean {
+export function isWhatIfAvailable({ frame }: Pick<OpenRun, 'frame'>): boolean {
   return frame.revealsFuture && frame.inFlight.filter(({ from, to }) => from !== to).length > 1
 }
 
 // The panel applies to one step, so close it when the user moves to another step or run.
 useSession.subscribe(({ opened }, { opened: before }) => {
-  if (opened?.cursor !== before?.cursor || opened?.recording !== before?.recording) useAsked.getState().close()
+  if (opened?.cursor !== before?.cursor || opened?.recording !== before?.recording) useWhatIfStore.getState().close()
 })

@@ -3,14 +3,14 @@ import { messageName } from '../../engine/run/eventNames.ts'
 import { withEventNames } from '../../engine/run/placeActions.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { BranchOrigin } from '../branches.ts'
-import type { Opened } from '../opened.ts'
+import type { OpenRun } from '../opened.ts'
 
 /**
  * Returns the origin of a branch that delivers in-flight messages in the given order, in consecutive steps after the
  * cursor.
  */
-export function originOf(
-  { branch, cursor, recording }: Pick<Opened, 'branch' | 'cursor' | 'recording'>,
+export function branchOriginForOrder(
+  { branch, cursor, recording }: Pick<OpenRun, 'branch' | 'cursor' | 'recording'>,
   order: readonly MessageId[],
 ): BranchOrigin {
   const [action, ...later] = order.map((message, i): ScenarioAction => {

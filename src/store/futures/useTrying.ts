@@ -1,43 +1,46 @@
 import { useEffect, useState } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/explore/futures.ts'
-import type { Moment, Tried, TryingReport } from './tryOrders.ts'
+import type { ReorderingSummary, WhatIfReport, WhatIfRequest } from './tryOrders.ts'
 
 /** The progress and results of simulating all delivery orders after a step. */
-export interface Trying {
+export interface WhatIfSimulation {
   /** Undefined until the worker has reported which messages are in flight. */
-  readonly reordering: Tried | undefined
+  readonly reordering: ReorderingSummary | undefined
   readonly results: readonly DeliveryOrderOutcome[]
   readonly state: 'working' | 'done' | 'cancelled' | 'failed'
   /** The error message, if the simulation failed. */
   readonly why?: string
 }
 
-const BEGUN: Trying = { reordering: undefined, results: [], state: 'working' }
+const INITIAL_SIMULATION: WhatIfSimulation = { reordering: undefined, results: [], state: 'working' }
 
 /** Simulates all delivery orders in a worker. Stops the worker when the component unmounts. */
-export function useTrying({ scenario, step }: Moment): Trying & { readonly cancel: () => void } {
-  const [trying, setTrying] = useState(BEGUN)
-  const isOver = trying.state !== 'working'
+export function useWhatIfSimulation({
+  scenario,
+  step,
+}: WhatIfRequest): WhatIfSimulation & { readonly cancel: () => void } {
+  const [simulation, setSimulation] = useState(INITIAL_SIMULATION)
+  const isOver = simulation.state !== 'working'
   useEffect(() => {
     if (isOver) return
     const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
-    worker.addEventListener('message', ({ data }: MessageEvent<TryingReport>) =>
-      setTrying((before) => withReport(before, data)),
+    worker.addEventListener('message', ({ data }: MessageEvent<WhatIfReport>) =>
+      setSimulation((before) => withReport(before, data)),
     )
     worker.addEventListener('error', (event) => {
       event.preventDefault()
       const why = event.message || 'the simulator did not load. Check your connection'
-      setTrying((before) => withReport(before, { kind: 'failed', why }))
+      setSimulation((before) => withReport(before, { kind: 'failed', why }))
     })
-    worker.postMessage({ scenario, step } satisfies Moment)
+    worker.postMessage({ scenario, step } satisfies WhatIfRequest)
     return () => worker.terminate()
   }, [scenario, step, isOver])
-  return { ...trying, cancel: () => setTrying({ ...trying, state: 'cancelled' }) }
+  return { ...simulation, cancel: () => setSimulation({ ...simulation, state: 'cancelled' }) }
 }
 
-function withReport(before: Trying, report: TryingReport): Trying {
+function withReport(before: WhatIfSimulation, report: WhatIfReport): WhatIfSimulation {
   if (report.kind === 'begun') return { ...before, reordering: report.tried }
   if (report.kind === 'failed') return { ...before, state: 'failed', why: report.why }
-  const futures = [...before.results, ...report.futures]
-  return { ...before, results: futures, state: futures.length === before.reordering?.total ? 'done' : 'working' }
+  const results = [...before.results, ...report.futures]
+  return { ...before, results, state: results.length === before.reordering?.total ? 'done' : 'working' }
 }

@@ -1,8 +1,9 @@
-import { type Moment, type TryingReport, tryOrders } from './tryOrders.ts'
+import { simulateDeliveryOrders, type WhatIfReport, type WhatIfRequest } from './tryOrders.ts'
 
 /** This worker receives one request and simulates all delivery orders for it. */
 self.addEventListener(
   'message',
-  ({ data }: MessageEvent<Moment>) => void tryOrders(data, (report: TryingReport) => self.postMessage(report)),
+  ({ data }: MessageEvent<WhatIfRequest>) =>
+    void simulateDeliveryOrders(data, (report: WhatIfReport) => self.postMessage(report)),
   { once: true },
 )

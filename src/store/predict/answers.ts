@@ -1,35 +1,35 @@
 import { create } from 'zustand'
 import type { Recording } from '../../engine/record/recording.ts'
-import type { Answer } from '../../scene/predict/results.ts'
-import { shownRun } from '../inside.ts'
+import type { QuizAnswer } from '../../scene/predict/results.ts'
+import { getVisibleRun } from '../inside.ts'
 import { usePlayer } from '../player.ts'
 import { useSession } from '../session.ts'
 import { useView } from '../view.ts'
 
 type Run = Recording<unknown>
 
-const NONE: readonly Answer[] = []
+const NONE: readonly QuizAnswer[] = []
 /** Each branch has its own answers, which are garbage-collected with the branch's recording. */
-const useKept = create(() => ({ answers: new WeakMap<Run, readonly Answer[]>() }))
+const useAnswerStore = create(() => ({ answers: new WeakMap<Run, readonly QuizAnswer[]>() }))
 
-export const useAnswers = (run: Run) => useKept(({ answers }) => answers.get(run) ?? NONE)
+export const useQuizAnswers = (run: Run) => useAnswerStore(({ answers }) => answers.get(run) ?? NONE)
 
-export function keepAnswers(run: Run, all: readonly Answer[]): void {
-  useKept.setState(({ answers }) => ({ answers: answers.set(run, all) }))
+export function setQuizAnswers(run: Run, all: readonly QuizAnswer[]): void {
+  useAnswerStore.setState(({ answers }) => ({ answers: answers.set(run, all) }))
 }
 
 /** Moves to the point just before a step and asks the question about that step. */
-export function pose(run: Run, step: number): void {
+export function poseQuestion(run: Run, step: number): void {
   usePlayer.getState().seek(run.stopBefore(step))
   useView.setState({ posedQuestion: { step } })
 }
 
 /** Records the answer and plays the step. Only the first answer to a question is scored. */
-export function give(run: Run, answer: Answer): void {
+export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
   const { step } = answer.question
-  const all = useKept.getState().answers.get(run) ?? NONE
+  const all = useAnswerStore.getState().answers.get(run) ?? NONE
   if (!all.some(({ question }) => question.step === step))
-    keepAnswers(
+    setQuizAnswers(
       run,
       [...all, answer].sort((a, b) => a.question.step - b.question.step),
     )
@@ -42,8 +42,8 @@ export function give(run: Run, answer: Answer): void {
 }
 
 /** Asks the question about the next step. */
-export function beginAsking(): void {
-  const step = shownRun()?.frame.next?.index
+export function poseNextStepQuestion(): void {
+  const step = getVisibleRun()?.frame.next?.index
   // Keep an existing question, because the speaker window's mirror receives its question from the main window.
   if (step !== undefined) useView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
 }
@@ -53,8 +53,8 @@ useSession.subscribe(({ opened }, { opened: before }) => {
   const { posedQuestion } = useView.getState()
   const isSameRun = opened?.recording === before?.recording
   if (posedQuestion === undefined || (isSameRun && opened?.cursor === before?.cursor)) return
-  const about = posedQuestion.guess === undefined ? shownRun()?.frame.next?.index : opened?.cursor
-  if (!isSameRun || about !== posedQuestion.step) useView.setState({ posedQuestion: undefined })
+  const questionStep = posedQuestion.guess === undefined ? getVisibleRun()?.frame.next?.index : opened?.cursor
+  if (!isSameRun || questionStep !== posedQuestion.step) useView.setState({ posedQuestion: undefined })
 })
 
 useView.subscribe(({ predicting }, before) => {

@@ -1,13 +1,13 @@
 import { create } from 'zustand'
 import type { Sentence } from '../../engine/kernel/role.ts'
 
-export const LETTERS = ['A', 'B', 'C'] as const
+export const CHOICE_LETTERS = ['A', 'B', 'C'] as const
 
 /**
  * The part of the quiz that keyboard shortcuts and the narration use. The rest of the quiz code is loaded only in
  * Predict mode.
  */
-interface Asking {
+interface QuizControls {
   /** Replaces the narration: first the question, and after the answer a description of the step. */
   readonly sentence?: Sentence | undefined
   /** Picks a lettered choice by its index. Defined only while a question is open. */
@@ -16,4 +16,4 @@ interface Asking {
   readonly goToNextQuestion?: (() => void) | undefined
 }
 
-export const useAsking = create<Asking>()(() => ({}))
+export const useQuizControls = create<QuizControls>()(() => ({}))

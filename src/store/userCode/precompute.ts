@@ -6,11 +6,11 @@ import { getLoadedProtocol } from '../../protocols/registry.ts'
  * never waits for them. Returns undefined if the scenario can run at once. If the controller is aborted, by the
  * caller or by the user, the scenario must not be run.
  */
-export function precompute(scenario: Scenario, controller: AbortController): Promise<void> | undefined {
+export function precomputeUserFunctions(scenario: Scenario, controller: AbortController): Promise<void> | undefined {
   const { userCode } = getLoadedProtocol(scenario.lab).format
   if (userCode === undefined || userCode.isReady(scenario)) return undefined
   return import('./runInWorker.ts')
-    .then(({ runInWorker }) => runInWorker(scenario, controller))
+    .then(({ runUserFunctionsInWorker }) => runUserFunctionsInWorker(scenario, controller))
     .then((results) => {
       // Without a worker there are no results. The functions then run on the page, within the same limits.
       if (!controller.signal.aborted) userCode.adopt(scenario, results)

@@ -17,7 +17,7 @@ function startWorker(): Worker | undefined {
  * Resolves with the results of the scenario's user functions, or with undefined if aborted or if no worker can start.
  * Rejects if the worker crashes, because the functions must then not be tried again on the page's thread.
  */
-export async function runInWorker(scenario: Scenario, controller: AbortController): Promise<unknown> {
+export async function runUserFunctionsInWorker(scenario: Scenario, controller: AbortController): Promise<unknown> {
   if (controller.signal.aborted) return undefined
   const worker = startWorker()
   if (worker === undefined) return undefined

@@ -1,5 +1,5 @@
-import type { Attempt } from '../../store/challenge/attempts.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { ChallengeAttempt } from '../../store/challenge/attempts.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { actionWords } from '../timeline/words.ts'
 import styles from './ChallengePane.module.css'
@@ -7,7 +7,7 @@ import styles from './ChallengePane.module.css'
 /**
  * Lists the attempts at a challenge, with a bar for the number of conditions met. Clicking an attempt opens its branch.
  */
-export function Attempts({ opened, attempts }: { opened: Opened; attempts: readonly Attempt[] }) {
+export function Attempts({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
   const switchTo = useSession((session) => session.switchTo)
   return (
     <div className={styles.part}>

@@ -1,9 +1,13 @@
 import { useEffect } from 'react'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { allowedWords } from '../../store/challenge/allowed.ts'
-import { type Attempt, attemptOf, attemptsOf } from '../../store/challenge/attempts.ts'
-import { useHints } from '../../store/challenge/hints.ts'
-import type { Opened } from '../../store/opened.ts'
+import { describeAllowedMoves } from '../../store/challenge/allowed.ts'
+import {
+  type ChallengeAttempt,
+  evaluateChallengeAttempt,
+  listChallengeAttempts,
+} from '../../store/challenge/attempts.ts'
+import { useHintStore } from '../../store/challenge/hints.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -32,8 +36,8 @@ export function ChallengePane() {
     if (goal !== undefined && tree !== undefined) useView.getState().showPane('Goal')
   }, [goal, tree])
   if (opened === undefined || goal === undefined) return null
-  const now = attemptOf(opened, opened.branch) as Attempt
-  const attempts = attemptsOf(opened)
+  const now = evaluateChallengeAttempt(opened, opened.branch) as ChallengeAttempt
+  const attempts = listChallengeAttempts(opened)
   return (
     <section className={styles.pane} aria-label="Challenge" data-projected={presenting || undefined}>
       <div className={styles.part}>
@@ -68,7 +72,7 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
   const items = allowed.flatMap(({ do: verb }) => MESSAGE_ACTIONS[verb] ?? []).map((item) => `“${item}”`)
   return (
     <>
-      <p className={styles.allowed}>You may {allowedWords(allowed)}.</p>
+      <p className={styles.allowed}>You may {describeAllowedMoves(allowed)}.</p>
       {items.length > 0 && !presenting && (
         <>
           <p className={styles.allowed}>
@@ -86,7 +90,7 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
 const WORDS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
 
 /** Describes how many moves the solution took, and whether fewer moves are enough. */
-function solvedWords({ moves, isSampleSolution }: Attempt, { solution }: Scenario): string {
+function solvedWords({ moves, isSampleSolution }: ChallengeAttempt, { solution }: Scenario): string {
   const count = (deed: number) => (deed === 1 ? 'one move' : `${deed} moves`)
   if (isSampleSolution) return `This sample solution takes ${count(moves.length)}.`
   const solved = `Solved in ${count(moves.length)}`
@@ -97,11 +101,11 @@ function solvedWords({ moves, isSampleSolution }: Attempt, { solution }: Scenari
 }
 
 /** Shows the hints one at a time, and the buttons that restart the challenge or show a solution. */
-function Help({ opened, attempts }: { opened: Opened; attempts: readonly Attempt[] }) {
+function Help({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
   const { goal, hints = [], solution } = opened.scenario
   const name = goal?.says ?? ''
-  const taken = useHints((state) => state.taken[name] ?? 0)
-  const take = useHints((state) => state.take)
+  const taken = useHintStore((state) => state.taken[name] ?? 0)
+  const take = useHintStore((state) => state.take)
   const shown = attempts.find(({ isSampleSolution }) => isSampleSolution)
   const isSolved = attempts.some(({ met }) => met)
   const mayShow = solution !== undefined && (attempts.length > 0 || taken >= hints.length)

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { Property } from '../../engine/explore/property.ts'
-import { useCanBreak } from '../../store/explore/canBreak.ts'
+import { useModelCheckStore } from '../../store/explore/canBreak.ts'
 import styles from './AskButton.module.css'
 
 /** Closing the result returns the focus to the button of this property. */
@@ -8,7 +8,7 @@ let lastAsked: string | undefined
 
 /** The "Can this break?" button beside an invariant. While the result is open, the same button closes it. */
 export function AskButton({ property: { name, label } }: { property: Property }) {
-  const isAsked = useCanBreak(({ target }) => target?.property === name)
+  const isAsked = useModelCheckStore(({ target }) => target?.property === name)
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (lastAsked === name && document.activeElement === document.body) button.current?.focus()
@@ -24,7 +24,7 @@ export function AskButton({ property: { name, label } }: { property: Property })
       title={isAsked ? words : 'Starting from this step, search for events that would violate this invariant'}
       onClick={() => {
         lastAsked = name
-        const { startCheck, close } = useCanBreak.getState()
+        const { startCheck, close } = useModelCheckStore.getState()
         if (isAsked) close()
         else startCheck(name)
       }}

@@ -2,8 +2,8 @@ import { Play } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import type { Property } from '../../engine/explore/property.ts'
 import { defaultSearchSettings } from '../../engine/explore/questionAt.ts'
-import { type Allowed, useCanBreak } from '../../store/explore/canBreak.ts'
-import type { Found, WayShown } from '../../store/explore/search.ts'
+import { type FaultBudget, useModelCheckStore } from '../../store/explore/canBreak.ts'
+import type { ModelCheckProgress, NarratedCounterexample } from '../../store/explore/search.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { Button } from '../Button.tsx'
@@ -15,7 +15,7 @@ import styles from './CanBreak.module.css'
 import { answerTo, progressOf } from './words.ts'
 
 interface Fault {
-  readonly key: keyof Allowed
+  readonly key: keyof FaultBudget
   readonly label: string
   readonly title: string
   readonly isMessageLevel: boolean
@@ -55,7 +55,7 @@ const FAULTS: readonly Fault[] = [
 /** Shows the answer to "Can this break?": a counterexample, or the assumptions under which there is none. */
 export function CanBreak() {
   const numberOf = useStepNumber()
-  const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useCanBreak()
+  const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useModelCheckStore()
   const opened = useSession((session) => session.opened)
   const property = opened?.protocol.suite.properties.find(({ name }) => name === target?.property)
   if (opened === undefined || target === undefined || property === undefined) return null
@@ -114,7 +114,7 @@ export function CanBreak() {
   )
 }
 
-function Answer({ found, property }: { found: Found; property: Property }) {
+function Answer({ found, property }: { found: ModelCheckProgress; property: Property }) {
   return (
     <>
       <b className={found.outcome === 'violated' ? styles.yes : undefined}>{answerTo(found, property)}</b>{' '}
@@ -124,20 +124,20 @@ function Answer({ found, property }: { found: Found; property: Property }) {
 }
 
 /** Returns the current step if the current branch is this counterexample, and undefined otherwise. */
-const useCursorOn = (way: WayShown): number | undefined =>
+const useCursorOn = (way: NarratedCounterexample): number | undefined =>
   useSession(({ opened }) => {
     const origin = opened?.tree.branch(opened.branch).origin
     return origin?.action === way.origin.action ? opened?.cursor : undefined
   })
 
 /** The first click opens the counterexample at its first step. Each later click shows the next step. */
-function StepButton({ way }: { way: WayShown }) {
+function StepButton({ way }: { way: NarratedCounterexample }) {
   const cursor = useCursorOn(way)
   const next = way.steps.find(({ step }) => cursor !== undefined && step > cursor)
   return (
     <Button
       weight="solid"
-      onClick={() => (next ? usePlayer.getState().seek(next.step) : useCanBreak.getState().showCounterexample())}
+      onClick={() => (next ? usePlayer.getState().seek(next.step) : useModelCheckStore.getState().showCounterexample())}
       title="Show the run that violates the invariant. It opens as a new branch, and you can step through it with the → key."
     >
       <Play size={14} fill="currentColor" aria-hidden="true" />{' '}
@@ -147,7 +147,7 @@ function StepButton({ way }: { way: WayShown }) {
 }
 
 /** Lists the steps of the counterexample. While it is shown, the current step is highlighted and scrolled into view. */
-function Steps({ way }: { way: WayShown }) {
+function Steps({ way }: { way: NarratedCounterexample }) {
   const toneOf = useNodeTone()
   const cursor = useCursorOn(way)
   const list = useRef<HTMLOListElement>(null)
@@ -170,7 +170,7 @@ function Steps({ way }: { way: WayShown }) {
 }
 
 /** Lists the assumptions under which the result holds. */
-function Rules({ found, step, property }: { found: Found; step: string; property: Property }) {
+function Rules({ found, step, property }: { found: ModelCheckProgress; step: string; property: Property }) {
   return (
     <details className={styles.rules} open={found.outcome !== 'violated'}>
       <summary>Assumptions of this search (from step {step})</summary>

@@ -1,7 +1,7 @@
 import { DropdownMenu } from 'radix-ui'
 import { useRef, useState } from 'react'
 import type { CodeMutation } from '../../engine/scenario/bends.ts'
-import { type Form, formIn, setForm, shownScenario } from '../../store/explore/bending.ts'
+import { currentBranchScenario, getLineVariant, type LineVariant, setLineVariant } from '../../store/explore/bending.ts'
 import { useSession } from '../../store/session.ts'
 import menu from '../Menu.module.css'
 import { MenuInstruction } from '../Menu.tsx'
@@ -12,15 +12,15 @@ import styles from './LineForms.module.css'
  * Returns the possible mutations of a pseudocode line and its current variant, or undefined if the line cannot be
  * changed.
  */
-export function useBend(line: string): { readonly bend: CodeMutation; readonly form: Form } | undefined {
+export function useBend(line: string): { readonly bend: CodeMutation; readonly form: LineVariant } | undefined {
   const bend = useSession(({ opened }) => opened?.protocol.format.mutations?.find((one) => one.line === line))
-  const scenario = useSession(({ opened }) => opened && shownScenario(opened))
-  return bend === undefined || scenario === undefined ? undefined : { bend, form: formIn(scenario, line) }
+  const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
+  return bend === undefined || scenario === undefined ? undefined : { bend, form: getLineVariant(scenario, line) }
 }
 
 /** A menu that disables or replaces a line of pseudocode. A changed line also gets a Restore button. */
-export function LineForms({ bend, form, text }: { bend: CodeMutation; form: Form; text: string }) {
-  const set = (next: Form) => setForm(bend.line, text, next)
+export function LineForms({ bend, form, text }: { bend: CodeMutation; form: LineVariant; text: string }) {
+  const set = (next: LineVariant) => setLineVariant(bend.line, text, next)
   const forms = Object.entries(bend.instead ?? {})
   const [opening, setOpening] = useState<{ readonly instruction?: string }>()
   const trigger = useRef<HTMLButtonElement>(null)

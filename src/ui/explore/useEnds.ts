@@ -1,27 +1,27 @@
 import { useEffect, useState } from 'react'
 import type { PropertyVerdict } from '../../engine/explore/property.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { shownScenario } from '../../store/explore/bending.ts'
-import type { Ends } from '../../store/explore/ends.ts'
-import type { Opened } from '../../store/opened.ts'
+import { currentBranchScenario } from '../../store/explore/bending.ts'
+import type { FinalVerdicts } from '../../store/explore/ends.ts'
+import type { OpenRun } from '../../store/opened.ts'
 
 /** The verdicts of one property at the end of the run, with the original code and with the modified code. */
-export type End = Readonly<Record<keyof Ends, PropertyVerdict>>
+export type End = Readonly<Record<keyof FinalVerdicts, PropertyVerdict>>
 
 /**
  * Returns one entry per property, which is defined only if the user's code changes alter that property's final verdict.
  * Returns undefined if the code is unchanged or the comparison has not finished.
  */
-export function useEnds(opened: Opened | undefined): readonly (End | undefined)[] | undefined {
-  const shown = opened && shownScenario(opened)
+export function useEnds(opened: OpenRun | undefined): readonly (End | undefined)[] | undefined {
+  const shown = opened && currentBranchScenario(opened)
   const scenario = shown?.without === undefined && shown?.instead === undefined ? undefined : shown
-  const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: Ends }>()
+  const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: FinalVerdicts }>()
   useEffect(() => {
     if (scenario === undefined) return
     const worker = new Worker(new URL('../../store/explore/endsWorker.ts', import.meta.url), {
       type: 'module',
     })
-    worker.addEventListener('message', ({ data }: MessageEvent<Ends>) => {
+    worker.addEventListener('message', ({ data }: MessageEvent<FinalVerdicts>) => {
       worker.terminate()
       setKnown({ of: scenario, ends: data })
     })

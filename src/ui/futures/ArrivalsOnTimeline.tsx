@@ -1,7 +1,7 @@
 import { use } from 'react'
-import { laneOf, pointOnLine, type SpaceTime } from '../../scene/spaceTime.ts'
+import { laneOfNode, pointOnMessageArrow, type SpaceTimeLayout } from '../../scene/spaceTime.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
-import { useAsked } from '../../store/futures/asked.ts'
+import { useWhatIfStore } from '../../store/futures/asked.ts'
 import { useSession } from '../../store/session.ts'
 import { playheadPlace, playheadStep } from '../timeline/playhead.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
@@ -18,13 +18,13 @@ export function ArrivalsOnTimeline({
   trackY,
 }: {
   axis: StepAxis
-  layout: SpaceTime
+  layout: SpaceTimeLayout
   /** The y coordinate for arrivals at a receiver that has no lane. */
   trackY: number
 }) {
   const opened = useSession((session) => session.opened)
   const source = use(LaneSourceContext)
-  const order = useAsked((asked) => asked.previewedOrder)
+  const order = useWhatIfStore((asked) => asked.previewedOrder)
   if (opened === undefined || order.length === 0) return null
   const spacing = Math.max(CLOSEST, axis.spacing)
   const now = axis.x(playheadStep(playheadPlace(opened)))
@@ -32,10 +32,10 @@ export function ArrivalsOnTimeline({
   const first = Math.min(next, axis.width - (order.length - 1) * spacing)
   const arrivals = order.map((id, i) => {
     const record = opened.recording.message(id)
-    const to = laneOf(source, record?.to, record?.message)
+    const to = laneOfNode(source, record?.to, record?.message)
     const y = lanes.find(({ address }) => address === to)?.y ?? trackY
     const flight = messages.find((message) => message.id === id)
-    return { id, x: first + i * spacing, y, from: flight && pointOnLine(flight, now) }
+    return { id, x: first + i * spacing, y, from: flight && pointOnMessageArrow(flight, now) }
   })
   return (
     <g className={styles.arrivals}>

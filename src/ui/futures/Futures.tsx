@@ -1,12 +1,12 @@
 import { X } from 'lucide-react'
 import { use, useEffect, useMemo, useRef } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/explore/futures.ts'
-import { type Outcome, outcomesOf, sentenceOf } from '../../scene/futures.ts'
-import { useAsked } from '../../store/futures/asked.ts'
-import { originOf } from '../../store/futures/originOf.ts'
-import type { Tried } from '../../store/futures/tryOrders.ts'
-import { useTrying } from '../../store/futures/useTrying.ts'
-import type { Opened } from '../../store/opened.ts'
+import { groupByOutcome, summarizeOutcomes, type WhatIfOutcome } from '../../scene/futures.ts'
+import { useWhatIfStore } from '../../store/futures/asked.ts'
+import { branchOriginForOrder } from '../../store/futures/originOf.ts'
+import type { ReorderingSummary } from '../../store/futures/tryOrders.ts'
+import { useWhatIfSimulation } from '../../store/futures/useTrying.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
@@ -24,13 +24,13 @@ export function Futures() {
   return opened && <FuturesOf opened={opened} />
 }
 
-function FuturesOf({ opened }: { opened: Opened }) {
+function FuturesOf({ opened }: { opened: OpenRun }) {
   const { tree, branch, cursor, protocol } = opened
   const { scenario } = tree.branch(branch)
-  const { reordering, results, state, why, cancel } = useTrying({ scenario, step: cursor })
+  const { reordering, results, state, why, cancel } = useWhatIfSimulation({ scenario, step: cursor })
   const lab = use(LaneSourceContext)
   const outcomes = useMemo(
-    () => outcomesOf(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
+    () => groupByOutcome(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
     [results, protocol, lab, scenario],
   )
   useSaid(state === 'done' ? reordering : undefined, outcomes)
@@ -41,7 +41,7 @@ function FuturesOf({ opened }: { opened: Opened }) {
     const player = usePlayer.getState()
     player.seek(cursor)
     player.setSteppingMode('events')
-    useSession.getState().addBranch(originOf(opened, future.order))
+    useSession.getState().addBranch(branchOriginForOrder(opened, future.order))
     player.play()
   }
   return (
@@ -60,7 +60,7 @@ function FuturesOf({ opened }: { opened: Opened }) {
           weight="quiet"
           aria-label="Close"
           title="Close (Esc)"
-          onClick={useAsked.getState().close}
+          onClick={useWhatIfStore.getState().close}
         >
           <X size={18} aria-hidden="true" />
         </Button>
@@ -89,11 +89,11 @@ function FuturesOf({ opened }: { opened: Opened }) {
 }
 
 /** Shows a summary of the outcomes above the figure while the panel is open. */
-function useSaid(tried: Tried | undefined, outcomes: readonly Outcome[]): void {
+function useSaid(tried: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
   useEffect(() => {
     if (tried === undefined) return
     const { overrideNarration } = useView.getState()
-    overrideNarration(sentenceOf({ ...tried, moved: tried.travellers.length }, outcomes))
+    overrideNarration(summarizeOutcomes({ ...tried, moved: tried.travellers.length }, outcomes))
     return () => overrideNarration(undefined)
   }, [tried, outcomes])
 }

@@ -1,16 +1,16 @@
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, useState } from 'react'
 import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/explore/futures.ts'
-import { formatOrderCount, headingOf, type Outcome } from '../../scene/futures.ts'
+import { formatOrderCount, formatOutcomeHeading, type WhatIfOutcome } from '../../scene/futures.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
-import { useAsked } from '../../store/futures/asked.ts'
+import { useWhatIfStore } from '../../store/futures/asked.ts'
 import { Button } from '../Button.tsx'
 import { Choice } from '../Choice.tsx'
 import styles from './OutcomeCard.module.css'
 
 interface Props {
-  readonly outcome: Outcome
-  readonly all: readonly Outcome[]
+  readonly outcome: WhatIfOutcome
+  readonly all: readonly WhatIfOutcome[]
   readonly travellers: readonly ReorderedMessage[]
   onWatch(future: DeliveryOrderOutcome): void
 }
@@ -21,17 +21,17 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
   const [index, setIndex] = useState(0)
   const future = results[index] as DeliveryOrderOutcome
   const total = all.reduce((sum, other) => sum + other.results.length, 0)
-  const preview = () => useAsked.getState().previewOrder(future.order)
+  const preview = () => useWhatIfStore.getState().previewOrder(future.order)
   const chooseOrder = (value: string) => {
     setIndex(Number(value))
-    useAsked.getState().previewOrder((results[Number(value)] as DeliveryOrderOutcome).order)
+    useWhatIfStore.getState().previewOrder((results[Number(value)] as DeliveryOrderOutcome).order)
   }
   // The page's shortcuts ignore keys that are pressed in a select.
   const onKeyDown = (event: KeyboardEvent) => {
     if (!(event.target instanceof HTMLSelectElement) || !['Enter', 'Escape'].includes(event.key)) return
     event.preventDefault()
     if (event.key === 'Enter') onWatch(future)
-    else useAsked.getState().close()
+    else useWhatIfStore.getState().close()
   }
   return (
     <li
@@ -42,7 +42,7 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
       onFocus={preview}
       onKeyDown={onKeyDown}
     >
-      <h3>{headingOf(outcome, all)}</h3>
+      <h3>{formatOutcomeHeading(outcome, all)}</h3>
       <p>{formatOrderCount(results.length, total)}</p>
       {violated.map((label) => (
         <p key={label} className={styles.violation}>

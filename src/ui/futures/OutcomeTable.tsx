@@ -1,11 +1,11 @@
 import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/explore/futures.ts'
-import { headingOf, type Outcome } from '../../scene/futures.ts'
+import { formatOutcomeHeading, type WhatIfOutcome } from '../../scene/futures.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { PlainTable } from '../TwinTable.tsx'
 import styles from './Futures.module.css'
 
 interface Props {
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly WhatIfOutcome[]
   readonly travellers: readonly ReorderedMessage[]
 }
 
@@ -23,7 +23,7 @@ export function OutcomeTable({ outcomes, travellers }: Props) {
         caption="Outcomes of all delivery orders"
         titles={['Outcome', 'Orders', 'Violated invariants', 'Example order']}
         rows={outcomes.map((outcome) => [
-          headingOf(outcome, outcomes),
+          formatOutcomeHeading(outcome, outcomes),
           outcome.results.length,
           outcome.violated.join(', ') || 'none',
           formatOrder(outcome.results[0] as DeliveryOrderOutcome),

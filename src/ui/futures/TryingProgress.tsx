@@ -1,4 +1,4 @@
-import type { Trying } from '../../store/futures/useTrying.ts'
+import type { WhatIfSimulation } from '../../store/futures/useTrying.ts'
 import { Button } from '../Button.tsx'
 import styles from './TryingProgress.module.css'
 
@@ -12,7 +12,7 @@ export function TryingProgress({
   why,
   onCancel,
 }: {
-  state: Trying['state']
+  state: WhatIfSimulation['state']
   done: number
   total: number | undefined
   why: string | undefined

@@ -1,11 +1,11 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
-import type { Way } from '../../scene/way.ts'
-import { refusals } from '../../store/challenge/allowed.ts'
-import { giveUp, type Thing, useHand } from '../../store/hand.ts'
-import { shownRun } from '../../store/inside.ts'
-import { perform } from '../../store/perform.ts'
+import type { TravelPath } from '../../scene/way.ts'
+import { validateChallengeMoves } from '../../store/challenge/allowed.ts'
+import { cancelDrag, type DraggableItem, useDragStore } from '../../store/hand.ts'
+import { getVisibleRun } from '../../store/inside.ts'
+import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import type { DrawnMessage } from '../MessageLayer.tsx'
@@ -27,15 +27,15 @@ export function Hands({
   onDragStart,
 }: {
   box: RefObject<HTMLElement | null>
-  messages: readonly DrawnMessage<Way>[]
+  messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   getDragBehavior: HoldOf | undefined
   nodeAt(event: PointerEvent): Address | undefined
   onDragStart(): void
 }) {
-  const held = useHand((hand) => hand.item)
+  const held = useDragStore((hand) => hand.item)
   const holdFor: HoldOf = (thing) => {
-    const opened = shownRun()
+    const opened = getVisibleRun()
     return 'message' in thing ? opened && messageHold(opened, thing.message, messages, zoom) : getDragBehavior?.(thing)
   }
   useDrag(
@@ -57,7 +57,7 @@ export function Hands({
   return hold && <Held key={JSON.stringify(held)} behavior={hold} box={box} />
 }
 
-function thingOf(target: Element, node: Address | undefined): Thing | undefined {
+function thingOf(target: Element, node: Address | undefined): DraggableItem | undefined {
   const { message, grip } = target.closest<SVGElement>('[data-message], [data-grip]')?.dataset ?? {}
   if (message !== undefined) return { message: Number(message) }
   if (grip !== undefined) return { grip }
@@ -65,17 +65,17 @@ function thingOf(target: Element, node: Address | undefined): Thing | undefined 
 }
 
 function letGo(prospect: Prospect | undefined): void {
-  giveUp()
-  if (prospect !== undefined && prospect.actions.length > 0) perform(prospect.actions)
+  cancelDrag()
+  if (prospect !== undefined && prospect.actions.length > 0) performAction(prospect.actions)
 }
 
 function Held({ behavior, box }: { behavior: Hold; box: RefObject<HTMLElement | null> }) {
-  const pull = useHand((hand) => hand.gesture)
+  const pull = useDragStore((hand) => hand.gesture)
   const opened = useSession((session) => session.opened)
   const say = useView((view) => view.overrideNarration)
   const [place, setPlace] = useState(behavior.start)
   const prospect = behavior.preview(pull ? behavior.targetAt(pull) : place, pull?.to)
-  const [refusal] = opened && prospect.actions.length > 0 ? refusals(opened, prospect.actions) : []
+  const [refusal] = opened && prospect.actions.length > 0 ? validateChallengeMoves(opened, prospect.actions) : []
   const says = useKept(refusal ? [refusal.text] : prospect.description, isSameData)
   useEffect(() => {
     say(says)

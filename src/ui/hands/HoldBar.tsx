@@ -1,6 +1,6 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { type RefObject, useEffect, useRef } from 'react'
-import { giveUp } from '../../store/hand.ts'
+import { cancelDrag } from '../../store/hand.ts'
 import { Button } from '../Button.tsx'
 import styles from './Hands.module.css'
 
@@ -35,7 +35,7 @@ export function HoldBar({
       tabIndex={-1}
       aria-label={`${title}: use the arrow keys to move, Enter to apply, Escape to cancel`}
       onBlur={({ currentTarget, relatedTarget }) => {
-        if (relatedTarget !== null && !currentTarget.contains(relatedTarget)) giveUp()
+        if (relatedTarget !== null && !currentTarget.contains(relatedTarget)) cancelDrag()
       }}
     >
       <Button aria-label="Move back" onClick={() => onMove(-1)}>
@@ -47,7 +47,7 @@ export function HoldBar({
       <Button onClick={onApply}>
         Apply <kbd>Enter</kbd>
       </Button>
-      <Button onClick={giveUp}>
+      <Button onClick={cancelDrag}>
         Cancel <kbd>Esc</kbd>
       </Button>
     </div>

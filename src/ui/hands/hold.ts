@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { Sentence } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { Point } from '../../scene/geometry.ts'
-import type { Pull, Thing } from '../../store/hand.ts'
+import type { DragGesture, DraggableItem } from '../../store/hand.ts'
 
 /** The effect of dropping the dragged item at its current target. */
 export interface Prospect {
@@ -21,10 +21,10 @@ export interface Hold<Place = unknown> {
   /** Describes the operation, such as "Move 32 along the ring". */
   readonly title: string
   readonly start: Place
-  targetAt(pull: Pull): Place
+  targetAt(pull: DragGesture): Place
   adjacentTarget(place: Place, side: -1 | 1): Place
   preview(place: Place, pointer?: Point): Prospect
 }
 
 /** Returns the drag behavior of an item, or undefined if the item cannot be moved now. */
-export type HoldOf = (thing: Thing) => Hold | undefined
+export type HoldOf = (thing: DraggableItem) => Hold | undefined

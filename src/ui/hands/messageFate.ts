@@ -1,8 +1,8 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import { callSegment, changeSegment, errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
 import type { MessageRecord } from '../../engine/record/step.ts'
-import { refusals } from '../../store/challenge/allowed.ts'
-import type { Opened } from '../../store/opened.ts'
+import { validateChallengeMoves } from '../../store/challenge/allowed.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import type { Prospect } from './hold.ts'
 
 /**
@@ -17,12 +17,12 @@ const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b
  * Returns the drop targets, from earliest delivery to loss. In Predict mode the messages are not sorted, because that
  * would reveal their arrival order.
  */
-export function fatesOf({ frame }: Opened): Fate[] {
+export function fatesOf({ frame }: OpenRun): Fate[] {
   const flying = frame.revealsFuture ? frame.inFlight.toSorted(byArrival) : frame.inFlight
   return ['now', ...flying.map(({ id }) => id), 'lost']
 }
 
-export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit<Prospect, 'ghost'> {
+export function outcomeOf(opened: OpenRun, held: MessageRecord, fate: Fate): Omit<Prospect, 'ghost'> {
   const { frame, protocol } = opened
   const other = frame.inFlight.find(({ id }) => id === fate && id !== held.id)
   const name = ({ message, from, to }: MessageRecord) =>
@@ -49,7 +49,7 @@ export function outcomeOf(opened: Opened, held: MessageRecord, fate: Fate): Omit
   const ms = Math.floor(((late.dueAt_us ?? 0) - (early.dueAt_us ?? 0)) / 1000) + 1
   const actions = [{ do: 'delay', message: early.id, ms }]
   // A challenge may forbid the delay but allow an immediate delivery, which gives the same order.
-  if (refusals(opened, actions).length > 0) return atOnce(late, early)
+  if (validateChallengeMoves(opened, actions).length > 0) return atOnce(late, early)
   return {
     description:
       early === held

@@ -1,15 +1,15 @@
 import { least, range } from 'd3-array'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { distance, type Point, shortOf } from '../../scene/geometry.ts'
-import { type Way, wayPoint } from '../../scene/way.ts'
-import type { Pull } from '../../store/hand.ts'
-import type { Opened } from '../../store/opened.ts'
+import { distance, type Point, pointBeforeEnd } from '../../scene/geometry.ts'
+import { pointOnTravelPath, type TravelPath } from '../../scene/way.ts'
+import type { DragGesture } from '../../store/hand.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import type { DrawnMessage } from '../MessageLayer.tsx'
 import { GhostRing, GhostTag } from './Ghost.tsx'
 import type { Hold } from './hold.ts'
 import { type Fate, fatesOf, outcomeOf } from './messageFate.ts'
 
-type Drawn = DrawnMessage<Way>
+type Drawn = DrawnMessage<TravelPath>
 
 /**
  * Distances in pixels before zoom: how close the pointer must be to hit a message, how far it may overshoot a message
@@ -21,14 +21,14 @@ const AWAY = 52
 /** The number of points at which a path is sampled to measure the distance from it. */
 const SAMPLES = 40
 
-const restOf = ({ curve, rest }: Drawn) => wayPoint(curve, rest)
+const restOf = ({ curve, rest }: Drawn) => pointOnTravelPath(curve, rest)
 const widthOf = ({ small, width }: Drawn) => (small ? 0 : width)
 
 /**
  * Returns the drag behavior of a message in flight. A message that is not drawn can still be moved with the keyboard.
  */
 export function messageHold(
-  opened: Opened,
+  opened: OpenRun,
   id: MessageId,
   messages: readonly Drawn[],
   zoom: number,
@@ -60,7 +60,7 @@ export function messageHold(
             />
           )}
           <GhostTag
-            at={above ?? pointer ?? wayPoint(drawn.curve, fate === 'now' ? 1 : drawn.rest)}
+            at={above ?? pointer ?? pointOnTravelPath(drawn.curve, fate === 'now' ? 1 : drawn.rest)}
             text={fate === 'lost' ? `✕ ${drawn.label}` : drawn.label}
             isLost={fate === 'lost'}
             zoom={zoom}
@@ -72,7 +72,7 @@ export function messageHold(
   }
 }
 
-function fateAt(held: Drawn, others: readonly Drawn[], { from, to }: Pull, zoom: number): Fate {
+function fateAt(held: Drawn, others: readonly Drawn[], { from, to }: DragGesture, zoom: number): Fate {
   const length = distance(from, to)
   if (length < NEAR * zoom) return held.id
   const under = (point: Point) => {
@@ -81,12 +81,12 @@ function fateAt(held: Drawn, others: readonly Drawn[], { from, to }: Pull, zoom:
   }
   const on = under(to)
   if (on !== undefined) return on
-  if (distance(to, wayPoint(held.curve, 1)) <= 2 * NEAR * zoom) return 'now'
+  if (distance(to, pointOnTravelPath(held.curve, 1)) <= 2 * NEAR * zoom) return 'now'
   for (const back of range(0, Math.min(PAST * zoom, length - NEAR * zoom), NEAR / 2)) {
-    const passed = under(shortOf(from, to, back))
+    const passed = under(pointBeforeEnd(from, to, back))
     if (passed !== undefined) return passed
   }
-  const way = [from, ...range(SAMPLES + 1).map((i) => wayPoint(held.curve, i / SAMPLES))]
+  const way = [from, ...range(SAMPLES + 1).map((i) => pointOnTravelPath(held.curve, i / SAMPLES))]
   return way.every((point) => distance(point, to) > AWAY * zoom) ? 'lost' : held.id
 }
 

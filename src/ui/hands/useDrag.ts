@@ -1,13 +1,13 @@
 import { type RefObject, useEffect, useEffectEvent } from 'react'
 import { distance, type Point } from '../../scene/geometry.ts'
-import { giveUp, type Pull, type Thing, takeHold, useHand } from '../../store/hand.ts'
+import { cancelDrag, type DragGesture, type DraggableItem, startDrag, useDragStore } from '../../store/hand.ts'
 import { pointIn } from '../pointIn.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
 const SLACK = 8
 
 interface Press {
-  readonly thing: Thing
+  readonly thing: DraggableItem
   readonly from: Point
   isDrag: boolean
 }
@@ -20,8 +20,8 @@ interface Press {
  */
 export function useDrag(
   box: RefObject<HTMLElement | null>,
-  thingAt: (event: PointerEvent) => Thing | undefined,
-  onLetGo: (thing: Thing, pull: Pull) => void,
+  thingAt: (event: PointerEvent) => DraggableItem | undefined,
+  onLetGo: (thing: DraggableItem, pull: DragGesture) => void,
 ): void {
   const find = useEffectEvent(thingAt)
   const letGo = useEffectEvent(onLetGo)
@@ -37,23 +37,23 @@ export function useDrag(
     const pointOf = ({ clientX, clientY }: PointerEvent) => pointIn({ currentTarget: figure, clientX, clientY })
     const cancel = () => {
       press = undefined
-      giveUp()
+      cancelDrag()
     }
     const move = (event: PointerEvent) => {
       if (event.buttons === 0 && !press?.isDrag) press = undefined
       if (press === undefined || !event.isPrimary) return
       const pull = { from: press.from, to: pointOf(event) }
       if (press.isDrag) {
-        if (useHand.getState().item !== undefined) useHand.setState({ gesture: pull })
+        if (useDragStore.getState().item !== undefined) useDragStore.setState({ gesture: pull })
       } else if (distance(pull.from, pull.to) >= SLACK) {
         press.isDrag = true
         wasDrag = true
         figure.setPointerCapture(event.pointerId)
-        takeHold(press.thing, pull)
+        startDrag(press.thing, pull)
       }
     }
     const release = (event: PointerEvent) => {
-      if (press?.isDrag && useHand.getState().item !== undefined)
+      if (press?.isDrag && useDragStore.getState().item !== undefined)
         letGo(press.thing, { from: press.from, to: pointOf(event) })
       press = undefined
     }
@@ -77,7 +77,7 @@ export function useDrag(
     })
     return () => {
       listening.abort()
-      giveUp()
+      cancelDrag()
     }
   }, [box])
 }

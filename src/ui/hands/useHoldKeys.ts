@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
-import { giveUp } from '../../store/hand.ts'
+import { cancelDrag } from '../../store/hand.ts'
 
 const SIDES: Readonly<Record<string, -1 | 1>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }
 /** The number of positions that an arrow key moves while Shift is held. */
@@ -12,7 +12,7 @@ export function useHoldKeys(move: (side: -1 | 1) => void, letGo: () => void): vo
     if (event.altKey || event.ctrlKey || event.metaKey || target.closest('dialog, [role=menu]')) return
     const side = SIDES[event.key]
     if (side !== undefined) for (let i = 0; i < (event.shiftKey ? STRIDE : 1); i++) move(side)
-    else if (event.key === 'Escape') giveUp()
+    else if (event.key === 'Escape') cancelDrag()
     else if (event.key === 'Enter' && target.closest('button, a') === null) letGo()
     else return
     event.preventDefault()

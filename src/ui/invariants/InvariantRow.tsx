@@ -1,6 +1,6 @@
 import type { Property, PropertyVerdict } from '../../engine/explore/property.ts'
 import { formatInvariantStatus, type InvariantStatus } from '../../scene/invariantStatus.ts'
-import { nextTurn, type Turn } from '../../scene/propertyHistory.ts'
+import { nextPropertyChange, type PropertyStatusChange } from '../../scene/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
@@ -35,14 +35,14 @@ export function InvariantRow({
   verdict: PropertyVerdict
   status: InvariantStatus
   end: End | undefined
-  turns: readonly Turn[]
+  turns: readonly PropertyStatusChange[]
   cursor: number
   revealsFuture: boolean
   /** The pane that explains a violation. */
   pane: PaneId | undefined
 }) {
   const numberOf = useStepNumber()
-  const target = nextTurn(turns, cursor)
+  const target = nextPropertyChange(turns, cursor)
   const unchanging = verdict.isUndecided ? 'This invariant has nothing to check in this run.' : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns, numberOf(target.step))
   return (
@@ -72,7 +72,11 @@ export function InvariantRow({
   )
 }
 
-function formatTurn({ step, holds, isUndecided }: Turn, turns: readonly Turn[], number: string): string {
+function formatTurn(
+  { step, holds, isUndecided }: PropertyStatusChange,
+  turns: readonly PropertyStatusChange[],
+  number: string,
+): string {
   if (isUndecided) return `Go to step ${number}, where this invariant cannot be checked.`
   if (!holds) return `Go to step ${number}, where this invariant becomes false.`
   return turns.some((turn) => turn.step < step)

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react'
-import { meantBy } from '../../scene/mention.ts'
-import { nameOfTerm, withTerms } from '../../scene/terms.ts'
-import type { Opened } from '../../store/opened.ts'
+import { resolveMention } from '../../scene/mention.ts'
+import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/terms.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { askWhy } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
 import { viewportRect } from '../cssZoom.ts'
@@ -15,7 +15,7 @@ import { usePointed } from './usePointed.ts'
  * Highlights the hovered item everywhere on the page, shows the definition of a glossary term, and offers the "Why?"
  * actions.
  */
-export function Pointing({ opened }: { opened: Opened }) {
+export function Pointing({ opened }: { opened: OpenRun }) {
   const { glossary } = useExplaining()
   const { mark, isHeld } = usePointed(opened.frame.last ?? opened.recording)
   useEffect(() => {
@@ -24,13 +24,13 @@ export function Pointing({ opened }: { opened: Opened }) {
   }, [mark, opened])
   if (!mark?.isConnected) return null
   const mention = isHeld ? mentionOf(mark) : undefined
-  const term = mark.dataset.term ?? withTerms(mention?.text ?? '', glossary).find((one) => one.term)?.term
+  const term = mark.dataset.term ?? splitAtGlossaryTerms(mention?.text ?? '', glossary).find((one) => one.term)?.term
   if (term === undefined && mention === undefined) return null
   return (
     <Card beside={mark}>
       {term !== undefined && (
         <p>
-          <b>{nameOfTerm(term)}</b> {glossary[term]}
+          <b>{glossaryTermName(term)}</b> {glossary[term]}
         </p>
       )}
       {mention && (
@@ -40,7 +40,9 @@ export function Pointing({ opened }: { opened: Opened }) {
       )}
       {mention && mention.kind !== 'node' && (
         <Button
-          onClick={() => askWhy({ tab: 'effects', step: meantBy(mention, opened.frame, opened.protocol).origin ?? 0 })}
+          onClick={() =>
+            askWhy({ tab: 'effects', step: resolveMention(mention, opened.frame, opened.protocol).origin ?? 0 })
+          }
         >
           Show effects
         </Button>

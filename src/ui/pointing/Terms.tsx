@@ -1,9 +1,9 @@
-import { withTerms } from '../../scene/terms.ts'
+import { splitAtGlossaryTerms } from '../../scene/terms.ts'
 import { useExplaining } from '../why/explaining.ts'
 
 /** Renders a text and marks the lab's glossary terms in it, so that hovering shows their definitions. */
 export function Terms({ text }: { text: string }) {
-  return withTerms(text, useExplaining().glossary).map((piece, i) =>
+  return splitAtGlossaryTerms(text, useExplaining().glossary).map((piece, i) =>
     piece.term === undefined ? (
       piece.text
     ) : (

@@ -1,5 +1,5 @@
-import { type Meant, type Mention, meantBy } from '../../scene/mention.ts'
-import type { Opened } from '../../store/opened.ts'
+import { type Mention, type MentionTargets, resolveMention } from '../../scene/mention.ts'
+import type { OpenRun } from '../../store/opened.ts'
 
 export type Mark = HTMLElement | SVGElement
 
@@ -15,7 +15,11 @@ export const mentionOf = ({ dataset }: Mark): Mention | undefined =>
 
 const nodeOf = ({ dataset }: Mark) => dataset.node ?? dataset.card ?? dataset.lane ?? dataset.laneOf
 
-function isMeant(mark: Mark, { kind, text }: Mention, { nodes, messages, steps, lines, fields }: Meant): boolean {
+function isMeant(
+  mark: Mark,
+  { kind, text }: Mention,
+  { nodes, messages, steps, lines, fields }: MentionTargets,
+): boolean {
   const { message, flight, flying, event, line, field, key, pointer } = mark.dataset
   if (key !== undefined) return kind !== 'node' && key === text
   if (line !== undefined) return lines.includes(line)
@@ -39,12 +43,12 @@ function isMeant(mark: Mark, { kind, text }: Mention, { nodes, messages, steps, 
  * Highlights all elements that represent the same thing as `source`, and returns a function that removes the highlight.
  * It works through the data attributes that all labs set, so no figure has to re-render.
  */
-export function light(page: HTMLElement, source: Mark, { frame, protocol }: Opened): () => void {
+export function light(page: HTMLElement, source: Mark, { frame, protocol }: OpenRun): () => void {
   const pieces = [...page.querySelectorAll<Mark>('[data-testid="narration"] [data-mention]')]
   const node = nodeOf(source)
   const own = mentionOf(source) ?? (node === undefined ? undefined : { kind: 'node' as const, text: node })
   const mentions = (own ? [own] : pieces.flatMap((piece) => mentionOf(piece) ?? []))
-    .map((mention) => [mention, meantBy(mention, frame, protocol)] as const)
+    .map((mention) => [mention, resolveMention(mention, frame, protocol)] as const)
     .filter((pair) => own !== undefined || isMeant(source, ...pair))
   const lit = [
     ...pieces.filter(({ dataset }) =>

@@ -1,4 +1,4 @@
-import { procedureOf } from '../../scene/predict/question.ts'
+import { findStartingProcedure } from '../../scene/predict/question.ts'
 import { CodePane } from '../CodePane.tsx'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
@@ -9,7 +9,7 @@ import type { Quiz } from './useQuiz.ts'
  */
 export function AskedCode({ quiz: { question, guess, choices, choose, context } }: { quiz: Quiz }) {
   const step = question && !guess ? context.recording.step(question.step) : undefined
-  const procedure = step && procedureOf(step, context)
+  const procedure = step && findStartingProcedure(step, context)
   if (procedure === undefined)
     return (
       <div className={styles.ran}>

@@ -1,4 +1,4 @@
-import { LETTERS } from '../../store/predict/asking.ts'
+import { CHOICE_LETTERS } from '../../store/predict/asking.ts'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
 
@@ -6,7 +6,7 @@ import type { Quiz } from './useQuiz.ts'
  * Shows a button for every choice, including choices that have no shape in the figure. Up to three choices get letters.
  */
 export function Choices({ quiz: { choices, highlighted, highlight, choose } }: { quiz: Quiz }) {
-  const isLettered = choices.length <= LETTERS.length
+  const isLettered = choices.length <= CHOICE_LETTERS.length
   return (
     <div
       className={styles.choices}
@@ -26,7 +26,7 @@ export function Choices({ quiz: { choices, highlighted, highlight, choose } }: {
           onFocus={() => highlight(choice)}
           onBlur={() => highlight(undefined)}
         >
-          {isLettered && <kbd>{LETTERS[i]}</kbd>}{' '}
+          {isLettered && <kbd>{CHOICE_LETTERS[i]}</kbd>}{' '}
           {choice.line ? <code>{choice.label}</code> : <span>{choice.label}</span>}{' '}
           {choice.detail && <small>{choice.detail}</small>}
         </button>

@@ -1,9 +1,9 @@
 import { type ComponentProps, useEffect, useState } from 'react'
-import type { Asker } from '../../scene/predict/question.ts'
+import type { QuestionGenerator } from '../../scene/predict/question.ts'
 import type { Predict } from './Predict.tsx'
 
 type Props = Omit<ComponentProps<typeof Predict>, 'askers'> & {
-  loadQuestions: (() => Promise<{ askers: readonly Asker[] }>) | undefined
+  loadQuestions: (() => Promise<{ askers: readonly QuestionGenerator[] }>) | undefined
 }
 
 /**
@@ -11,7 +11,7 @@ type Props = Omit<ComponentProps<typeof Predict>, 'askers'> & {
  * retry.
  */
 export function LazyPredict({ loadQuestions, ...props }: Props) {
-  const [loaded, setLoaded] = useState<{ View: typeof Predict; askers: readonly Asker[] } | 'failed'>()
+  const [loaded, setLoaded] = useState<{ View: typeof Predict; askers: readonly QuestionGenerator[] } | 'failed'>()
   useEffect(() => {
     Promise.all([import('./Predict.tsx'), loadQuestions?.()]).then(
       ([module, own]) => setLoaded({ View: module.Predict, askers: own?.askers ?? [] }),

@@ -1,7 +1,7 @@
 import type { RefObject } from 'react'
 import { createPortal } from 'react-dom'
-import type { Asker } from '../../scene/predict/question.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { QuestionGenerator } from '../../scene/predict/question.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { QuizPane } from './QuizPane.tsx'
 import { ShowOfHands } from './ShowOfHands.tsx'
@@ -18,8 +18,8 @@ export function Predict({
   figure,
   sidebarClass,
 }: {
-  opened: Opened
-  askers: readonly Asker[]
+  opened: OpenRun
+  askers: readonly QuestionGenerator[]
   figure: RefObject<HTMLElement | null>
   sidebarClass: string | undefined
 }) {

@@ -1,7 +1,7 @@
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { pose } from '../../store/predict/answers.ts'
-import { LETTERS } from '../../store/predict/asking.ts'
+import { poseQuestion } from '../../store/predict/answers.ts'
+import { CHOICE_LETTERS } from '../../store/predict/asking.ts'
 import { Button } from '../Button.tsx'
 import { Cover } from '../Cover.tsx'
 import { AskedCode } from './AskedCode.tsx'
@@ -51,9 +51,9 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
             </Button>
           )}
           {question && guess && (
-            <Button onClick={() => pose(context.recording, question.step)}>Replay this step</Button>
+            <Button onClick={() => poseQuestion(context.recording, question.step)}>Replay this step</Button>
           )}
-          {isOpen && question.choices.length > LETTERS.length && (
+          {isOpen && question.choices.length > CHOICE_LETTERS.length && (
             <Button weight="quiet" onClick={() => quiz.setNarrowed(!isNarrowed)}>
               {isNarrowed ? 'Show all answers' : 'Show only three choices'}
             </Button>

@@ -1,6 +1,6 @@
-import { csvOfAnswers } from '../../scene/predict/results.ts'
+import { formatAnswersCsv } from '../../scene/predict/results.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { keepAnswers, pose } from '../../store/predict/answers.ts'
+import { poseQuestion, setQuizAnswers } from '../../store/predict/answers.ts'
 import { Button } from '../Button.tsx'
 import { download } from '../download.ts'
 import styles from './Quiz.module.css'
@@ -10,10 +10,10 @@ import type { Quiz } from './useQuiz.ts'
 const BYTE_ORDER_MARK = '\uFEFF'
 
 export function Results({ quiz: { answers, steps, context }, title }: { quiz: Quiz; title: string }) {
-  const save = () => download('predictions.csv', 'text/csv', BYTE_ORDER_MARK, csvOfAnswers(title, answers, context))
+  const save = () => download('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatAnswersCsv(title, answers, context))
   const startOver = () => {
-    keepAnswers(context.recording, [])
-    if (steps[0] !== undefined) pose(context.recording, steps[0])
+    setQuizAnswers(context.recording, [])
+    if (steps[0] !== undefined) poseQuestion(context.recording, steps[0])
   }
   return (
     <div className={styles.results}>

@@ -1,4 +1,4 @@
-import { pose } from '../../store/predict/answers.ts'
+import { poseQuestion } from '../../store/predict/answers.ts'
 import styles from './Quiz.module.css'
 import { StopButton } from './StopButton.tsx'
 import type { Quiz } from './useQuiz.ts'
@@ -29,7 +29,7 @@ export function Series({ quiz: { steps, answers, question, context } }: { quiz: 
               data-state={state}
               aria-current={step === question?.step}
               aria-label={`Question ${i + 1}: ${{ open: 'not answered', right: 'correct', wrong: 'incorrect' }[state]}`}
-              onClick={() => pose(context.recording, step)}
+              onClick={() => poseQuestion(context.recording, step)}
             >
               {{ open: i + 1, right: '✓', wrong: '✕' }[state]}
             </button>

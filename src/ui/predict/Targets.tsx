@@ -1,5 +1,5 @@
-import type { Question } from '../../scene/predict/question.ts'
-import { LETTERS } from '../../store/predict/asking.ts'
+import type { QuizQuestion } from '../../scene/predict/question.ts'
+import { CHOICE_LETTERS } from '../../store/predict/asking.ts'
 import styles from './Targets.module.css'
 import { useOutlines } from './useOutlines.ts'
 import type { Quiz } from './useQuiz.ts'
@@ -8,7 +8,7 @@ import type { Quiz } from './useQuiz.ts'
  * Outlines the clickable choices in the figure. After the answer, it shows only the user's guess and the correct
  * choice.
  */
-export function Targets({ quiz, question, figure }: { quiz: Quiz; question: Question; figure: HTMLElement }) {
+export function Targets({ quiz, question, figure }: { quiz: Quiz; question: QuizQuestion; figure: HTMLElement }) {
   const { choices, guess, highlighted, highlight, choose } = quiz
   const outlines = useOutlines(figure, question.choices)
   const shown = guess ? [...new Set([guess, question.right])] : choices
@@ -17,7 +17,9 @@ export function Targets({ quiz, question, figure }: { quiz: Quiz; question: Ques
       {shown.map((choice, place) => {
         const own = outlines.filter(({ label }) => label === choice.label)
         const state = guess === undefined ? 'open' : choice.isRight ? 'right' : 'wrong'
-        const sign = { open: choices.length <= LETTERS.length && LETTERS[place], right: '✓', wrong: '✕' }[state]
+        const sign = { open: choices.length <= CHOICE_LETTERS.length && CHOICE_LETTERS[place], right: '✓', wrong: '✕' }[
+          state
+        ]
         const at = own[0]?.badge
         return (
           // biome-ignore lint/a11y/noStaticElementInteractions: each has a button in the list of answers

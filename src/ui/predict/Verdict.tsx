@@ -1,5 +1,5 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import { reasonOf } from '../../scene/predict/results.ts'
+import { explainCorrectAnswer } from '../../scene/predict/results.ts'
 import styles from './Quiz.module.css'
 import type { Quiz } from './useQuiz.ts'
 
@@ -23,7 +23,7 @@ export function Verdict({ quiz: { question, guess, isPosed, context } }: { quiz:
             <mark>
               ✓ {guess.isRight ? 'Correct' : 'Correct answer'}: {question.right.label}.
             </mark>{' '}
-            {reasonOf(question, context)}
+            {explainCorrectAnswer(question, context)}
           </p>
         </>
       )}

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react'
 import type { Point } from '../../scene/geometry.ts'
-import type { Choice } from '../../scene/predict/question.ts'
+import type { QuizChoice } from '../../scene/predict/question.ts'
 
 /** The outline of a shape that represents a choice, in pixels relative to the figure. */
 export interface Outline {
@@ -48,7 +48,7 @@ function outlineOf(mark: Element, origin: DOMRect): Omit<Outline, 'label'> | und
 /**
  * Measures the shapes that represent the choices in any lab's figure, and measures them again when the figure changes.
  */
-export function useOutlines(figure: HTMLElement, choices: readonly Choice[]): readonly Outline[] {
+export function useOutlines(figure: HTMLElement, choices: readonly QuizChoice[]): readonly Outline[] {
   const [outlines, setOutlines] = useState<readonly Outline[]>([])
   useLayoutEffect(() => {
     let frame = 0

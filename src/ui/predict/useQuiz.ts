@@ -1,66 +1,78 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
 import { narrateStep } from '../../engine/record/narrate.ts'
-import { type Asker, type Choice, narrowed, type Question, type Trace } from '../../scene/predict/question.ts'
-import type { Answer } from '../../scene/predict/results.ts'
-import { questionOf, seriesOf } from '../../scene/predict/series.ts'
-import { claimAt } from '../../store/beats.ts'
-import type { Opened } from '../../store/opened.ts'
+import {
+  limitChoices,
+  type QuestionGenerator,
+  type QuizChoice,
+  type QuizContext,
+  type QuizQuestion,
+} from '../../scene/predict/question.ts'
+import type { QuizAnswer } from '../../scene/predict/results.ts'
+import { generateQuestion, selectQuizSteps } from '../../scene/predict/series.ts'
+import { currentKeyStepClaim } from '../../store/beats.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
-import { beginAsking, give, pose, useAnswers } from '../../store/predict/answers.ts'
-import { LETTERS, useAsking } from '../../store/predict/asking.ts'
+import { poseNextStepQuestion, poseQuestion, submitQuizAnswer, useQuizAnswers } from '../../store/predict/answers.ts'
+import { CHOICE_LETTERS, useQuizControls } from '../../store/predict/asking.ts'
 import { useView } from '../../store/view.ts'
 
 /** The current question and the state of the whole quiz. */
 export interface Quiz {
-  readonly context: Trace
-  readonly question: Question | undefined
+  readonly context: QuizContext
+  readonly question: QuizQuestion | undefined
   /**
    * Whether the question replaces the narration. If the user arrived by stepping, the narration describes the last step
    * instead.
    */
   readonly isPosed: boolean
   /** The user's choice. Undefined until the step has been played. */
-  readonly guess: Choice | undefined
-  readonly choices: readonly Choice[]
+  readonly guess: QuizChoice | undefined
+  readonly choices: readonly QuizChoice[]
   readonly isNarrowed: boolean
   /** The steps of the quiz, plus any other steps that the user has answered. */
   readonly steps: readonly number[]
-  readonly answers: readonly Answer[]
+  readonly answers: readonly QuizAnswer[]
   /** The hovered or focused choice, which both the list and the figure highlight. */
-  readonly highlighted: Choice | undefined
+  readonly highlighted: QuizChoice | undefined
   readonly goToNextQuestion: (() => void) | undefined
-  highlight(choice: Choice | undefined): void
-  choose(choice: Choice): void
+  highlight(choice: QuizChoice | undefined): void
+  choose(choice: QuizChoice): void
   setNarrowed(on: boolean): void
 }
 
-function useQuestions({ recording, protocol, listing, tree, branch, isRecording }: Opened, own: readonly Asker[]) {
+function useQuestions(
+  { recording, protocol, listing, tree, branch, isRecording }: OpenRun,
+  own: readonly QuestionGenerator[],
+) {
   const { config } = tree.branch(branch).scenario
-  const trace = useMemo((): Trace => {
+  const trace = useMemo((): QuizContext => {
     // The listing shows the published algorithm, so do not ask about its lines if the scenario runs different code.
     const isBent = Object.keys((config as { code?: object }).code ?? {}).length > 0
     return { recording, names: protocol, listing: isBent ? [] : listing, config }
   }, [recording, protocol, listing, config])
-  const series = useMemo(() => (isRecording ? [] : seriesOf(trace, own)), [trace, own, isRecording])
+  const series = useMemo(() => (isRecording ? [] : selectQuizSteps(trace, own)), [trace, own, isRecording])
   return { trace, series }
 }
 
-export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
+export function useQuiz(opened: OpenRun, own: readonly QuestionGenerator[]): Quiz {
   const { recording, cursor, frame } = opened
   const { trace, series } = useQuestions(opened, own)
   const posed = useView((view) => view.posedQuestion)
   const presenting = useView((view) => view.presenting)
   const byBeats = usePlayer((player) => player.steppingMode === 'beats')
-  const answers = useAnswers(recording)
+  const answers = useQuizAnswers(recording)
   const [isNarrowed, narrow] = useState(false)
-  const [pointed, point] = useState<Choice>()
-  useLayoutEffect(beginAsking, [])
+  const [pointed, point] = useState<QuizChoice>()
+  useLayoutEffect(poseNextStepQuestion, [])
 
   // A key step's claim may reveal the next step, so no question is shown with a claim.
-  const step = posed?.step ?? (byBeats && claimAt(opened) ? undefined : frame.next?.index)
-  const question = useMemo(() => (step === undefined ? undefined : questionOf(step, trace, own)), [step, trace, own])
+  const step = posed?.step ?? (byBeats && currentKeyStepClaim(opened) ? undefined : frame.next?.index)
+  const question = useMemo(
+    () => (step === undefined ? undefined : generateQuestion(step, trace, own)),
+    [step, trace, own],
+  )
   const all = question?.choices ?? []
-  const choices = presenting || isNarrowed ? narrowed(all, LETTERS.length, step ?? 0) : all
+  const choices = presenting || isNarrowed ? limitChoices(all, CHOICE_LETTERS.length, step ?? 0) : all
   const guess = step === cursor ? all.find(({ label }) => label === posed?.guess) : undefined
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
@@ -69,19 +81,19 @@ export function useQuiz(opened: Opened, own: readonly Asker[]): Quiz {
   const answered = answers.map((answer) => answer.question.step)
   const left = series.filter((one) => !answered.includes(one) && !(isPosed && one === step))
   const next = left.find((one) => one > cursor) ?? left[0]
-  const goOn = next === undefined ? undefined : () => pose(recording, next)
-  const choose = (choice: Choice | undefined) => {
-    if (isOpen && choice) give(recording, { question, choice })
+  const goOn = next === undefined ? undefined : () => poseQuestion(recording, next)
+  const choose = (choice: QuizChoice | undefined) => {
+    if (isOpen && choice) submitQuizAnswer(recording, { question, choice })
     point(undefined)
   }
   useLayoutEffect(() => {
-    const byLetter = (place: number) => (choices.length > LETTERS.length ? narrow(true) : choose(choices[place]))
-    useAsking.setState({
+    const byLetter = (place: number) => (choices.length > CHOICE_LETTERS.length ? narrow(true) : choose(choices[place]))
+    useQuizControls.setState({
       sentence: isOpen && isPosed ? question.prompt : told,
       choose: isOpen ? byLetter : undefined,
       goToNextQuestion: goOn,
     })
-    return () => useAsking.setState({}, true)
+    return () => useQuizControls.setState({}, true)
   })
   const steps = [...new Set([...series, ...answered])].sort((a, b) => a - b)
   return {

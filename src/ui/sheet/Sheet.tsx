@@ -1,5 +1,5 @@
 import { type ReactNode, useRef, useState } from 'react'
-import { claimSentence } from '../../scene/beats.ts'
+import { parseClaim } from '../../scene/beats.ts'
 import { PageNarration } from '../Narration.tsx'
 import { PropertyIcon } from '../PropertyIcon.tsx'
 import { type Size, useSize } from '../useSize.ts'
@@ -37,7 +37,7 @@ export function Sheet({
     <div className={styles.sheet} data-projected>
       <h1 className="visually-hidden">{title}</h1>
       <div className={styles.voice}>
-        <PageNarration sentence={claimSentence(sentence, nodes)} />
+        <PageNarration sentence={parseClaim(sentence, nodes)} />
       </div>
       <div ref={box} className={styles.figure}>
         {asTable ? (

@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useRef } from 'react'
-import type { BarMark } from '../../scene/gantt.ts'
+import type { GanttBarShape } from '../../scene/gantt.ts'
 import styles from './Bars.module.css'
 import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
 
@@ -13,7 +13,7 @@ export function Bars({
   playhead,
   children,
 }: {
-  bars: readonly BarMark[]
+  bars: readonly GanttBarShape[]
   playhead: PlayheadPlace
   /** Content that is drawn above the bars and below their labels. */
   children?: ReactNode
@@ -42,7 +42,7 @@ export function Bars({
   )
 }
 
-function Bar({ bar, when }: { bar: BarMark; when: 'past' | 'future' }) {
+function Bar({ bar, when }: { bar: GanttBarShape; when: 'past' | 'future' }) {
   const { x1, x2, y, height, tone, id } = bar
   return (
     <rect
@@ -59,7 +59,7 @@ function Bar({ bar, when }: { bar: BarMark; when: 'past' | 'future' }) {
   )
 }
 
-function Label({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: BarMark }) {
+function Label({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: GanttBarShape }) {
   const width = x2 - x1
   if (width < LABEL_FROM || height < 9) return null
   const fits = Math.floor((width - 6) / CHARACTER)

@@ -1,4 +1,4 @@
-import { plainClaim } from '../../scene/beats.ts'
+import { stripClaimMarkup } from '../../scene/beats.ts'
 import styles from './BeatTrack.module.css'
 
 /** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */
@@ -18,7 +18,7 @@ export function BeatTrack({
           <li key={i} data-tense={i < currentIndex ? 'past' : i === currentIndex ? 'now' : 'future'}>
             <button
               type="button"
-              aria-label={`Go to key step ${i + 1}${i <= currentIndex ? `: ${plainClaim(claim)}` : ''}`}
+              aria-label={`Go to key step ${i + 1}${i <= currentIndex ? `: ${stripClaimMarkup(claim)}` : ''}`}
               aria-current={i === currentIndex ? 'step' : undefined}
               onClick={() => onSelect(i)}
             />

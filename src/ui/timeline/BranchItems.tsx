@@ -1,13 +1,13 @@
 import { DropdownMenu } from 'radix-ui'
-import { type Twig, twigsOf } from '../../scene/branchDrawing.ts'
+import { type BranchLine, layOutBranchTree } from '../../scene/branchDrawing.ts'
 import type { BranchId } from '../../store/branches.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import menu from '../Menu.module.css'
 import styles from './BranchItems.module.css'
 import { originWords } from './words.ts'
 
 /** Describes the action that created a branch. */
-export function branchWords({ tree, protocol, recording }: Opened, id: BranchId): string {
+export function branchWords({ tree, protocol, recording }: OpenRun, id: BranchId): string {
   const branch = tree.branch(id)
   return originWords(branch, protocol, branch.origin && (tree.recording(branch.origin.parent) ?? recording))
 }
@@ -18,13 +18,13 @@ export function BranchItems({
   chosen,
   onChoose,
 }: {
-  opened: Opened
+  opened: OpenRun
   chosen: BranchId | undefined
   onChoose(id: BranchId): void
 }) {
   return (
     <DropdownMenu.RadioGroup value={String(chosen)} onValueChange={(value) => onChoose(Number(value))}>
-      {twigsOf(opened.tree.branches).map((twig) => (
+      {layOutBranchTree(opened.tree.branches).map((twig) => (
         <DropdownMenu.RadioItem
           key={twig.id}
           value={String(twig.id)}
@@ -45,7 +45,7 @@ const BEND = 10
 /** Vertical lines extend this many pixels, past the edge of even a multi-line row. The row clips them. */
 const FAR = 200
 
-function Lines({ twig: { id, from, forks, passing } }: { twig: Twig }) {
+function Lines({ twig: { id, from, forks, passing } }: { twig: BranchLine }) {
   const down = (places: readonly number[], top: number) => places.map((x) => `M${x * WIDTH} ${top}V${FAR}`).join('')
   const start = id === 0 ? 'M0 0' : `M${from * WIDTH} ${-FAR}V${-BEND}q0 ${BEND} ${BEND} ${BEND}`
   return (

@@ -1,14 +1,14 @@
 import { GitBranch } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
-import { compareIn } from '../../store/versus/side.ts'
+import { openComparePage } from '../../store/versus/side.ts'
 import menu from '../Menu.module.css'
 import { BranchItems, branchWords } from './BranchItems.tsx'
 import picker from './pickers.module.css'
 
 /** A menu for switching between the session's branches. Renders nothing if there is only one branch. */
-export function BranchPicker({ opened }: { opened: Opened }) {
+export function BranchPicker({ opened }: { opened: OpenRun }) {
   const switchTo = useSession((session) => session.switchTo)
   const { tree, branch, protocol } = opened
   const { branches } = tree
@@ -37,7 +37,7 @@ export function BranchPicker({ opened }: { opened: Opened }) {
         >
           <BranchItems opened={opened} chosen={branch} onChoose={switchTo} />
           <DropdownMenu.Separator className={menu.separator} />
-          <DropdownMenu.Item className={menu.item} onSelect={() => compareIn(protocol.lab)}>
+          <DropdownMenu.Item className={menu.item} onSelect={() => openComparePage(protocol.lab)}>
             Compare branches (D)
           </DropdownMenu.Item>
         </DropdownMenu.Content>

@@ -1,4 +1,4 @@
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { counterAt, formatPosition } from './counter.ts'
 import styles from './Timeline.module.css'
@@ -8,7 +8,7 @@ import { flightWords, shortTime } from './words.ts'
 const MAX_CHARACTERS = 17
 
 /** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */
-export function Count({ opened }: { opened: Opened }) {
+export function Count({ opened }: { opened: OpenRun }) {
   const { cursor, frame } = opened
   const pace = usePlayer((player) => player.steppingMode)
   const heading = usePlayer((player) => player.targetKeyStep)

@@ -1,12 +1,18 @@
 import { use, useId } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { BarMark } from '../../scene/gantt.ts'
-import type { ShownLanes } from '../../scene/laneFolding.ts'
-import { shownMessages } from '../../scene/messages.ts'
-import type { PlotRows } from '../../scene/plotRows.ts'
-import { type LaneSource, type LaneTouch, laneOf, type SpaceTime, tenseOf } from '../../scene/spaceTime.ts'
+import type { GanttBarShape } from '../../scene/gantt.ts'
+import type { VisibleLanes } from '../../scene/laneFolding.ts'
+import { visibleMessages } from '../../scene/messages.ts'
+import type { TimelineRows } from '../../scene/plotRows.ts'
+import {
+  type FollowedWordStep,
+  type LaneSource,
+  laneOfNode,
+  messageTense,
+  type SpaceTimeLayout,
+} from '../../scene/spaceTime.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 import { Bars } from './Bars.tsx'
@@ -33,14 +39,14 @@ export function Diagram({
   hover,
   hint,
 }: {
-  opened: Opened
+  opened: OpenRun
   axis: StepAxis
-  layout: SpaceTime
+  layout: SpaceTimeLayout
   /** The bars on the lanes. Undefined if the lab has no Gantt chart. */
-  gantt: readonly BarMark[] | undefined
-  touches: readonly LaneTouch[]
-  shown: ShownLanes
-  rows: PlotRows
+  gantt: readonly GanttBarShape[] | undefined
+  touches: readonly FollowedWordStep[]
+  shown: VisibleLanes
+  rows: TimelineRows
   hover: Hover
   hint: boolean
 }) {
@@ -50,8 +56,8 @@ export function Diagram({
   const hoveredMessage = useView((view) => view.hoveredMessage)
   const marked = useView((view) => view.markedMessages)
   const hoveredEvent = hover.target && 'event' in hover.target ? hover.target.event : undefined
-  const flights = layout.messages.filter((message) => tenseOf(message, cursor) === 'now')
-  const tones = new Map(shownMessages(frame).map(({ record, look }) => [record.id, look.tone]))
+  const flights = layout.messages.filter((message) => messageTense(message, cursor) === 'now')
+  const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
   const place = { axis, ...playheadPlace(opened) }
   const { top, bottom } = rows.lanes
   return (
@@ -102,10 +108,10 @@ export function Diagram({
 }
 
 /** Returns the lanes of the node that acted last and of the sender and receiver of the next message. */
-function activeLanes({ frame }: Opened, source: LaneSource | undefined): ReadonlySet<Address | null> {
+function activeLanes({ frame }: OpenRun, source: LaneSource | undefined): ReadonlySet<Address | null> {
   const { last, next } = frame
-  const found = new Set<Address | null>([laneOf(source, last?.node, last?.input)])
+  const found = new Set<Address | null>([laneOfNode(source, last?.node, last?.input)])
   if (next?.messageId !== null && next?.messageId !== undefined)
-    found.add(laneOf(source, next.node, next.input)).add(laneOf(source, next.from, next.input))
+    found.add(laneOfNode(source, next.node, next.input)).add(laneOfNode(source, next.from, next.input))
   return found
 }

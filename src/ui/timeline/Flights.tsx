@@ -1,7 +1,7 @@
 import { useId, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { MessageTone } from '../../scene/messages.ts'
-import { type MessageMark, pointOnLine } from '../../scene/spaceTime.ts'
+import { type MessageArrow, pointOnMessageArrow } from '../../scene/spaceTime.ts'
 import styles from './Diagram.module.css'
 import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
 
@@ -11,7 +11,7 @@ export function Flights({
   tones,
   playhead,
 }: {
-  messages: readonly MessageMark[]
+  messages: readonly MessageArrow[]
   /** The emphasis of each message. As in the figure, the narrated message is the boldest. */
   tones: ReadonlyMap<MessageId, MessageTone>
   playhead: PlayheadPlace
@@ -22,7 +22,7 @@ export function Flights({
   usePlayhead(playhead, (x) => {
     covered.current?.setAttribute('width', String(Math.max(0, x + 400)))
     for (const message of messages) {
-      const at = pointOnLine(message, x)
+      const at = pointOnMessageArrow(message, x)
       const dot = dots.current.get(message.id)
       dot?.setAttribute('cx', at.x.toFixed(1))
       dot?.setAttribute('cy', at.y.toFixed(1))

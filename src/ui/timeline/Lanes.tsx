@@ -3,7 +3,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { fitText } from '../../scene/fitText.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
-import type { Lane } from '../../scene/spaceTime.ts'
+import type { SpaceTimeLane } from '../../scene/spaceTime.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 import styles from './Diagram.module.css'
@@ -14,7 +14,7 @@ const NAMES_X = -16
 const NAME_WIDTH = 76
 
 /** Draws a horizontal line for each node, and marks the periods in which the node is joining or down. */
-export const Lanes = memo(function Lanes({ lanes, axis }: { lanes: readonly Lane[]; axis: StepAxis }) {
+export const Lanes = memo(function Lanes({ lanes, axis }: { lanes: readonly SpaceTimeLane[]; axis: StepAxis }) {
   return (
     <g>
       {lanes.map(({ address, y, stretches }) => (
@@ -40,7 +40,7 @@ export function LaneNames({
   active,
 }: {
   recording: Recording<unknown>
-  lanes: readonly Lane[]
+  lanes: readonly SpaceTimeLane[]
   cursor: number
   active: ReadonlySet<Address | null>
 }) {

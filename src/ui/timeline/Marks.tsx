@@ -1,12 +1,12 @@
 import { memo } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import {
-  crossPath,
-  type EventMark,
-  type MessageMark,
-  type Tense,
-  tenseOf,
-  type WorldMark,
+  type CursorTense,
+  type EventMarker,
+  lossCrossPath,
+  type MessageArrow,
+  messageTense,
+  type NetworkEventMarker,
 } from '../../scene/spaceTime.ts'
 import styles from './Diagram.module.css'
 
@@ -19,7 +19,7 @@ export function Messages({
   highlighted,
   marked,
 }: {
-  messages: readonly MessageMark[]
+  messages: readonly MessageArrow[]
   cursor: number
   highlighted: MessageId | undefined
   /** Additional messages to highlight. */
@@ -31,7 +31,7 @@ export function Messages({
         <Message
           key={message.id}
           message={message}
-          tense={tenseOf(message, cursor)}
+          tense={messageTense(message, cursor)}
           highlighted={message.id === highlighted || marked.has(message.id)}
         />
       ))}
@@ -44,8 +44,8 @@ const Message = memo(function Message({
   tense,
   highlighted,
 }: {
-  message: MessageMark
-  tense: Tense
+  message: MessageArrow
+  tense: CursorTense
   highlighted: boolean
 }) {
   return (
@@ -69,7 +69,7 @@ export function Events({
   cursor,
   highlighted,
 }: {
-  events: readonly EventMark[]
+  events: readonly EventMarker[]
   scale: number
   cursor: number
   highlighted: number | undefined
@@ -95,7 +95,7 @@ const Event = memo(function Event({
   past,
   highlighted,
 }: {
-  event: EventMark
+  event: EventMarker
   scale: number
   past: boolean
   highlighted: boolean
@@ -112,7 +112,7 @@ const Event = memo(function Event({
       data-highlighted={highlighted || undefined}
     >
       {glyph === 'cross' ? (
-        <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, 4.5 * scale)} />
+        <path className={styles.cross} d={lossCrossPath({ x: 0, y: 0 }, 4.5 * scale)} />
       ) : (
         <circle r={(glyph === 'dot' && !changed ? 3.4 : 5) * scale} />
       )}
@@ -127,7 +127,7 @@ export const World = memo(function World({
   top,
   bottom,
 }: {
-  marks: readonly WorldMark[]
+  marks: readonly NetworkEventMarker[]
   top: number
   bottom: number
 }) {

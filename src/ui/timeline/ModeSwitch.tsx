@@ -1,5 +1,5 @@
 import { hasKeySteps } from '../../store/beats.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import styles from './ModeSwitch.module.css'
 
@@ -9,7 +9,7 @@ const MODES = [
 ] as const
 
 /** Chooses whether → goes to the next key step or to the next message. Absent in a run without key steps. */
-export function ModeSwitch({ opened }: { opened: Opened }) {
+export function ModeSwitch({ opened }: { opened: OpenRun }) {
   const current = usePlayer((player) => player.steppingMode)
   if (!hasKeySteps(opened)) return null
   return (

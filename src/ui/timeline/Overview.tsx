@@ -1,6 +1,6 @@
 import type { StepAxis } from '../../scene/stepAxis.ts'
-import type { Opened } from '../../store/opened.ts'
-import { stepsAtATime } from '../../store/session.ts'
+import type { OpenRun } from '../../store/opened.ts'
+import { recordingStepLimit } from '../../store/session.ts'
 import styles from './Scrubber.module.css'
 
 /** The minimum width of the window indicator, in pixels, so that it stays visible. */
@@ -14,13 +14,13 @@ export function overviewTotal({
   isRecording,
   length,
   protocol,
-}: Pick<Opened, 'isRecording' | 'length' | 'protocol'>): number {
-  const atATime = stepsAtATime(protocol)
+}: Pick<OpenRun, 'isRecording' | 'length' | 'protocol'>): number {
+  const atATime = recordingStepLimit(protocol)
   return isRecording ? atATime * Math.ceil((length + 1) / atATime) : Math.max(1, length)
 }
 
 /** A thin strip that represents the whole trace and marks the part that the axis shows. */
-export function Overview({ opened, axis, y }: { opened: Opened; axis: StepAxis; y: number }) {
+export function Overview({ opened, axis, y }: { opened: OpenRun; axis: StepAxis; y: number }) {
   const total = overviewTotal(opened)
   const x = (step: number) => (step / total) * axis.width
   const width = Math.max(NARROWEST, x(axis.last) - x(axis.first))

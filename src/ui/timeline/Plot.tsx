@@ -1,11 +1,17 @@
 import { useId, useMemo, useRef, useState } from 'react'
-import { forksAlong } from '../../scene/forks.ts'
-import { layOutBars } from '../../scene/gantt.ts'
-import { plotRows } from '../../scene/plotRows.ts'
-import { type LaneSource, layOutSpaceTime, pointOnLine, type SpaceTime, type Target } from '../../scene/spaceTime.ts'
+import { findForkPoints } from '../../scene/forks.ts'
+import { layOutGanttBars } from '../../scene/gantt.ts'
+import { layOutTimelineRows } from '../../scene/plotRows.ts'
+import {
+  type LaneSource,
+  layOutSpaceTime,
+  pointOnMessageArrow,
+  type SpaceTimeLayout,
+  type SpaceTimeTarget,
+} from '../../scene/spaceTime.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { violationsIn } from '../../scene/violations.ts'
-import type { Opened } from '../../store/opened.ts'
+import { findViolationRanges } from '../../scene/violations.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { Cover } from '../Cover.tsx'
 import { ArrivalsOnTimeline } from '../futures/ArrivalsOnTimeline.tsx'
@@ -33,7 +39,7 @@ const PHONE_LOOK = { height: 5, dot: 5, thumb: 10 }
 const DOT_GAP = 13
 
 /** The right part of the timeline: the space-time diagram, the overview and the scrubber on a shared axis. */
-export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
+export function Plot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
   const { recording, isRecording, length, protocol, tree, branch } = opened
   const { config } = tree.branch(branch).scenario
   const box = useRef<HTMLDivElement>(null)
@@ -57,7 +63,7 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
   const shown = useLanes(opened, window, lab, height, low, long)
   const hint = shown.folded > 0 && !low
   const rows = useMemo(
-    () => plotRows({ height, overview: long, hint, scrubberOnly: phone, touch }),
+    () => layOutTimelineRows({ height, overview: long, hint, scrubberOnly: phone, touch }),
     [height, long, hint, phone, touch],
   )
   const bars = useMemo(() => lab.bars?.(recording, told), [lab, recording, told])
@@ -80,7 +86,7 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
     [phone, recording, recorded, isRecording, shown.addresses, axis, window, rows.lanes, lab, isGantt],
   )
   const gantt = useMemo(
-    () => bars && layOutBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
+    () => bars && layOutGanttBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
     [bars, shown.addresses, axis, rows.lanes, lastOnAxis],
   )
   const followed = useView((view) => view.followedWord)
@@ -91,9 +97,9 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
   const milestones = useMilestones(opened, axis, { labels: !phone, dotGap: DOT_GAP, fonts })
   const violations = useMemo(() => {
     const steps = { first: axis.first, last: lastOnAxis }
-    return violationsIn(recording, protocol.suite.properties, steps, config, lab.hiddenProperties?.(config))
+    return findViolationRanges(recording, protocol.suite.properties, steps, config, lab.hiddenProperties?.(config))
   }, [recording, protocol, axis.first, lastOnAxis, lab, config])
-  const forks = useMemo(() => forksAlong(tree.branches, branch), [tree, branch])
+  const forks = useMemo(() => findForkPoints(tree.branches, branch), [tree, branch])
   const shownForks = forks.filter(({ step }) => step >= axis.first && step <= axis.last)
 
   const hover = useHover(box, layout, recording)
@@ -163,17 +169,21 @@ export function Plot({ opened, lab }: { opened: Opened; lab: LaneSource }) {
   )
 }
 
-const EMPTY: SpaceTime = { lanes: [], events: [], world: [], messages: [], scale: 1 }
+const EMPTY: SpaceTimeLayout = { lanes: [], events: [], world: [], messages: [], scale: 1 }
 
 /** A Gantt chart shows no messages, and only the events in which a node goes down or comes back. */
-function withoutMessages(isGantt: boolean, layout: SpaceTime): SpaceTime {
+function withoutMessages(isGantt: boolean, layout: SpaceTimeLayout): SpaceTimeLayout {
   if (!isGantt) return layout
   const events = layout.events.filter(({ glyph }) => glyph === 'cross' || glyph === 'back')
   return { ...layout, events, messages: [] }
 }
 
 /** Returns the extent of an event or message in the diagram, so that its tooltip can be placed next to it. */
-function placeOf(target: Target, { events, world, messages }: SpaceTime, width: number): TipPlace | undefined {
+function placeOf(
+  target: SpaceTimeTarget,
+  { events, world, messages }: SpaceTimeLayout,
+  width: number,
+): TipPlace | undefined {
   if ('event' in target) {
     const event = events.find(({ step }) => step === target.event)
     if (event !== undefined) return { left: event.x, right: event.x, y: event.y }
@@ -183,5 +193,5 @@ function placeOf(target: Target, { events, world, messages }: SpaceTime, width: 
   const message = messages.find(({ id }) => id === target.message)
   if (message === undefined) return undefined
   const [left, right] = [Math.max(0, message.from.x), Math.min(width, message.to.x)]
-  return { left, right, y: pointOnLine(message, (left + right) / 2).y }
+  return { left, right, y: pointOnMessageArrow(message, (left + right) / 2).y }
 }

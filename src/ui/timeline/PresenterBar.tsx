@@ -1,13 +1,13 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { useRef, useState } from 'react'
-import type { PlacedBeat } from '../../scene/beats.ts'
-import { beatsOf } from '../../store/beats.ts'
-import { besideStop, goOn, isLastStop } from '../../store/lecture.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { LocatedKeyStep } from '../../scene/beats.ts'
+import { keyStepsOfRun } from '../../store/beats.ts'
+import { adjacentLectureStop, isLastLectureStop, stepThroughLecture } from '../../store/lecture.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
-import { nextStop } from '../../store/stops.ts'
-import { showSummary, useSummary } from '../../store/summary.ts'
+import { nextPlaybackStop } from '../../store/stops.ts'
+import { showSummary, useRunSummary } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
 import { useSize } from '../useSize.ts'
 import { BeatTrack } from './BeatTrack.tsx'
@@ -26,18 +26,18 @@ const NONE: readonly never[] = []
 export function PresenterBar() {
   const opened = useSession((session) => session.opened)
   const pace = usePlayer((player) => player.steppingMode)
-  const isSummaryAvailable = useSummary(({ isAvailable }) => isAvailable)
+  const isSummaryAvailable = useRunSummary(({ isAvailable }) => isAvailable)
   const isSummaryOpen = useView((view) => view.pane === 'Summary')
   if (opened === undefined) return <section className={styles.bar} aria-label="Timeline" />
   const { cursor, length } = opened
   const player = usePlayer.getState()
-  const beats = pace === 'beats' ? beatsOf(opened) : NONE
-  const isAtEnd = nextStop(opened) <= cursor
+  const beats = pace === 'beats' ? keyStepsOfRun(opened) : NONE
+  const isAtEnd = nextPlaybackStop(opened) <= cursor
   const isOver = !player.isWaitingForRecording() && (isAtEnd || player.isPastKeySteps())
-  const lectureStop = isOver ? besideStop(1) : undefined
-  const continuesLecture = isOver && (lectureStop !== undefined || isLastStop())
+  const lectureStop = isOver ? adjacentLectureStop(1) : undefined
+  const continuesLecture = isOver && (lectureStop !== undefined || isLastLectureStop())
   const isSummaryNext = isSummaryAvailable && !isSummaryOpen
-  const hasStopBefore = player.isAtStart() && besideStop(-1) !== undefined
+  const hasStopBefore = player.isAtStart() && adjacentLectureStop(-1) !== undefined
   const question = beats.find(({ step }) => step === cursor)?.beat.question
   const ending = isSummaryNext ? 'Summary' : isAtEnd ? undefined : 'Last step'
   const next =
@@ -74,7 +74,7 @@ export function PresenterBar() {
         aria-label="Step back"
         title="Step back (←)"
         disabled={player.isAtStart() && !hasStopBefore}
-        onClick={hasStopBefore ? () => goOn(-1) : player.back}
+        onClick={hasStopBefore ? () => stepThroughLecture(-1) : player.back}
       >
         <ArrowLeft aria-hidden="true" />
       </button>
@@ -84,7 +84,7 @@ export function PresenterBar() {
         aria-label="Step forward"
         title="Step forward (→)"
         disabled={isOver && isAtEnd && !continuesLecture && !isSummaryNext}
-        onClick={continuesLecture ? () => goOn(1) : isOver && isAtEnd ? showSummary : player.forward}
+        onClick={continuesLecture ? () => stepThroughLecture(1) : isOver && isAtEnd ? showSummary : player.forward}
       >
         <ArrowRight aria-hidden="true" />
       </button>
@@ -92,21 +92,21 @@ export function PresenterBar() {
   )
 }
 
-function formatNextEvent({ cursor, recording, protocol, frame }: Opened): string | undefined {
+function formatNextEvent({ cursor, recording, protocol, frame }: OpenRun): string | undefined {
   const next = recording.stopAfter(cursor)
   const step = next > cursor ? recording.step(next) : undefined
   return step && (frame.revealsFuture ? shortWords(step, protocol) : '?')
 }
 
 /** The label names the next key step without giving away its headline. */
-function formatNextKeyStep(beats: readonly PlacedBeat[], { cursor, frame }: Opened): string | undefined {
+function formatNextKeyStep(beats: readonly LocatedKeyStep[], { cursor, frame }: OpenRun): string | undefined {
   const index = beats.findIndex(({ step }) => step > cursor)
   const next = beats[index]?.beat
   return next && (frame.revealsFuture ? (next.label ?? `Key step ${index + 1}`) : '?')
 }
 
 /** The track of a run's key steps. A click on a dot moves the cursor to that key step. */
-export function Beats({ beats, cursor }: { beats: readonly PlacedBeat[]; cursor: number }) {
+export function Beats({ beats, cursor }: { beats: readonly LocatedKeyStep[]; cursor: number }) {
   return (
     <BeatTrack
       claims={beats.map(({ beat }) => beat.claim)}
@@ -117,7 +117,7 @@ export function Beats({ beats, cursor }: { beats: readonly PlacedBeat[]; cursor:
 }
 
 /** The scrubber without the diagram and labels. It fills the height of its container. */
-export function Progress({ opened, look = LOOK }: { opened: Opened; look?: TrackLook }) {
+export function Progress({ opened, look = LOOK }: { opened: OpenRun; look?: TrackLook }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useSize(box)
   const [dragging, setDragging] = useState(false)

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useState } from 'react'
-import type { Target } from '../../scene/spaceTime.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { SpaceTimeTarget } from '../../scene/spaceTime.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import styles from './Plot.module.css'
 
 /**
@@ -14,15 +14,15 @@ export function Probe({
   tipId,
   onTargetChange,
 }: {
-  opened: Opened
+  opened: OpenRun
   x: number
   tipId: string
-  onTargetChange: (target: Target | undefined) => void
+  onTargetChange: (target: SpaceTimeTarget | undefined) => void
 }) {
   const { cursor, frame } = opened
   const [focused, setFocused] = useState(false)
   const [chosen, setChosen] = useState(0)
-  const targets: Target[] = [
+  const targets: SpaceTimeTarget[] = [
     ...(cursor > 0 ? [{ event: cursor }] : []),
     ...frame.inFlight.map(({ id }) => ({ message: id })),
   ]
@@ -30,7 +30,7 @@ export function Probe({
   const key = target && JSON.stringify(target)
   // Update the tooltip when the user steps with the page's shortcuts.
   useEffect(() => {
-    if (focused) onTargetChange(key === undefined ? undefined : (JSON.parse(key) as Target))
+    if (focused) onTargetChange(key === undefined ? undefined : (JSON.parse(key) as SpaceTimeTarget))
   }, [focused, key, onTargetChange])
   const onKeyDown = (event: KeyboardEvent) => {
     const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0

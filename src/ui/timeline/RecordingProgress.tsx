@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import styles from './Timeline.module.css'
 import { grouped } from './words.ts'
@@ -11,7 +11,7 @@ const WORTH_SHOWING_ms = 200
  * Shows the progress of a long recording, with a Stop button. At the end of a stopped recording, shows a Continue
  * button.
  */
-export function RecordingProgress({ opened }: { opened: Opened }) {
+export function RecordingProgress({ opened }: { opened: OpenRun }) {
   const cancelRecording = useSession((session) => session.cancelRecording)
   const recordOn = useSession((session) => session.resumeRecording)
   const { recording, isRecording, length, cursor } = opened

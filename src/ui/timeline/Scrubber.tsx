@@ -1,12 +1,12 @@
 import { GitBranch } from 'lucide-react'
 import { type ReactNode, type RefObject, useRef } from 'react'
-import type { Fork } from '../../scene/forks.ts'
+import type { ForkPoint } from '../../scene/forks.ts'
 import type { PlacedMilestone } from '../../scene/milestones.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import type { Violation } from '../../scene/violations.ts'
-import { currentMotion } from '../../store/motion.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { ViolationRange } from '../../scene/violations.ts'
+import { currentStepAnimation } from '../../store/motion.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { playheadStep, thumbPlace } from './playhead.ts'
 import styles from './Scrubber.module.css'
@@ -41,13 +41,13 @@ export function Scrubber({
   children,
   surface,
 }: {
-  opened: Opened
+  opened: OpenRun
   axis: StepAxis
   rows: ScrubberRows
   sizes: TrackLook
   milestones: readonly PlacedMilestone[]
-  forks: readonly Fork[]
-  violations: readonly Violation[]
+  forks: readonly ForkPoint[]
+  violations: readonly ViolationRange[]
   /** The element whose left edge is the start of the axis. */
   origin: RefObject<HTMLElement | null>
   onDragging: (on: boolean) => void
@@ -61,7 +61,7 @@ export function Scrubber({
   const numberOf = (step: number) => formatStepNumber(opened.recording, step)
   const place = thumbPlace(opened, axis)
   usePlayhead(place, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
-  const drag = useScrubbing(origin, axis, cursor, axis.x(playheadStep(place, currentMotion())), onDragging)
+  const drag = useScrubbing(origin, axis, cursor, axis.x(playheadStep(place, currentStepAnimation())), onDragging)
   return (
     <>
       <StepInput opened={opened} />

@@ -1,6 +1,6 @@
 import { Check, ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { SPEEDS, usePlayer } from '../../store/player.ts'
+import { PLAYBACK_SPEEDS, usePlayer } from '../../store/player.ts'
 import menu from '../Menu.module.css'
 import picker from './pickers.module.css'
 import styles from './Transport.module.css'
@@ -32,7 +32,7 @@ export function SpeedMenu() {
           onKeyDown={(event) => event.stopPropagation()}
         >
           <DropdownMenu.RadioGroup value={String(speed)} onValueChange={(value) => setSpeed(Number(value))}>
-            {SPEEDS.map((one) => (
+            {PLAYBACK_SPEEDS.map((one) => (
               <DropdownMenu.RadioItem key={one} value={String(one)} className={`${menu.item} ${picker.item}`}>
                 <span className={picker.mark}>
                   <DropdownMenu.ItemIndicator>

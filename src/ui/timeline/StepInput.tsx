@@ -1,12 +1,12 @@
 import { type KeyboardEvent, useLayoutEffect, useRef } from 'react'
 import { narrateStepAsText } from '../../engine/record/narrate.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { formatPosition } from './counter.ts'
 import styles from './Scrubber.module.css'
 
 /** An invisible range input that makes the scrubber accessible to keyboards and screen readers. */
-export function StepInput({ opened }: { opened: Opened }) {
+export function StepInput({ opened }: { opened: OpenRun }) {
   const { cursor, length, frame, protocol } = opened
   const { back, forward, seek, toStart } = usePlayer.getState()
   const place = formatPosition(opened)

@@ -1,7 +1,7 @@
 import type { LaneSource } from '../../scene/spaceTime.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
-import { firstStop, nextStop } from '../../store/stops.ts'
+import { firstPlaybackStop, nextPlaybackStop } from '../../store/stops.ts'
 import { BranchPicker } from './BranchPicker.tsx'
 import { Count } from './Count.tsx'
 import { ModeSwitch } from './ModeSwitch.tsx'
@@ -39,8 +39,8 @@ export function Timeline({ lab }: { lab: LaneSource }) {
         <div className={styles.controls}>
           <ModeSwitch opened={opened} />
           <Transport
-            atStart={opened.cursor === firstStop(opened, pace)}
-            atLastStop={nextStop(opened) <= opened.cursor && !opened.isRecording}
+            atStart={opened.cursor === firstPlaybackStop(opened, pace)}
+            atLastStop={nextPlaybackStop(opened) <= opened.cursor && !opened.isRecording}
           />
         </div>
       </div>

@@ -1,7 +1,7 @@
 import { narrateStepAsText } from '../../engine/record/narrate.ts'
-import type { Target } from '../../scene/spaceTime.ts'
+import type { SpaceTimeTarget } from '../../scene/spaceTime.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import styles from './Tip.module.css'
 import { messageWords, virtualTime } from './words.ts'
 
@@ -26,8 +26,8 @@ export function Tip({
   width,
 }: {
   id: string
-  opened: Opened
-  target: Target
+  opened: OpenRun
+  target: SpaceTimeTarget
   at: TipPlace
   /** Width of the diagram. */
   width: number

@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { Lane, LaneTouch } from '../../scene/spaceTime.ts'
+import type { FollowedWordStep, SpaceTimeLane } from '../../scene/spaceTime.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import styles from './Touches.module.css'
 
@@ -12,8 +12,8 @@ export function Touches({
   lanes,
   axis,
 }: {
-  touches: readonly LaneTouch[]
-  lanes: readonly Lane[]
+  touches: readonly FollowedWordStep[]
+  lanes: readonly SpaceTimeLane[]
   axis: StepAxis
 }) {
   const at = ({ step, address }: { step: number; address: Address }) => {

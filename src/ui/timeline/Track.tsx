@@ -1,7 +1,7 @@
 import { memo, useId, useRef } from 'react'
 import type { PlacedMilestone } from '../../scene/milestones.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
-import type { Violation } from '../../scene/violations.ts'
+import type { ViolationRange } from '../../scene/violations.ts'
 import { patternTile } from '../patternTile.ts'
 import styles from './Scrubber.module.css'
 import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
@@ -27,7 +27,7 @@ export function Track({
   y: number
   sizes: TrackLook
   milestones: readonly PlacedMilestone[]
-  violations: readonly Violation[]
+  violations: readonly ViolationRange[]
   /** The last step of a complete run. Its mark is square. */
   end: number | undefined
   showTicks: boolean
@@ -82,7 +82,7 @@ const Violations = memo(function Violations({
 }: {
   axis: StepAxis
   y: number
-  violations: readonly Violation[]
+  violations: readonly ViolationRange[]
 }) {
   const hatch = useId()
   if (violations.length === 0) return null

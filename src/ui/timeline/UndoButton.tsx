@@ -1,12 +1,12 @@
 import { Undo2 } from 'lucide-react'
-import { lastDeed } from '../../store/deeds.ts'
+import { entryToUndo } from '../../store/deeds.ts'
 import { useSession } from '../../store/session.ts'
 import picker from './pickers.module.css'
 import { deedWords, undo } from './undo.ts'
 
 /** Undoes the user's last action. Renders nothing if there is nothing to undo. */
 export function UndoButton() {
-  const deed = useSession((session) => lastDeed(session.undoHistory))
+  const deed = useSession((session) => entryToUndo(session.undoHistory))
   if (deed === undefined) return null
   return (
     <button

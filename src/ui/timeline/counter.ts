@@ -1,7 +1,7 @@
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { beatsOf, hasKeySteps } from '../../store/beats.ts'
-import type { Opened } from '../../store/opened.ts'
-import type { Pace } from '../../store/stops.ts'
+import { hasKeySteps, keyStepsOfRun } from '../../store/beats.ts'
+import type { OpenRun } from '../../store/opened.ts'
+import type { SteppingMode } from '../../store/stops.ts'
 
 /** The text of the counter, such as "Key step 6" and "of 8". */
 export interface Counter {
@@ -10,15 +10,15 @@ export interface Counter {
 }
 
 /** The position in All messages mode, such as "Step 8 of 16". */
-export function formatPosition({ recording, cursor, length }: Opened): string {
+export function formatPosition({ recording, cursor, length }: OpenRun): string {
   return `Step ${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, length)}`
 }
 
 /** Returns the counter text for a step. Counts only the steps at which the → key stops in the given mode. */
-export function counterAt(opened: Opened, pace: Pace, step: number): Counter {
+export function counterAt(opened: OpenRun, pace: SteppingMode, step: number): Counter {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
-  const keySteps = pace === 'beats' ? [...new Set(beatsOf(opened).map((beat) => beat.step))] : []
+  const keySteps = pace === 'beats' ? [...new Set(keyStepsOfRun(opened).map((beat) => beat.step))] : []
   const isWaiting = pace === 'beats' && opened.isRecording && hasKeySteps(opened)
   if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
   if (keySteps.length === 0) {

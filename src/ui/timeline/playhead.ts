@@ -1,11 +1,11 @@
-import { easeTravel } from '../../scene/geometry.ts'
+import { easeInOut } from '../../scene/geometry.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
-import type { Motion } from '../../store/motion.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { StepAnimation } from '../../store/motion.ts'
+import type { OpenRun } from '../../store/opened.ts'
 
 /** While messages are in flight, the playhead waits at this fraction of the distance to the next stop. */
 const BETWEEN_STOPS = 0.5
-const AT_REST: Motion = { phase: 'rest', progress: 1 }
+const AT_REST: StepAnimation = { phase: 'rest', progress: 1 }
 
 /** The inputs that determine the playhead's position, apart from the animation. */
 export interface CursorPlace {
@@ -15,7 +15,7 @@ export interface CursorPlace {
   readonly messagesInFlight: boolean
 }
 
-export function playheadPlace({ cursor, recording, frame }: Opened): CursorPlace {
+export function playheadPlace({ cursor, recording, frame }: OpenRun): CursorPlace {
   const next = Math.max(cursor + 1, recording.stopAfter(cursor))
   return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
 }
@@ -24,7 +24,7 @@ export function playheadPlace({ cursor, recording, frame }: Opened): CursorPlace
  * Returns the position of the scrubber's thumb. When key steps are evenly spaced, the thumb stays on its marker even
  * with messages in flight.
  */
-export function thumbPlace(opened: Opened, axis: StepAxis): CursorPlace & { readonly axis: StepAxis } {
+export function thumbPlace(opened: OpenRun, axis: StepAxis): CursorPlace & { readonly axis: StepAxis } {
   const place = { axis, ...playheadPlace(opened) }
   return axis.keyStepInterval === undefined ? place : { ...place, messagesInFlight: false }
 }
@@ -34,9 +34,9 @@ export function thumbPlace(opened: Opened, axis: StepAxis): CursorPlace & { read
  * next stop if messages are in flight. The `landing` phase moves it to the next stop, and the `settingOut` phase moves
  * it from the cursor to its idle position.
  */
-export function playheadStep({ cursor, next, messagesInFlight }: CursorPlace, motion: Motion = AT_REST): number {
+export function playheadStep({ cursor, next, messagesInFlight }: CursorPlace, motion: StepAnimation = AT_REST): number {
   const rest = messagesInFlight ? BETWEEN_STOPS * (next - cursor) : 0
-  const t = easeTravel(motion.progress)
+  const t = easeInOut(motion.progress)
   if (motion.phase === 'landing') return cursor + rest + (next - cursor - rest) * t
   if (motion.phase === 'changing') return cursor
   if (motion.phase === 'settingOut') return cursor + rest * t

@@ -1,8 +1,8 @@
 import { numberMilestones } from '../../engine/record/milestoneNames.ts'
-import type { PlacedBeat } from '../../scene/beats.ts'
+import type { LocatedKeyStep } from '../../scene/beats.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { beatsOf } from '../../store/beats.ts'
-import type { Opened } from '../../store/opened.ts'
+import { keyStepsOfRun } from '../../store/beats.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { eventWords } from './words.ts'
 
 /** A labeled point on the track. */
@@ -14,16 +14,16 @@ export interface TrackMark {
 const MAX_LABEL_LENGTH = 22
 
 /** Returns a labeled marker for each key step, and a final marker at the end of a complete run. */
-export function keyStepMarks(opened: Opened): TrackMark[] {
-  return labeledMarks(opened, beatsOf(opened), summaryStep(opened))
+export function keyStepMarks(opened: OpenRun): TrackMark[] {
+  return labeledMarks(opened, keyStepsOfRun(opened), summaryStep(opened))
 }
 
 /** The step that shows the summary. A challenge has none, and neither has a run that is still being recorded. */
-export function summaryStep({ recording, length, scenario }: Opened): number | undefined {
+export function summaryStep({ recording, length, scenario }: OpenRun): number | undefined {
   return recording.complete && length > 0 && scenario.goal === undefined ? length : undefined
 }
 
-type RecordedRun = Pick<Opened, 'recording' | 'protocol'>
+type RecordedRun = Pick<OpenRun, 'recording' | 'protocol'>
 
 /**
  * Like `getKeyStepMarkers`, but takes only values that do not change with the cursor, so that a caller can memoize the
@@ -31,7 +31,7 @@ type RecordedRun = Pick<Opened, 'recording' | 'protocol'>
  */
 export function labeledMarks(
   run: RecordedRun,
-  keySteps: readonly PlacedBeat[],
+  keySteps: readonly LocatedKeyStep[],
   summaryAt: number | undefined,
 ): TrackMark[] {
   const labels = new Map(keySteps.map((placed) => [placed.step, labelOf(run, placed)]))
@@ -39,7 +39,7 @@ export function labeledMarks(
   return [...labels].map(([step, label]) => ({ step, label }))
 }
 
-function labelOf({ recording, protocol }: RecordedRun, { step, beat }: PlacedBeat): string {
+function labelOf({ recording, protocol }: RecordedRun, { step, beat }: LocatedKeyStep): string {
   if (beat.label !== undefined) return beat.label
   const event = recording.step(step)
   if (event === undefined) return 'Start'

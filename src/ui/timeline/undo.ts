@@ -1,11 +1,11 @@
-import type { Deed } from '../../store/deeds.ts'
+import type { UndoEntry } from '../../store/deeds.ts'
 import { useNotices } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { actionWords } from './words.ts'
 
 /** Describes the user action of an undo entry: `crash 58`, `change to W`. */
-export function deedWords({ change, before }: Deed): string {
+export function deedWords({ change, before }: UndoEntry): string {
   if (typeof change === 'string') return `change to ${change}`
   const recording = before.tree.recording(before.branch)
   return change.map((action) => actionWords(action, before.protocol, recording)).join(', ')
@@ -21,7 +21,7 @@ export function redo(): void {
   change('Redone', useSession.getState().redo)
 }
 
-function change(word: string, move: () => Deed | undefined): void {
+function change(word: string, move: () => UndoEntry | undefined): void {
   usePlayer.getState().seek(useSession.getState().opened?.cursor ?? 0)
   const deed = move()
   if (deed === undefined) return

@@ -1,6 +1,6 @@
 import { type MouseEvent, type RefObject, useCallback, useEffect, useState } from 'react'
 import type { Recording } from '../../engine/record/recording.ts'
-import { nearestMark, type SpaceTime, type Target } from '../../scene/spaceTime.ts'
+import { findSpaceTimeTarget, type SpaceTimeLayout, type SpaceTimeTarget } from '../../scene/spaceTime.ts'
 import { usePlayer } from '../../store/player.ts'
 import { useView } from '../../store/view.ts'
 
@@ -9,8 +9,8 @@ const REACH = 9
 
 /** The hovered or focused event or message, and the handlers that update it. */
 export interface Hover {
-  readonly target: Target | undefined
-  readonly point: (target: Target | undefined) => void
+  readonly target: SpaceTimeTarget | undefined
+  readonly point: (target: SpaceTimeTarget | undefined) => void
   readonly onMove: (event: MouseEvent) => void
   readonly onLeave: () => void
   readonly onClick: (event: MouseEvent) => void
@@ -19,12 +19,12 @@ export interface Hover {
 /** Tracks the pointer over the diagram. A hovered message is also highlighted on the stage. */
 export function useHover(
   origin: RefObject<HTMLElement | null>,
-  layout: SpaceTime,
+  layout: SpaceTimeLayout,
   recording: Recording<unknown>,
 ): Hover {
-  const [target, setTarget] = useState<Target>()
+  const [target, setTarget] = useState<SpaceTimeTarget>()
   const point = useCallback(
-    (next: Target | undefined) => {
+    (next: SpaceTimeTarget | undefined) => {
       setTarget((old) => (same(old, next) ? old : next))
       useView.getState().hoverMessage(messageOf(next, recording))
     },
@@ -39,7 +39,7 @@ export function useHover(
     if (mark?.dataset.message !== undefined) return { message: Number(mark.dataset.message) }
     const box = origin.current?.getBoundingClientRect()
     if (box === undefined) return undefined
-    return nearestMark(layout, { x: event.clientX - box.left, y: event.clientY - box.top }, REACH)
+    return findSpaceTimeTarget(layout, { x: event.clientX - box.left, y: event.clientY - box.top }, REACH)
   }
   return {
     target,
@@ -55,12 +55,12 @@ export function useHover(
   }
 }
 
-function messageOf(target: Target | undefined, recording: Recording<unknown>): number | undefined {
+function messageOf(target: SpaceTimeTarget | undefined, recording: Recording<unknown>): number | undefined {
   if (target === undefined) return undefined
   return 'message' in target ? target.message : (recording.step(target.event)?.messageId ?? undefined)
 }
 
-function same(a: Target | undefined, b: Target | undefined): boolean {
+function same(a: SpaceTimeTarget | undefined, b: SpaceTimeTarget | undefined): boolean {
   if (a === undefined || b === undefined) return a === b
   if ('event' in a) return 'event' in b && a.event === b.event
   return 'message' in b && a.message === b.message

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react'
-import { foldLanes, type ShownLanes } from '../../scene/laneFolding.ts'
+import { foldLanes, type VisibleLanes } from '../../scene/laneFolding.ts'
 import type { LaneSource } from '../../scene/spaceTime.ts'
 import type { StepWindow } from '../../scene/stepAxis.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 
 /** More lanes than this would be too close together. The overview of a long trace takes the space of one lane. */
 const MOST_LANES = 7
@@ -12,13 +12,13 @@ const FULL_HEIGHT = 145
 
 /** Returns the lanes to show for the window of steps. If there are too many, some are hidden. */
 export function useLanes(
-  opened: Opened,
+  opened: OpenRun,
   window: StepWindow,
   lab: LaneSource,
   height: number,
   hideIdle: boolean,
   hasOverview: boolean,
-): ShownLanes {
+): VisibleLanes {
   const { recording, isRecording, cursor, frame } = opened
   // In Predict mode, ignore later steps: a new lane would reveal where a message goes.
   const length = frame.revealsFuture ? opened.length : frame.next?.kind === 'message' ? frame.next.index : cursor
@@ -32,7 +32,7 @@ export function useLanes(
     if (atWork === undefined) return undefined
     return new Set([...atWork, ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed')])
   }, [lab, recording, known, lanes])
-  const [held, setHeld] = useState<ShownLanes>()
+  const [held, setHeld] = useState<VisibleLanes>()
   const recorded = { first: window.first, last: Math.min(length, window.last) }
   const most = (height < FULL_HEIGHT ? MOST_LANES_LOW : MOST_LANES) - (hasOverview ? 1 : 0)
   const room = lab.shared

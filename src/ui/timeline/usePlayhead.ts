@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react'
 import type { StepAxis } from '../../scene/stepAxis.ts'
-import { currentMotion, type Motion, onMotion } from '../../store/motion.ts'
+import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../store/motion.ts'
 import { type CursorPlace, playheadStep } from './playhead.ts'
 
 /** A cursor position together with the axis that maps it to pixels. */
@@ -11,8 +11,8 @@ export interface PlayheadPlace extends CursorPlace {
 /** Calls `write` with the playhead's x coordinate after every render and on every animation frame, outside React. */
 export function usePlayhead(at: PlayheadPlace, write: (x: number) => void): void {
   useLayoutEffect(() => {
-    const place = (motion: Motion) => write(at.axis.x(playheadStep(at, motion)))
-    place(currentMotion())
-    return onMotion(place)
+    const place = (motion: StepAnimation) => write(at.axis.x(playheadStep(at, motion)))
+    place(currentStepAnimation())
+    return onStepAnimation(place)
   })
 }

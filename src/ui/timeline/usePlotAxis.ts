@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { keyStepAxis } from '../../scene/keyStepAxis.ts'
-import { type StepAxis, type StepWindow, WINDOW_STEPS } from '../../scene/stepAxis.ts'
-import type { Opened } from '../../store/opened.ts'
+import { MAX_WINDOW_STEPS, type StepAxis, type StepWindow } from '../../scene/stepAxis.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
-import { keyStops } from '../../store/stops.ts'
+import { keyStepStops } from '../../store/stops.ts'
 import { stopsOf, useStepWindow } from './useStepWindow.ts'
 import { useAxis } from './useTrace.ts'
 
@@ -19,12 +19,12 @@ interface PlotAxis {
 }
 
 /** The axis of the timeline: the whole run in Key steps mode, a window of evenly spaced steps in All messages mode. */
-export function usePlotAxis(opened: Opened, width: number, dragging: boolean): PlotAxis {
+export function usePlotAxis(opened: OpenRun, width: number, dragging: boolean): PlotAxis {
   const { recording, isRecording, cursor } = opened
   const byKeySteps = usePlayer((player) => player.steppingMode === 'beats') && !isRecording
   const nearCursor = useStepWindow(opened, dragging)
   const evenAxis = useAxis(opened, nearCursor, width)
-  const stops = byKeySteps ? keyStops(opened) : []
+  const stops = byKeySteps ? keyStepStops(opened) : []
   if (cursor < (stops[0] ?? 0)) stops.unshift(0)
   // A string, so that the axis is rebuilt only when its stops change.
   const stopList = stops.length > 1 ? stops.join() : undefined
@@ -34,7 +34,7 @@ export function usePlotAxis(opened: Opened, width: number, dragging: boolean): P
   )
   return useMemo(() => {
     if (axis === undefined) {
-      return { axis: evenAxis, window: nearCursor, isPartial: stopsOf(recording) > WINDOW_STEPS }
+      return { axis: evenAxis, window: nearCursor, isPartial: stopsOf(recording) > MAX_WINDOW_STEPS }
     }
     const fits = width / axis.spacing <= MAX_DRAWN_STEPS
     const window = fits ? axis : { first: Math.max(axis.first, nearCursor.first), last: nearCursor.last }

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
-import { milestonesIn, type PlacedMilestone, placeMilestones } from '../../scene/milestones.ts'
-import { between, type StepAxis, type StepWindow, stepAxis } from '../../scene/stepAxis.ts'
-import { beatsOf } from '../../store/beats.ts'
-import type { Opened } from '../../store/opened.ts'
+import { milestonesInWindow, type PlacedMilestone, placeMilestones } from '../../scene/milestones.ts'
+import { createStepAxis, type StepAxis, type StepWindow, sliceByKeyRange } from '../../scene/stepAxis.ts'
+import { keyStepsOfRun } from '../../store/beats.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { textWidth } from './measureText.ts'
 import { labeledMarks, summaryStep } from './trackMarks.ts'
 
@@ -15,7 +15,7 @@ export const UNMEASURED = { width: 1064, height: 176 }
  * Returns the axis for a window of steps. It has space for one more step if messages are still in flight at the end of
  * the run.
  */
-export function useAxis(opened: Opened, { first, last }: StepWindow, width: number): StepAxis {
+export function useAxis(opened: OpenRun, { first, last }: StepWindow, width: number): StepAxis {
   const { recording, isRecording, length } = opened
   const openEnd = useMemo(
     () => !isRecording && last === length && recording.inFlightAt(length).length > 0,
@@ -23,7 +23,7 @@ export function useAxis(opened: Opened, { first, last }: StepWindow, width: numb
   )
   const end = recording.timelinePositionOf(last)
   return useMemo(
-    () => stepAxis({ first, last }, width, openEnd, recording, end),
+    () => createStepAxis({ first, last }, width, openEnd, recording, end),
     [first, last, width, openEnd, recording, end],
   )
 }
@@ -37,22 +37,29 @@ const LABEL_GAP = 10
  * by.
  */
 export function useMilestones(
-  opened: Opened,
+  opened: OpenRun,
   axis: StepAxis,
   { labels, dotGap, fonts }: { labels: boolean; dotGap: number; fonts: boolean },
 ): readonly PlacedMilestone[] {
   const { recording, protocol, length } = opened
   const recorded = Math.min(length, axis.last)
-  const keySteps = beatsOf(opened)
+  const keySteps = keyStepsOfRun(opened)
   const summaryAt = summaryStep(opened)
   return useMemo(() => {
     const isWhole = axis.first === 0 && axis.last >= length
     const keyStepsOnly = axis.keyStepInterval !== undefined || (labels && isWhole && keySteps.length > 0)
-    const milestones = keyStepsOnly ? [] : milestonesIn(recording.milestones, { first: axis.first, last: recorded })
+    const milestones = keyStepsOnly
+      ? []
+      : milestonesInWindow(recording.milestones, { first: axis.first, last: recorded })
     // An embed and the presenter bar draw only the milestones of a run in All messages mode.
     const own =
       keyStepsOnly || labels
-        ? between(labeledMarks({ recording, protocol }, keySteps, summaryAt), axis.first, recorded, ({ step }) => step)
+        ? sliceByKeyRange(
+            labeledMarks({ recording, protocol }, keySteps, summaryAt),
+            axis.first,
+            recorded,
+            ({ step }) => step,
+          )
         : []
     const marks = [...new Map([...milestones, ...own].map((mark) => [mark.step, mark])).values()]
     marks.sort((a, b) => a.step - b.step)

@@ -3,9 +3,9 @@ import { CauseAnalyzer } from '../../engine/causes/causes.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { causesOf, effectsOf } from '../../scene/why/story.ts'
-import type { Opened } from '../../store/opened.ts'
-import type { Question } from '../../store/why.ts'
+import { traceCauses, traceEffects } from '../../scene/why/story.ts'
+import type { OpenRun } from '../../store/opened.ts'
+import type { WhyQuestion } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
 import { useExplaining } from './explaining.ts'
 import { LinkRow } from './LinkRow.tsx'
@@ -15,7 +15,7 @@ import styles from './Why.module.css'
 const AT_A_TIME = 8
 
 /** Lists the causes or effects of the step or value in question. */
-export function Answer({ opened, question }: { opened: Opened; question: Question }) {
+export function Answer({ opened, question }: { opened: OpenRun; question: WhyQuestion }) {
   const { recording, protocol, listing, cursor, length } = opened
   const { scenario } = opened.tree.branch(opened.branch)
   const { tab, value } = question
@@ -37,7 +37,7 @@ export function Answer({ opened, question }: { opened: Opened; question: Questio
   )
   const tell = useCallback(() => {
     const run = { causes, recording, names: protocol, fieldLabels: protocol.fieldLabels, listing, horizon }
-    return way ?? (step ? (tab === 'causes' ? causesOf : effectsOf)(run, step) : [])
+    return way ?? (step ? (tab === 'causes' ? traceCauses : traceEffects)(run, step) : [])
   }, [way, step, tab, causes, recording, protocol, listing, horizon])
   const [most, setMost] = useState(AT_A_TIME)
   const { links, state } = useStory(tell, most)

@@ -1,6 +1,6 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import type { Link } from '../../scene/why/story.ts'
-import { askWhy, visit } from '../../store/why.ts'
+import type { CausalLink } from '../../scene/why/story.ts'
+import { askWhy, visitCausalStep } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
 import { QuietNarration } from '../Narration.tsx'
 import { useStepNumber } from '../useStepNumber.ts'
@@ -10,7 +10,7 @@ import styles from './Why.module.css'
  * Shows one step of a causal chain. Clicking its number moves to the step, and its "Why?" button shows the step's own
  * causes.
  */
-export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boolean; isAsked: boolean }) {
+export function LinkRow({ link, isShown, isAsked }: { link: CausalLink; isShown: boolean; isAsked: boolean }) {
   const { step, kind, relation, sentence, lineResults, counterfactual } = link
   const number = useStepNumber()(step)
   return (
@@ -21,7 +21,7 @@ export function LinkRow({ link, isShown, isAsked }: { link: Link; isShown: boole
         aria-label={`Show step ${number}`}
         title={`Show step ${number}`}
         aria-current={isShown ? 'step' : undefined}
-        onClick={() => visit(step)}
+        onClick={() => visitCausalStep(step)}
       >
         {number}
       </button>

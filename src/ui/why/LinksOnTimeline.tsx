@@ -1,9 +1,9 @@
 import { use } from 'react'
-import { pair } from '../../scene/geometry.ts'
-import { type Lane, laneOf } from '../../scene/spaceTime.ts'
+import { formatSvgPoint } from '../../scene/geometry.ts'
+import { laneOfNode, type SpaceTimeLane } from '../../scene/spaceTime.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import { useSession } from '../../store/session.ts'
-import { useWhy } from '../../store/why.ts'
+import { useWhyStore } from '../../store/why.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 import { useStepNumber } from '../useStepNumber.ts'
 import styles from './LinksOnTimeline.module.css'
@@ -14,10 +14,18 @@ const HEIGHT = 18
  * Draws the steps of the causal chain on their timeline lanes and connects them. Steps of a node without a lane are
  * drawn on the track.
  */
-export function LinksOnTimeline({ axis, lanes, trackY }: { axis: StepAxis; lanes: readonly Lane[]; trackY: number }) {
+export function LinksOnTimeline({
+  axis,
+  lanes,
+  trackY,
+}: {
+  axis: StepAxis
+  lanes: readonly SpaceTimeLane[]
+  trackY: number
+}) {
   const recording = useSession((session) => session.opened?.recording)
   const source = use(LaneSourceContext)
-  const links = useWhy((why) => why.links)
+  const links = useWhyStore((why) => why.links)
   const numberOf = useStepNumber()
   if (links.length === 0) return null
   const widthOf = (step: number) => 9 + 8 * numberOf(step).length
@@ -25,8 +33,9 @@ export function LinksOnTimeline({ axis, lanes, trackY }: { axis: StepAxis; lanes
   const placeOf = (step: number) => ({
     x: axis.x(Math.max(axis.first, Math.min(axis.last, step))),
     y:
-      lanes.find(({ address }) => address === laneOf(source, recording?.step(step)?.node, recording?.step(step)?.input))
-        ?.y ?? trackY,
+      lanes.find(
+        ({ address }) => address === laneOfNode(source, recording?.step(step)?.node, recording?.step(step)?.input),
+      )?.y ?? trackY,
   })
   const marks = links.filter(({ step }) => isInSight(step)).map((link) => ({ ...link, ...placeOf(link.step) }))
   const numbered: typeof marks = []
@@ -42,7 +51,11 @@ export function LinksOnTimeline({ axis, lanes, trackY }: { axis: StepAxis; lanes
         ({ step, parentStep, kind }, i) =>
           parentStep !== undefined &&
           (isInSight(step) || isInSight(parentStep)) && (
-            <path key={i} className={styles[kind]} d={`M${pair(placeOf(step))}L${pair(placeOf(parentStep))}`} />
+            <path
+              key={i}
+              className={styles[kind]}
+              d={`M${formatSvgPoint(placeOf(step))}L${formatSvgPoint(placeOf(parentStep))}`}
+            />
           ),
       )}
       {marks.map(({ step, kind, x, y }, i) => (

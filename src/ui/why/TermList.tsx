@@ -1,14 +1,16 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import { captionOf } from '../../scene/caption.ts'
-import { nameOfTerm, withTerms } from '../../scene/terms.ts'
-import type { Opened } from '../../store/opened.ts'
+import { frameCaption } from '../../scene/caption.ts'
+import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/terms.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useExplaining } from './explaining.ts'
 import styles from './Why.module.css'
 
 /** Shows the lab's glossary, starting with the terms in the current narration. */
-export function TermList({ opened }: { opened: Opened }) {
+export function TermList({ opened }: { opened: OpenRun }) {
   const { glossary } = useExplaining()
-  const said = withTerms(sentenceToText(captionOf(opened.frame, opened.protocol, '')), glossary).map(({ term }) => term)
+  const said = splitAtGlossaryTerms(sentenceToText(frameCaption(opened.frame, opened.protocol, '')), glossary).map(
+    ({ term }) => term,
+  )
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
     'Terms in this step': all.filter((term) => said.includes(term)),
@@ -22,7 +24,7 @@ export function TermList({ opened }: { opened: Opened }) {
           <dl className={styles.terms}>
             {terms.map((term) => (
               <div key={term}>
-                <dt>{nameOfTerm(term)}</dt>
+                <dt>{glossaryTermName(term)}</dt>
                 <dd>{glossary[term]}</dd>
               </div>
             ))}

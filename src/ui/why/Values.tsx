@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react'
 import { valueAtStatePath } from '../../engine/causes/reads.ts'
-import { captionOf } from '../../scene/caption.ts'
+import { frameCaption } from '../../scene/caption.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
-import { mentionsIn } from '../../scene/mention.ts'
+import { listMentions } from '../../scene/mention.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
-import { changedValues, valueWords } from '../../scene/why/values.ts'
-import type { Opened } from '../../store/opened.ts'
+import { findChangedStatePaths, formatShortValue } from '../../scene/why/values.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { askWhy } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
@@ -18,7 +18,7 @@ const AT_A_TIME = 16
 /**
  * Lists the values that the user can ask about. It also gives keyboard access to the items that the narration mentions.
  */
-export function Values({ opened }: { opened: Opened }) {
+export function Values({ opened }: { opened: OpenRun }) {
   const { frame, protocol } = opened
   const { wordTracing } = useExplaining()
   const selected = useView((view) => view.selected)
@@ -30,7 +30,7 @@ export function Values({ opened }: { opened: Opened }) {
   return (
     <>
       <Choices title="Mentioned in this step">
-        {mentionsIn(captionOf(frame, protocol, '')).map((mention, i) => (
+        {listMentions(frameCaption(frame, protocol, '')).map((mention, i) => (
           <Button
             key={i}
             data-mention={mention.kind}
@@ -50,10 +50,10 @@ export function Values({ opened }: { opened: Opened }) {
       </Choices>
       {node !== undefined && (
         <Choices title={`Values that have changed at ${formatNodeName(node)}`}>
-          {changedValues(frame, node).map((path, i) => (
+          {findChangedStatePaths(frame, node).map((path, i) => (
             <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
               {formatFieldPath(path, protocol.fieldLabels)}{' '}
-              <b>{valueWords(valueAtStatePath(frame.state(node), path))}</b>
+              <b>{formatShortValue(valueAtStatePath(frame.state(node), path))}</b>
             </Button>
           ))}
         </Choices>

@@ -2,7 +2,7 @@ import { ArrowLeft, X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { askBefore, closeWhy, turnTo, useWhy } from '../../store/why.ts'
+import { closeWhyPanel, selectWhyTab, showPreviousWhyQuestion, useWhyStore } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
 import { useFocusWhileOpen } from '../futures/useFocusWhileOpen.ts'
 import { Answer } from './Answer.tsx'
@@ -20,7 +20,7 @@ const SIDES = [
 /** The "Why?" panel, with tabs for a step's causes, its effects, state values and the glossary. */
 export function Why() {
   const opened = useSession((session) => session.opened)
-  const questions = useWhy((why) => why.questions)
+  const questions = useWhyStore((why) => why.questions)
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
   const question = questions.at(-1)
@@ -43,17 +43,17 @@ export function Why() {
             type="button"
             className={styles.side}
             aria-pressed={name === tab}
-            onClick={() => turnTo(name)}
+            onClick={() => selectWhyTab(name)}
           >
             {title}
           </button>
         ))}
-        <Button weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closeWhy}>
+        <Button weight="quiet" aria-label="Close" title="Close (Esc)" onClick={closeWhyPanel}>
           <X size={18} aria-hidden="true" />
         </Button>
       </header>
       {questions.length > 1 && (
-        <Button weight="quiet" onClick={askBefore}>
+        <Button weight="quiet" onClick={showPreviousWhyQuestion}>
           <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
         </Button>
       )}

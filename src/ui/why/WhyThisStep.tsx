@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { CauseAnalyzer } from '../../engine/causes/causes.ts'
-import { directCause } from '../../scene/why/directCause.ts'
-import type { Opened } from '../../store/opened.ts'
+import { describeDirectCause } from '../../scene/why/directCause.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { SessionOverride, useSession } from '../../store/session.ts'
-import { toggleWhy, useWhy } from '../../store/why.ts'
+import { toggleWhyPanel, useWhyStore } from '../../store/why.ts'
 import { QuietNarration } from '../Narration.tsx'
 import styles from './WhyThisStep.module.css'
 
@@ -28,7 +28,7 @@ function CauseInWholeRun() {
   return opened && <Cause opened={opened} />
 }
 
-function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: Opened }) {
+function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opened: OpenRun }) {
   const { scenario } = tree.branch(branch)
   const causes = useMemo(
     () => new CauseAnalyzer(recording, protocol.behavior(scenario)),
@@ -36,14 +36,14 @@ function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opene
   )
   const step = frame.last
   const sentence = useMemo(
-    () => directCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
+    () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
     [step, causes, recording, protocol, scenario],
   )
   return <QuietNarration sentence={sentence} toneOf={() => 'plain'} />
 }
 
 export function WhyButton({ label }: { label: string }) {
-  const isOpen = useWhy((why) => why.questions.length > 0)
+  const isOpen = useWhyStore((why) => why.questions.length > 0)
   return (
     <button
       type="button"
@@ -51,7 +51,7 @@ export function WhyButton({ label }: { label: string }) {
       aria-expanded={isOpen}
       title="Show the causes and effects of this step, and the glossary (Y)"
       data-asks-why
-      onClick={toggleWhy}
+      onClick={toggleWhyPanel}
     >
       {label}
     </button>

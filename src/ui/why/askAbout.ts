@@ -1,14 +1,14 @@
-import { type Mention, meantBy } from '../../scene/mention.ts'
-import { pathOfField } from '../../scene/why/values.ts'
-import { shownRun } from '../../store/inside.ts'
-import type { Opened } from '../../store/opened.ts'
+import { type Mention, resolveMention } from '../../scene/mention.ts'
+import { findStatePathOfField } from '../../scene/why/values.ts'
+import { getVisibleRun } from '../../store/inside.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { askWhy } from '../../store/why.ts'
 
 /** Opens the causes of an item that the narration mentions. For a node, opens the list of its values instead. */
-export function askAbout(mention: Mention, { frame, protocol }: Opened): void {
+export function askAbout(mention: Mention, { frame, protocol }: OpenRun): void {
   if (mention.kind === 'node') askAboutField(mention.text, '')
-  else askWhy({ step: meantBy(mention, frame, protocol).origin ?? 0 })
+  else askWhy({ step: resolveMention(mention, frame, protocol).origin ?? 0 })
 }
 
 /**
@@ -16,9 +16,9 @@ export function askAbout(mention: Mention, { frame, protocol }: Opened): void {
  * instead.
  */
 export function askAboutField(address: string | undefined, name: string): void {
-  const frame = shownRun()?.frame
+  const frame = getVisibleRun()?.frame
   const node = frame?.addresses.find((one) => String(one) === address)
-  const path = node === undefined ? undefined : pathOfField(frame?.state(node), name)
+  const path = node === undefined ? undefined : findStatePathOfField(frame?.state(node), name)
   if (node !== undefined && path === undefined) useView.getState().select(node)
   askWhy(
     node === undefined || path === undefined

@@ -1,8 +1,8 @@
 import { use } from 'react'
 import type { Glossary } from '../../scene/terms.ts'
-import type { Link } from '../../scene/why/story.ts'
+import type { CausalLink } from '../../scene/why/story.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import type { Opened } from '../../store/opened.ts'
+import type { OpenRun } from '../../store/opened.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 
 /** The lab-specific content of the "Why?" panel. */
@@ -13,8 +13,8 @@ export interface Explaining {
    * processed a word up to a given step, latest first.
    */
   readonly wordTracing?: {
-    listWords(opened: Opened): readonly string[]
-    traceWord(opened: Opened, word: string, until: number): readonly Link[]
+    listWords(opened: OpenRun): readonly string[]
+    traceWord(opened: OpenRun, word: string, until: number): readonly CausalLink[]
   }
 }
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import type { Link, Story } from '../../scene/why/story.ts'
-import { useWhy } from '../../store/why.ts'
+import type { CausalChain, CausalLink } from '../../scene/why/story.ts'
+import { useWhyStore } from '../../store/why.ts'
 
 const SLICE_ms = 25
 
@@ -8,11 +8,11 @@ const SLICE_ms = 25
  * Collects the first `limit` links of a causal chain in short time slices, so that the page stays responsive. Stores
  * the links for the timeline to highlight.
  */
-export function useStory(tell: () => Story, most: number) {
+export function useStory(tell: () => CausalChain, most: number) {
   const [state, setState] = useState<'searching' | 'more' | 'whole'>('searching')
   useEffect(() => {
     const story = tell()[Symbol.iterator]()
-    const links: Link[] = []
+    const links: CausalLink[] = []
     let timer: ReturnType<typeof setTimeout> | undefined
     const search = () => {
       const until = performance.now() + SLICE_ms
@@ -23,15 +23,15 @@ export function useStory(tell: () => Story, most: number) {
         else if (next.value && links.length === most) now = 'more'
         else if (next.value) links.push(next.value)
       }
-      useWhy.setState({ links: [...links] })
+      useWhyStore.setState({ links: [...links] })
       setState(now)
       if (now === 'searching') timer = setTimeout(search)
     }
     search()
     return () => {
       clearTimeout(timer)
-      useWhy.setState({ links: [] })
+      useWhyStore.setState({ links: [] })
     }
   }, [tell, most])
-  return { links: useWhy((why) => why.links), state }
+  return { links: useWhyStore((why) => why.links), state }
 }

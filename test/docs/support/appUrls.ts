@@ -3,9 +3,9 @@ import { lectures } from '../../../src/app/lecture/lectures.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { ListedLab } from '../../../src/labs/lab.ts'
 import { labs } from '../../../src/labs/registry.ts'
-import { stepWithMark } from '../../../src/store/eventMark.ts'
-import { type Link, parseLink } from '../../../src/store/link.ts'
-import { placeOf } from '../../../src/store/linkedPlace.ts'
+import { findStepByEventHash } from '../../../src/store/eventMark.ts'
+import { type ParsedLink, parseLink } from '../../../src/store/link.ts'
+import { resolveLink } from '../../../src/store/linkedPlace.ts'
 import { attached, publicScenario } from '../../support/scenarios.ts'
 import { checkLabPage } from './labPages.ts'
 import { linksOf } from './links.ts'
@@ -44,7 +44,7 @@ async function checkAppPath(path: string): Promise<readonly string[]> {
   return parsed.ok ? checkRun(lab, parsed.link) : parsed.problem.lines
 }
 
-async function checkRun(lab: ListedLab, link: Link): Promise<readonly string[]> {
+async function checkRun(lab: ListedLab, link: ParsedLink): Promise<readonly string[]> {
   if (link.layer !== undefined) {
     const layers = (await lab.loadLenses?.()) ?? []
     if (!layers.some(({ id }) => id === link.layer)) return ['no such layer']
@@ -55,15 +55,15 @@ async function checkRun(lab: ListedLab, link: Link): Promise<readonly string[]> 
   return exists ? checkStep(link, publicScenario(name), name) : ['no such scenario or page']
 }
 
-async function checkStep(link: Link, written: Scenario, name: string | undefined): Promise<readonly string[]> {
+async function checkStep(link: ParsedLink, written: Scenario, name: string | undefined): Promise<readonly string[]> {
   if (link.cursor === 0 && link.branches.length === 0) return []
-  const place = await placeOf(link, written, name)
+  const place = await resolveLink(link, written, name)
   if ('kind' in place) return place.lines
   if (place.hasUnmatchedActions) return ['a manual action no longer fits the run']
   const recorder = place.tree.recorder(place.branch)
   const { recording } = recorder
   const { cursor, event = 'x' } = place
-  const findStep = () => (event === 'x' ? cursor : stepWithMark(recording, event, cursor))
+  const findStep = () => (event === 'x' ? cursor : findStepByEventHash(recording, event, cursor))
   recorder.advance(cursor)
   if (findStep() === undefined) recorder.advance(Number.POSITIVE_INFINITY)
   const step = findStep()

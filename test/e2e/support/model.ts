@@ -6,9 +6,9 @@ import type { Step } from '../../../src/engine/record/step.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { type AnyProtocol, getLoadedProtocol, loadProtocol } from '../../../src/protocols/registry.ts'
-import { placeBeats, plainClaim } from '../../../src/scene/beats.ts'
-import { captionOf, openingOf } from '../../../src/scene/caption.ts'
-import { milestonesIn } from '../../../src/scene/milestones.ts'
+import { locateKeySteps, stripClaimMarkup } from '../../../src/scene/beats.ts'
+import { frameCaption, openingCaption } from '../../../src/scene/caption.ts'
+import { milestonesInWindow } from '../../../src/scene/milestones.ts'
 import { publicScenario, read, recorded } from '../../support/scenarios.ts'
 import { expect } from './fixtures.ts'
 
@@ -29,12 +29,14 @@ export class RunModel {
 
   /** Returns the narration at a step, as plain text. During prediction, the narration must not reveal the next step. */
   narrationAt(step: number, foretells = true): string {
-    return sentenceToText(captionOf(this.recording.frame(step, foretells), this.protocol, openingOf(this.scenario)))
+    return sentenceToText(
+      frameCaption(this.recording.frame(step, foretells), this.protocol, openingCaption(this.scenario)),
+    )
   }
 
   /** Returns a milestone by its ID, such as `adopt(58, 50)`. The second occurrence is `adopt(58, 50) #2`. */
   milestone(id: string) {
-    const all = milestonesIn(this.recording.milestones, { first: 0, last: this.lastStep })
+    const all = milestonesInWindow(this.recording.milestones, { first: 0, last: this.lastStep })
     const found = all.find((milestone) => milestone.id === id)
     if (found === undefined) throw new Error(`No milestone ${id} among: ${all.map((one) => one.id).join('; ')}`)
     return found
@@ -53,10 +55,10 @@ export class RunModel {
 
   /** The key steps in order, each with its claim as plain text. */
   get keySteps() {
-    return placeBeats(this.recording, this.scenario.beats ?? [], true).map(({ step, beat }) => ({
+    return locateKeySteps(this.recording, this.scenario.beats ?? [], true).map(({ step, beat }) => ({
       step,
       beat,
-      claim: plainClaim(beat.claim),
+      claim: stripClaimMarkup(beat.claim),
     }))
   }
 

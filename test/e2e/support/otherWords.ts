@@ -1,4 +1,4 @@
-import { pack } from '../../../src/store/pack.ts'
+import { compressForUrl } from '../../../src/store/pack.ts'
 
 // Scenarios whose names and texts are as long as the format allows, in Latin, Arabic and Hebrew script.
 
@@ -98,5 +98,5 @@ export const otherWords = [
   lab: scenario.lab,
   steps,
   at: (step: number) =>
-    `#/${scenario.lab}/~${pack({ v: 2, scenario: { schema: 'clusterscope/1', ...scenario } })}/${step}`,
+    `#/${scenario.lab}/~${compressForUrl({ v: 2, scenario: { schema: 'clusterscope/1', ...scenario } })}/${step}`,
 }))

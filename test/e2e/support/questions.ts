@@ -1,4 +1,4 @@
-import { questionOf } from '../../../src/scene/predict/series.ts'
+import { generateQuestion } from '../../../src/scene/predict/series.ts'
 import type { RunModel } from './model.ts'
 
 /** Returns the question that the page asks before a step during prediction. */
@@ -6,7 +6,7 @@ export async function questionBefore(model: RunModel, step: number) {
   const { scenario, protocol, recording } = model
   const { askers } = await import(`../../../src/labs/${scenario.lab}/questions.ts`)
   const trace = { recording, names: protocol, listing: protocol.listing(scenario), config: scenario.config }
-  const question = questionOf(step, trace, askers)
+  const question = generateQuestion(step, trace, askers)
   if (question === undefined) throw new Error(`Nothing is asked before step ${step}`)
   return { ...question, trace }
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { labs } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { markOf, stepWithMark } from '../../../src/store/eventMark.ts'
+import { eventHashOfStep, findStepByEventHash } from '../../../src/store/eventMark.ts'
 import { parseLink } from '../../../src/store/link.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
@@ -24,8 +24,8 @@ async function expectEventExists(hash: string) {
   const { recording } = recorder
   recorder.advance(link.cursor)
   // Like the page, search the rest of the run only if the event has moved.
-  if (markOf(recording, link.cursor) !== link.event) recorder.advance(Number.POSITIVE_INFINITY)
-  expect(stepWithMark(recording, link.event, link.cursor)).toBeGreaterThan(0)
+  if (eventHashOfStep(recording, link.cursor) !== link.event) recorder.advance(Number.POSITIVE_INFINITY)
+  expect(findStepByEventHash(recording, link.event, link.cursor)).toBeGreaterThan(0)
 }
 
 const isLongRun = (hash: string) => Number(hash.split('/')[3]) > 300

@@ -2,7 +2,7 @@ import { fireEvent, render } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { useDialogs } from '../../../src/app/dialogs.ts'
 import { Keyboard } from '../../../src/app/Keyboard.tsx'
-import { type StepMove, takeStepKeys } from '../../../src/store/pageSteps.ts'
+import { registerPageStepHandlers, type TimelineMove } from '../../../src/store/pageSteps.ts'
 import { usePlayer } from '../../../src/store/player.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
 import { useSession } from '../../../src/store/session.ts'
@@ -308,9 +308,9 @@ describe('with single-key shortcuts disabled', () => {
 })
 
 describe('on a lab page with its own timeline', () => {
-  const moves: StepMove[] = []
+  const moves: TimelineMove[] = []
   const take = () =>
-    takeStepKeys({
+    registerPageStepHandlers({
       forward: () => moves.push('forward'),
       back: () => moves.push('back'),
       toStart: () => moves.push('toStart'),

@@ -7,12 +7,12 @@ import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { keyMoves, moveSentence } from '../../../src/labs/chord/hands/nodeMove.ts'
 import { groundOf } from '../../../src/labs/chord/picture/ground.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { focusOf } from '../../../src/scene/focus.ts'
-import { reasonOf } from '../../../src/scene/predict/results.ts'
-import { questionOf } from '../../../src/scene/predict/series.ts'
-import { causesOf, effectsOf } from '../../../src/scene/why/story.ts'
-import { withForm } from '../../../src/store/explore/bending.ts'
-import { Search } from '../../../src/store/explore/search.ts'
+import { frameFocus } from '../../../src/scene/focus.ts'
+import { explainCorrectAnswer } from '../../../src/scene/predict/results.ts'
+import { generateQuestion } from '../../../src/scene/predict/series.ts'
+import { traceCauses, traceEffects } from '../../../src/scene/why/story.ts'
+import { withLineVariant } from '../../../src/store/explore/bending.ts'
+import { CounterexampleSearch } from '../../../src/store/explore/search.ts'
 import { answerTo } from '../../../src/ui/explore/words.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
@@ -28,17 +28,17 @@ function traceOf(name: string, ...actions) {
 async function questionAt(name: string, cursor: number) {
   const trace = traceOf(name)
   const { askers } = await import(`../../../src/labs/${name.split('-')[0]}/questions.ts`)
-  return { trace, question: questionOf(trace.recording.stopAfter(cursor), trace, askers) }
+  return { trace, question: generateQuestion(trace.recording.stopAfter(cursor), trace, askers) }
 }
 
-function explain(name: string, story: typeof causesOf, step: number) {
+function explain(name: string, story: typeof traceCauses, step: number) {
   const trace = traceOf(name)
   return [...story(trace, trace.recording.step(step))].filter((link) => link !== undefined)
 }
 
 test('dragging node 32 previews the keys that would move', () => {
   const frame = traceOf('chord-join-50').recording.frame(16)
-  const ground = groundOf(frame, focusOf(frame))
+  const ground = groundOf(frame, frameFocus(frame))
   const [backward, forward] = [26, 41].map((place) => keyMoves(ground, 32, place))
   expect(backward).toMatchObject([28, 30].map((key) => ({ key, from: 32, to: 35 })))
   expect(forward).toContainEqual(expect.objectContaining({ key: 40, from: 44, to: 41 }))
@@ -75,7 +75,7 @@ test('before notify(50) arrives, the user is asked which pointer changes', async
   expect([
     sentenceToText(question.prompt),
     question.right.label,
-    reasonOf(question, trace),
+    explainCorrectAnswer(question, trace),
     wrong.label,
     wrong.whyNot,
   ]).toMatchInlineSnapshot(`
@@ -98,9 +98,9 @@ test('the questions in the lecture runs have the expected answers', async () => 
 })
 
 test('the causes and effects of notify(50) are explained', () => {
-  const sending = explain('chord-join-50', causesOf, 11)[1]
-  const write = explain('chord-join-50', causesOf, 15).find(({ step }) => step === 11)
-  const effects = explain('chord-join-50', effectsOf, 11)
+  const sending = explain('chord-join-50', traceCauses, 11)[1]
+  const write = explain('chord-join-50', traceCauses, 15).find(({ step }) => step === 11)
+  const effects = explain('chord-join-50', traceEffects, 11)
   expect([sending, write]).toMatchObject([
     { step: 10, kind: 'chain' },
     { step: 11, kind: 'state' },
@@ -120,7 +120,7 @@ test('the causes and effects of notify(50) are explained', () => {
 })
 
 test('a stale get is explained by the write that has not arrived', () => {
-  const missed = explain('quorum-stale-read', causesOf, 34).filter(({ kind }) => kind === 'missed')
+  const missed = explain('quorum-stale-read', traceCauses, 34).filter(({ kind }) => kind === 'missed')
   expect(missed).toHaveLength(1)
   expect(missed[0].sentence).toEqual(expect.arrayContaining([{ node: 'writer' }, { node: 'N5' }]))
   expect(sentenceToText(missed[0].sentence)).toMatchInlineSnapshot(
@@ -131,13 +131,13 @@ test('a stale get is explained by the write that has not arrived', () => {
 test('the shortest counterexamples have 3 steps without notify, and 12 steps for two gets', () => {
   const check = (scenario, name: string, step: number) => {
     const protocol = getLoadedProtocol(scenario.lab)
-    const found = new Search(protocol, { scenario, step, property: name, bounds: {} }).runFor(Infinity)
+    const found = new CounterexampleSearch(protocol, { scenario, step, property: name, bounds: {} }).runFor(Infinity)
     const property = protocol.suite.properties.find((one) => one.name === name)
     return { length: found.way?.steps.length, answer: answerTo(found, property) }
   }
   const join = publicScenario('chord-join-50')
   const results = [
-    check(withForm(join, 'stabilize.notify', 'out'), 'Ideal', 10),
+    check(withLineVariant(join, 'stabilize.notify', 'out'), 'Ideal', 10),
     check(publicScenario('quorum-new-then-old'), 'Linearizable', 0),
     check(join, 'Ideal', 10),
   ]

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { summaryContent } from '../../../src/app/summary/summaryContent.ts'
 import { lessons } from '../../../src/labs/mapreduce/lessons.ts'
-import type { Opened } from '../../../src/store/opened.ts'
+import type { OpenRun } from '../../../src/store/opened.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>
-  summaryContent({ source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as Opened, lessons)
+  summaryContent({ source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as OpenRun, lessons)
 
 test('an edited scenario and a branch keep the next topic of their original, but not its summary', () => {
   const name = 'mapreduce-word-count'

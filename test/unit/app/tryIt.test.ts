@@ -5,8 +5,8 @@ import { planFeature } from '../../../src/app/tryIt/planFeature.ts'
 import { DeliveryOrderSearch } from '../../../src/engine/explore/futures.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { labs } from '../../../src/labs/registry.ts'
-import { outcomesOf } from '../../../src/scene/futures.ts'
-import { canAsk, useAsked } from '../../../src/store/futures/asked.ts'
+import { groupByOutcome } from '../../../src/scene/futures.ts'
+import { isWhatIfAvailable, useWhatIfStore } from '../../../src/store/futures/asked.ts'
 import { useMenuRequest } from '../../../src/store/menuRequest.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -52,8 +52,8 @@ test('Disable goes to a step that runs the line', async () => {
 test('Try all delivery orders opens What if? at a step with several messages in flight', async () => {
   const { entries } = await entriesAtEnd('quorum-stale-read')
   entries.orders.start()
-  expect(canAsk(opened())).toBe(true)
-  expect(useAsked.getState().isOpen).toBe(true)
+  expect(isWhatIfAvailable(opened())).toBe(true)
+  expect(useWhatIfStore.getState().isOpen).toBe(true)
 })
 
 test('in the example of Try all delivery orders, the orders give different outcomes', async () => {
@@ -65,7 +65,7 @@ test('in the example of Try all delivery orders, the orders give different outco
   const search = new DeliveryOrderSearch(protocol, scenario, cursor)
   const futures = Array.from({ length: search.total }, () => search.next())
   expect(scenario.lab).toBe(example.lab)
-  expect(outcomesOf(futures, protocol.suite.properties).map(({ violated }) => violated.length)).toEqual([0, 1])
+  expect(groupByOutcome(futures, protocol.suite.properties).map(({ violated }) => violated.length)).toEqual([0, 1])
 })
 
 test('a lab without a network does not offer to drop or reorder messages', async () => {

@@ -3,7 +3,7 @@ import { evaluateChallengeGoal } from '../../../src/engine/run/goal.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { actionsLeft } from '../../../src/store/challenge/allowed.ts'
+import { countMovesLeft } from '../../../src/store/challenge/allowed.ts'
 import { waysToGoal } from '../../support/deeds.ts'
 import { chordDocument, publicNames, publicScenario, read } from '../../support/scenarios.ts'
 import { rejectedPaths } from './rejectedPaths.ts'
@@ -25,7 +25,7 @@ describe('the built-in challenges', () => {
       const scenario = publicScenario(name)
       const { solution = [], allowed = [], hints } = scenario
       expect(hints).toHaveLength(3)
-      expect(actionsLeft(allowed, solution)).toBeDefined()
+      expect(countMovesLeft(allowed, solution)).toBeDefined()
       expect(after(scenario)).toMatchObject({ met: true })
       for (let deeds = 0; deeds < solution.length; deeds++) {
         expect([...waysToGoal(scenario, deeds)]).toEqual([])

@@ -8,8 +8,8 @@ import { withServers } from '../../../src/labs/raft/edits.ts'
 import { withMachines, withPart } from '../../../src/labs/stack/edits.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/specs.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { openingOf } from '../../../src/scene/caption.ts'
-import { changesBetween, inWords, runsAs } from '../../../src/store/editedWords.ts'
+import { openingCaption } from '../../../src/scene/caption.ts'
+import { findParameterChanges, producesSameRun, withEditDescription } from '../../../src/store/editedWords.ts'
 import { publicNames, publicScenario, read, refusal } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
@@ -115,10 +115,10 @@ describe('the title and summary of a built-in scenario after any edit', () => {
     for (const one of changed) {
       const edited = { ...read(toScenarioDocument(one)), files: original.files }
       const isSame = settings(edited) === settings(original)
-      expect(runsAs(edited, original)).toBe(isSame)
+      expect(producesSameRun(edited, original)).toBe(isSame)
       if (isSame) continue
-      const worded = inWords(protocol, edited, original)
-      const changes = changesBetween(protocol, edited, original)
+      const worded = withEditDescription(protocol, edited, original)
+      const changes = findParameterChanges(protocol, edited, original)
       expect(changes).not.toEqual([])
       expect(worded.title).toContain(original.title)
       for (const { name: parameter, now } of changes) {
@@ -129,7 +129,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
         expect(Number(/\d+/.exec(now)?.[0]), parameter).toBe(VALUES[parameter](edited))
         checkedValues++
       }
-      const opening = openingOf(worded)
+      const opening = openingCaption(worded)
       for (const sentence of original.summary.split(/(?<=[.!?])\s+/)) expect(opening).not.toContain(sentence)
       expect(refusal(toScenarioDocument(worded))).toEqual([])
     }
@@ -140,7 +140,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
 test('the summary lists changed values first, then disabled lines', () => {
   const original = publicScenario('chord-join-50')
   const edited = { ...original, seed: 77, without: ['stabilize.notify'] }
-  const { title, summary } = inWords(getLoadedProtocol('chord'), edited, original)
+  const { title, summary } = withEditDescription(getLoadedProtocol('chord'), edited, original)
   expect(summary).toMatch(/77.*succ\.notify\(n\)/)
   expect([title, summary]).toMatchInlineSnapshot(`
     [

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { labs } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { MAX_SHORT_RUN } from '../../../src/store/beats.ts'
+import { MAX_SHORT_RUN_STEPS } from '../../../src/store/beats.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 function isLong(name: string): boolean {
   const scenario = publicScenario(name)
   const run = new ScenarioRun(getLoadedProtocol(scenario.lab), scenario)
-  run.toEnd(MAX_SHORT_RUN + 1)
-  return run.kernel.steps > MAX_SHORT_RUN
+  run.toEnd(MAX_SHORT_RUN_STEPS + 1)
+  return run.kernel.steps > MAX_SHORT_RUN_STEPS
 }
 
 const contents = await Promise.all(labs.map((lab) => lab.loadContents()))

@@ -7,7 +7,7 @@ import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
 import { runAndRecordHistory } from '../../../src/protocols/raft/past.ts'
 import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/branches.ts'
-import { Search } from '../../../src/store/explore/search.ts'
+import { CounterexampleSearch } from '../../../src/store/explore/search.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 import { expectErrors, scenarioErrors } from './quorum/rejections.ts'
@@ -64,9 +64,12 @@ test.each([0, 7, 17])(
   'a counterexample found at step %i, while timers are running, reproduces the violation as a branch',
   (step) => {
     const scenario = builtIn('request', ['vote.once'])
-    const { way } = new Search(raftProtocol, { scenario, step, property: 'ElectionSafety', bounds: {} }).runFor(
-      Number.POSITIVE_INFINITY,
-    )
+    const { way } = new CounterexampleSearch(raftProtocol, {
+      scenario,
+      step,
+      property: 'ElectionSafety',
+      bounds: {},
+    }).runFor(Number.POSITIVE_INFINITY)
     const branch = BranchTree.of(raftProtocol, scenario)
       .addBranch({ parent: 0, ...way.origin })
       .branch(1)

@@ -5,7 +5,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/branches.ts'
-import { Search } from '../../../src/store/explore/search.ts'
+import { CounterexampleSearch } from '../../../src/store/explore/search.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
 import { publicScenario, read } from '../../support/scenarios.ts'
 import { scenarioErrors } from './quorum/rejections.ts'
@@ -68,7 +68,7 @@ test.each([
   const scenario = raftScenario(LED, [PUT], { without: ['vote.once'], ...more })
   const asked = { property: 'ElectionSafety', bounds: {} }
   const file = read(runModelCheck(createModelCheckQuery(raftProtocol, scenario, step, asked)).counterexample)
-  const { way } = new Search(raftProtocol, { scenario, step, ...asked }).runFor(Number.POSITIVE_INFINITY)
+  const { way } = new CounterexampleSearch(raftProtocol, { scenario, step, ...asked }).runFor(Number.POSITIVE_INFINITY)
   const branch = BranchTree.of(raftProtocol, scenario)
     .addBranch({ parent: 0, ...way.origin })
     .branch(1)

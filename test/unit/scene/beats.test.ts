@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { claimChecksPass, factsOfFrame, valueAtResultPath } from '../../../src/engine/run/claim.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { claimSentence, placeBeats, shortClaim } from '../../../src/scene/beats.ts'
+import { locateKeySteps, parseClaim, shortenClaim } from '../../../src/scene/beats.ts'
 import { publicNames, publicScenario, recorded, recordedChord } from '../../support/scenarios.ts'
 
 describe('the key steps of a scenario', () => {
@@ -12,7 +12,7 @@ describe('the key steps of a scenario', () => {
     const scenario = publicScenario(name)
     const beats = scenario.beats ?? []
     const recording = recorded(getLoadedProtocol(scenario.lab), scenario)
-    const placed = placeBeats(recording, beats, true)
+    const placed = locateKeySteps(recording, beats, true)
     // This run stops at its first offer and waits for the user.
     expect(beats.length).toBeGreaterThanOrEqual(name === 'mesos-place-tasks' ? 1 : 5)
     expect(beats.length).toBeLessThanOrEqual(9)
@@ -35,7 +35,7 @@ describe('the key steps of a scenario', () => {
   test('a key step whose event does not occur is omitted', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
     const beat = { claim: 'c', check: [{ path: 'steps', equals: 0 }] }
-    const found = placeBeats(
+    const found = locateKeySteps(
       recording,
       [
         { ...beat, at: 'notify 50>58' },
@@ -73,9 +73,9 @@ describe('a claim', () => {
   })
 
   test('renders node chips and emphasis, and keeps other brackets as text', () => {
-    const sentence = claimSentence('[50] asks [x]: *why*?', [50])
+    const sentence = parseClaim('[50] asks [x]: *why*?', [50])
     expect(sentence).toEqual([{ node: 50 }, ' asks ', '[x]', ': ', { change: 'why' }, '?'])
     expect(sentenceToText(sentence)).toBe('50 asks [x]: why?')
-    expect(shortClaim('Both hold *67 %*: A through memory.')).toBe('Both hold 67 %')
+    expect(shortenClaim('Both hold *67 %*: A through memory.')).toBe('Both hold 67 %')
   })
 })

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boxOf, clipped, contains } from '../../../src/scene/camera.ts'
-import { pointAt } from '../../../src/scene/geometry.ts'
+import { boundsContain, clipCurve, viewportBounds } from '../../../src/scene/camera.ts'
+import { pointOnCurve } from '../../../src/scene/geometry.ts'
 
-const box = boxOf({ width: 400, height: 300 })
+const box = viewportBounds({ width: 400, height: 300 })
 const coordinate = fc.integer({ min: -2000, max: 2000 })
 const point = fc.record({ x: coordinate, y: coordinate })
 const curve = fc.record({ from: point, control: point, to: point })
@@ -12,17 +12,17 @@ const samples = Array.from({ length: 400 }, (_, i) => i / 399)
 describe('clipping a curve to the screen', () => {
   test('a curve that is entirely inside is unchanged', () => {
     const inside = { from: { x: 10, y: 10 }, control: { x: 200, y: 200 }, to: { x: 300, y: 20 } }
-    expect(clipped(inside, box)).toBe(inside)
+    expect(clipCurve(inside, box)).toBe(inside)
   })
 
   test('a curve that is entirely outside is removed', () => {
     const above = { from: { x: 0, y: -10 }, control: { x: 200, y: -300 }, to: { x: 300, y: -20 } }
-    expect(clipped(above, box)).toBeUndefined()
+    expect(clipCurve(above, box)).toBeUndefined()
   })
 
   test('a straight line across the screen is clipped at both edges', () => {
     const across = { from: { x: -600, y: 150 }, control: { x: 200, y: 150 }, to: { x: 1000, y: 150 } }
-    const part = clipped(across, box)
+    const part = clipCurve(across, box)
     expect(part?.from.x).toBeCloseTo(0)
     expect(part?.to.x).toBeCloseTo(400)
   })
@@ -30,17 +30,17 @@ describe('clipping a curve to the screen', () => {
   test('the clipped curve contains every visible point, and its ends are on screen', () => {
     fc.assert(
       fc.property(curve, (whole) => {
-        const part = clipped(whole, box)
+        const part = clipCurve(whole, box)
         // A curve that only touches the edge need not be drawn.
-        const inner = boxOf({ width: 400, height: 300 }, -1e-3)
-        const inside = samples.map((t) => pointAt(whole, t)).filter((at) => contains(inner, at))
+        const inner = viewportBounds({ width: 400, height: 300 }, -1e-3)
+        const inside = samples.map((t) => pointOnCurve(whole, t)).filter((at) => boundsContain(inner, at))
         if (part === undefined) {
           expect(inside).toEqual([])
           return
         }
-        const near = boxOf({ width: 400, height: 300 }, 1e-6)
-        expect(contains(near, part.from) && contains(near, part.to)).toBe(true)
-        const onPart = samples.map((t) => pointAt(part, t))
+        const near = viewportBounds({ width: 400, height: 300 }, 1e-6)
+        expect(boundsContain(near, part.from) && boundsContain(near, part.to)).toBe(true)
+        const onPart = samples.map((t) => pointOnCurve(part, t))
         // The tolerance is the largest distance between two consecutive samples of the clipped curve.
         const gap = Math.max(
           ...onPart.slice(1).map((at, i) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fitText, textWidth } from '../../../src/scene/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../src/scene/fitText.ts'
 
 describe('fitting text into a box', () => {
   it.each([
@@ -12,7 +12,7 @@ describe('fitting text into a box', () => {
     const cut = fitText(text, 90, 15)
     expect(cut).toMatch(/.…$/)
     expect(text.startsWith(cut.slice(0, -1))).toBe(true)
-    expect(textWidth(cut, 15)).toBeLessThanOrEqual(90)
+    expect(estimateTextWidth(cut, 15)).toBeLessThanOrEqual(90)
   })
 
   it('keeps text that fits, and never splits a character', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { branchRows, type ForkedBranch, forksAlong } from '../../../src/scene/forks.ts'
+import { branchTreeRows, type ForkedBranch, findForkPoints } from '../../../src/scene/forks.ts'
 
 const trunk: ForkedBranch = { id: 0, origin: undefined }
 const fork = (id: number, parent: number, at_step: number): ForkedBranch => ({
@@ -11,7 +11,7 @@ const tree = [trunk, fork(1, 0, 10), fork(2, 0, 4), fork(3, 1, 12), fork(4, 0, 1
 
 describe('the forks along a branch', () => {
   test('the trunk has the forks of all its direct branches, in step order', () => {
-    expect(forksAlong(tree, 0)).toEqual([
+    expect(findForkPoints(tree, 0)).toEqual([
       { step: 4, branches: [2] },
       { step: 10, branches: [1] },
       { step: 14, branches: [4] },
@@ -19,18 +19,18 @@ describe('the forks along a branch', () => {
   })
 
   test('a branch has its own forks, its starting point, and the forks in the history that it shares', () => {
-    expect(forksAlong(tree, 1).map(({ step }) => step)).toEqual([4, 10, 12])
-    expect(forksAlong(tree, 3).map(({ step }) => step)).toEqual([4, 10, 12])
-    expect(forksAlong(tree, 2).map(({ step }) => step)).toEqual([4])
+    expect(findForkPoints(tree, 1).map(({ step }) => step)).toEqual([4, 10, 12])
+    expect(findForkPoints(tree, 3).map(({ step }) => step)).toEqual([4, 10, 12])
+    expect(findForkPoints(tree, 2).map(({ step }) => step)).toEqual([4])
   })
 
   test('several branches at one step form one fork', () => {
-    expect(forksAlong([trunk, fork(1, 0, 3), fork(2, 0, 3)], 0)).toEqual([{ step: 3, branches: [1, 2] }])
+    expect(findForkPoints([trunk, fork(1, 0, 3), fork(2, 0, 3)], 0)).toEqual([{ step: 3, branches: [1, 2] }])
   })
 })
 
 test('each branch is listed below its parent, and children are in creation order', () => {
-  expect(branchRows(tree)).toEqual([
+  expect(branchTreeRows(tree)).toEqual([
     { id: 0, depth: 0 },
     { id: 1, depth: 1 },
     { id: 3, depth: 2 },

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest'
 import { markMilestone } from '../../../src/engine/kernel/milestone.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
-import { formatOrderCount, headingOf, nameOf, outcomesOf, sentenceOf } from '../../../src/scene/futures.ts'
+import {
+  formatOrderCount,
+  formatOutcomeHeading,
+  formatOutcomeName,
+  groupByOutcome,
+  summarizeOutcomes,
+} from '../../../src/scene/futures.ts'
 
 const properties = [{ name: 'Fresh', label: 'Gets are fresh' }]
 const future = (milestones, broken = []) => ({
@@ -11,10 +17,10 @@ const future = (milestones, broken = []) => ({
   broken,
 })
 const moment = { moved: 3, others: 0, total: 6 }
-const told = (futures, of = moment) => sentenceToText(sentenceOf(of, outcomesOf(futures, properties)))
+const told = (futures, of = moment) => sentenceToText(summarizeOutcomes(of, groupByOutcome(futures, properties)))
 
 test('outcomes differ by the milestones that only some orders reach, regardless of order or repetition', () => {
-  const outcomes = outcomesOf(
+  const outcomes = groupByOutcome(
     [
       future(['put done', 'get returns old'], ['Fresh']),
       future(['put done', 'get returns new']),
@@ -22,14 +28,16 @@ test('outcomes differ by the milestones that only some orders reach, regardless 
     ],
     properties,
   )
-  expect(outcomes.map((outcome) => [outcome.results.length, nameOf(outcome, outcomes), outcome.violated])).toEqual([
+  expect(
+    outcomes.map((outcome) => [outcome.results.length, formatOutcomeName(outcome, outcomes), outcome.violated]),
+  ).toEqual([
     [2, 'get returns new', []],
     [1, 'get returns old', ['Gets are fresh']],
   ])
 })
 
 test('a hidden property does not distinguish outcomes', () => {
-  expect(outcomesOf([future(['done'], ['Fresh']), future(['done'])], properties, ['Fresh'])).toHaveLength(1)
+  expect(groupByOutcome([future(['done'], ['Fresh']), future(['done'])], properties, ['Fresh'])).toHaveLength(1)
 })
 
 test('the summary gives the number of orders per outcome, or says that all orders give the same result', () => {
@@ -49,8 +57,8 @@ test('the summary gives the number of orders per outcome, or says that all order
 
 test('the heading of an outcome names its own events, or else the event that it ends with', () => {
   const headings = (futures) => {
-    const outcomes = outcomesOf(futures, properties)
-    return outcomes.map((outcome) => headingOf(outcome, outcomes))
+    const outcomes = groupByOutcome(futures, properties)
+    return outcomes.map((outcome) => formatOutcomeHeading(outcome, outcomes))
   }
   expect(headings([future(['put', 'new']), future(['put', 'old'], ['Fresh'])])).toEqual(['new', 'old'])
   expect(headings([future(['put', 'new']), future(['put', 'new'])])).toEqual(['new'])

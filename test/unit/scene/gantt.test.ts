@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { layOutBars } from '../../../src/scene/gantt.ts'
+import { layOutGanttBars } from '../../../src/scene/gantt.ts'
 import type { TaskBar } from '../../../src/scene/spaceTime.ts'
-import { stepAxis } from '../../../src/scene/stepAxis.ts'
+import { createStepAxis } from '../../../src/scene/stepAxis.ts'
 
 const bar = (id: string, address: string, from: number, to: number): TaskBar => ({
   id,
@@ -11,12 +11,12 @@ const bar = (id: string, address: string, from: number, to: number): TaskBar => 
   label: id,
   tone: 'plain',
 })
-const axis = stepAxis({ first: 0, last: 100 }, 1000, false)
+const axis = createStepAxis({ first: 0, last: 100 }, 1000, false)
 const band = { top: 10, bottom: 100 }
 
 describe('bars on the lanes of the timeline', () => {
   test('a bar is on its node’s lane, from its first step to its last', () => {
-    const [first, second] = layOutBars(
+    const [first, second] = layOutGanttBars(
       [bar('m0', 'w1', 10, 20), bar('m1', 'w2', 30, 60)],
       ['w1', 'w2'],
       axis,
@@ -29,12 +29,12 @@ describe('bars on the lanes of the timeline', () => {
   })
 
   test('an unfinished bar ends where the recording ends', () => {
-    const [mark] = layOutBars([bar('m0', 'w1', 10, Number.POSITIVE_INFINITY)], ['w1'], axis, band, 40)
+    const [mark] = layOutGanttBars([bar('m0', 'w1', 10, Number.POSITIVE_INFINITY)], ['w1'], axis, band, 40)
     expect(mark?.x2).toBe(axis.x(40))
   })
 
   test('overlapping bars share the lane’s height without covering each other', () => {
-    const marks = layOutBars(
+    const marks = layOutGanttBars(
       [bar('m0', 'w1', 10, 50), bar('m1', 'w1', 20, 40), bar('m2', 'w1', 50, 60)],
       ['w1', 'w2'],
       axis,
@@ -49,9 +49,9 @@ describe('bars on the lanes of the timeline', () => {
   })
 
   test('bars outside the window or on collapsed lanes are omitted', () => {
-    const window = stepAxis({ first: 50, last: 100 }, 1000, false)
+    const window = createStepAxis({ first: 50, last: 100 }, 1000, false)
     const bars = [bar('before', 'w1', 10, 40), bar('into', 'w1', 40, 70), bar('folded', 'w9', 60, 70)]
-    const marks = layOutBars(bars, ['w1'], window, band, 100)
+    const marks = layOutGanttBars(bars, ['w1'], window, band, 100)
     expect(marks.map(({ id }) => id)).toEqual(['into'])
     expect(marks[0]?.x1).toBe(0)
   })

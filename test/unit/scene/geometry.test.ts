@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Curve, curvePath, distance, pointAt, section } from '../../../src/scene/geometry.ts'
+import { type BezierCurve, curveSection, curveToSvgPath, distance, pointOnCurve } from '../../../src/scene/geometry.ts'
 
 const coordinate = fc.integer({ min: -500, max: 500 })
 const point = fc.record({ x: coordinate, y: coordinate })
-const curve: fc.Arbitrary<Curve> = fc.oneof(
+const curve: fc.Arbitrary<BezierCurve> = fc.oneof(
   fc.record({ from: point, control: point, to: point }),
   fc.record({ from: point, control: point, control2: point, to: point }),
 )
@@ -14,8 +14,8 @@ describe('quadratic and cubic curves', () => {
   test('a curve starts and ends at its endpoints', () => {
     fc.assert(
       fc.property(curve, (one) => {
-        expect(distance(pointAt(one, 0), one.from)).toBeLessThan(1e-6)
-        expect(distance(pointAt(one, 1), one.to)).toBeLessThan(1e-6)
+        expect(distance(pointOnCurve(one, 0), one.from)).toBeLessThan(1e-6)
+        expect(distance(pointOnCurve(one, 1), one.to)).toBeLessThan(1e-6)
       }),
     )
   })
@@ -24,8 +24,8 @@ describe('quadratic and cubic curves', () => {
     fc.assert(
       fc.property(curve, share, share, share, (one, a, b, t) => {
         const [start, end] = [Math.min(a, b), Math.max(a, b)]
-        const part = section(one, start, end)
-        expect(distance(pointAt(part, t), pointAt(one, start + (end - start) * t))).toBeLessThan(1e-6)
+        const part = curveSection(one, start, end)
+        expect(distance(pointOnCurve(part, t), pointOnCurve(one, start + (end - start) * t))).toBeLessThan(1e-6)
       }),
     )
   })
@@ -34,7 +34,7 @@ describe('quadratic and cubic curves', () => {
     const from = { x: 0, y: 0 }
     const to = { x: 10, y: 10 }
     const control = { x: 5, y: 0 }
-    expect(curvePath({ from, control, to })).toBe('M0 0Q5 0 10 10')
-    expect(curvePath({ from, control, control2: { x: 5, y: 10 }, to })).toBe('M0 0C5 0 5 10 10 10')
+    expect(curveToSvgPath({ from, control, to })).toBe('M0 0Q5 0 10 10')
+    expect(curveToSvgPath({ from, control, control2: { x: 5, y: 10 }, to })).toBe('M0 0C5 0 5 10 10 10')
   })
 })

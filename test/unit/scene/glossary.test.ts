@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { GLOSSARY_TOPICS } from '../../../src/scene/glossary/topics.ts'
-import { nameOfTerm } from '../../../src/scene/terms.ts'
+import { glossaryTermName } from '../../../src/scene/terms.ts'
 
 test('no spelling of a term has two definitions', () => {
   const spellings = GLOSSARY_TOPICS.flatMap(({ terms }) => Object.keys(terms))
@@ -12,7 +12,7 @@ test('no spelling of a term has two definitions', () => {
 
 test('the manual has the same glossary as the page', async () => {
   const sections = GLOSSARY_TOPICS.map(({ title, terms }) => {
-    const entries = Object.entries(terms).map(([term, meaning]) => `- **${nameOfTerm(term)}**: ${meaning}`)
+    const entries = Object.entries(terms).map(([term, meaning]) => `- **${glossaryTermName(term)}**: ${meaning}`)
     return `## ${title}\n\n${entries.join('\n')}\n`
   })
   const header =

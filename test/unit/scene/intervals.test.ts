@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Interval, type IntervalMark, layOutIntervals } from '../../../src/scene/intervals.ts'
+import { type HistoryInterval, type IntervalShape, layOutIntervals } from '../../../src/scene/intervals.ts'
 
 const SIZE = { available: 300, rowHeight: 40 } as const
-const one = (id: number, lane: string, from: number, to: number, room = 20): Interval => ({
+const one = (id: number, lane: string, from: number, to: number, room = 20): HistoryInterval => ({
   id,
   lane,
   from,
@@ -47,7 +47,7 @@ describe('the layout of intervals', () => {
         for (const y of new Set([...marks.values()].map((mark) => mark.y))) {
           const row = all.filter(({ id }) => marks.get(id)?.y === y)
           const extents = row.map(({ id, labelWidth }) => {
-            const { labelX, x2 } = marks.get(id) as IntervalMark
+            const { labelX, x2 } = marks.get(id) as IntervalShape
             expect(labelX).toBeGreaterThanOrEqual(0)
             expect(Math.max(x2, labelX + labelWidth)).toBeLessThanOrEqual(width + 1e-9)
             return { from: labelX, to: Math.max(x2, labelX + labelWidth) }

@@ -3,8 +3,8 @@ import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { AnyProtocol } from '../../../src/protocols/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { captionOf } from '../../../src/scene/caption.ts'
-import { shownMessages } from '../../../src/scene/messages.ts'
+import { frameCaption } from '../../../src/scene/caption.ts'
+import { visibleMessages } from '../../../src/scene/messages.ts'
 import { publicScenario, recorded, shortNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 
@@ -22,7 +22,7 @@ function recordingOf(name: string): Recorded {
 /** Returns the messages of a frame as `kind>receiver`, grouped by tone. */
 function tonesAt({ recording }: Recorded, cursor: number) {
   const found = { told: [], next: [], waiting: [], lost: [] } as Record<string, string[]>
-  for (const { record, look } of shownMessages(recording.frame(cursor)))
+  for (const { record, look } of visibleMessages(recording.frame(cursor)))
     found[look.tone]?.push(`${record.message.kind}>${record.to}`)
   return found
 }
@@ -37,11 +37,11 @@ function checkTones(name: string) {
   let quotedMessages = 0
   for (let cursor = recording.stopAfter(0); cursor > 0; ) {
     const frame = recording.frame(cursor)
-    const sentence = captionOf(frame, protocol, '')
+    const sentence = frameCaption(frame, protocol, '')
     const quoted = new Set(sentence.flatMap((part) => part.call ?? []))
     const named = new Set(sentence.flatMap((part) => part.node ?? []))
     const isQuoted = ({ record }) => quoted.has(protocol.label(record.message))
-    const shown = shownMessages(frame)
+    const shown = visibleMessages(frame)
     const sent = shown.filter((one) => one.look.sentNow && isQuoted(one))
     quotedMessages += sent.length
     const pale = sent.filter(({ look }) => look.tone !== 'told' && look.tone !== 'lost')
@@ -104,7 +104,7 @@ describe('a lost message is shown only at the step that loses it', () => {
 
   test('when its receiver is down', () => {
     const run = recordingOf('chord-replicas-15')
-    const lost = shownMessages(run.recording.frame(firstStepOfKind(run, 'lost')))
+    const lost = visibleMessages(run.recording.frame(firstStepOfKind(run, 'lost')))
     expect(lost.map(({ look }) => look)).toMatchObject([{ tone: 'lost', lostAtReceiver: true }])
   })
 })

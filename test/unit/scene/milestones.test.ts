@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type LabelRoom, milestonesIn, placeMilestones } from '../../../src/scene/milestones.ts'
-import { stepAxis } from '../../../src/scene/stepAxis.ts'
+import { type MilestoneLabelSpace, milestonesInWindow, placeMilestones } from '../../../src/scene/milestones.ts'
+import { createStepAxis } from '../../../src/scene/stepAxis.ts'
 
-const room = (width: number): LabelRoom => ({
+const room = (width: number): MilestoneLabelSpace => ({
   left: -8,
   right: width + 30,
   gap: 8,
@@ -22,7 +22,7 @@ const story = fc
 const widths = fc.integer({ min: 60, max: 1400 })
 
 function labelsOf(milestones: readonly { step: number; label: string }[], width: number) {
-  return placeMilestones(milestones, stepAxis({ first: 0, last: 100 }, width), room(width)).flatMap(
+  return placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), room(width)).flatMap(
     ({ labelX, labelWidth, x }) => (labelX === undefined ? [] : [{ left: labelX, right: labelX + labelWidth, x }]),
   )
 }
@@ -81,7 +81,7 @@ describe('the labels of milestones', () => {
 
   test('keep the last label if not all of them fit', () => {
     const crowd = Array.from({ length: 20 }, (_, i) => ({ step: 80 + i, label: `milestone ${i}` }))
-    const placed = placeMilestones(crowd, stepAxis({ first: 0, last: 100 }, 500), room(500))
+    const placed = placeMilestones(crowd, createStepAxis({ first: 0, last: 100 }, 500), room(500))
     expect(placed.at(-1)).toMatchObject({ step: 99, text: 'milestone 19' })
     expect(placed.at(-1)?.labelX).toBeDefined()
   })
@@ -91,7 +91,7 @@ describe('the dots of milestones', () => {
   test('keep a minimum distance unless both have labels', () => {
     fc.assert(
       fc.property(story, widths, (milestones, width) => {
-        const dots = placeMilestones(milestones, stepAxis({ first: 0, last: 100 }, width), room(width))
+        const dots = placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), room(width))
         dots.slice(1).forEach((dot, i) => {
           const before = dots[i]
           if (before === undefined || (before.labelX !== undefined && dot.labelX !== undefined)) return
@@ -104,13 +104,13 @@ describe('the dots of milestones', () => {
 
 test('a window includes the milestones at both of its ends', () => {
   const all = [0, 3, 7, 7, 9].map((step, i) => ({ step, label: `${step}-${i}` }))
-  expect(milestonesIn(all, { first: 3, last: 7 }).map(({ label }) => label)).toEqual(['3-1', '7-2', '7-3'])
-  expect(milestonesIn(all, { first: 4, last: 6 })).toEqual([])
+  expect(milestonesInWindow(all, { first: 3, last: 7 }).map(({ label }) => label)).toEqual(['3-1', '7-2', '7-3'])
+  expect(milestonesInWindow(all, { first: 4, last: 6 })).toEqual([])
 })
 
 test('a repeated milestone is numbered, even while the recording grows', () => {
   const all = ['get sent', 'get returns 1', 'get sent'].map((label, step) => ({ step, label }))
-  const labels = () => milestonesIn(all, { first: 0, last: 9 }).map(({ label }) => label)
+  const labels = () => milestonesInWindow(all, { first: 0, last: 9 }).map(({ label }) => label)
   expect(labels()).toEqual(['get sent', 'get returns 1', 'get sent (2)'])
   all.push({ step: 3, label: 'get sent' })
   expect(labels().at(-1)).toBe('get sent (3)')

@@ -1,19 +1,19 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boxOf, contains, HOME } from '../../../src/scene/camera.ts'
-import { distance, type Point, pointAt } from '../../../src/scene/geometry.ts'
-import { idAt, pointOf, type RingLayout } from '../../../src/scene/ring.ts'
-import { dial } from '../../../src/scene/ringDial.ts'
-import { collide, labelPoint, roomForLabels } from '../../../src/scene/ringLabels.ts'
-import { successorPath } from '../../../src/scene/ringPointers.ts'
+import { boundsContain, DEFAULT_CAMERA, viewportBounds } from '../../../src/scene/camera.ts'
+import { distance, type Point, pointOnCurve } from '../../../src/scene/geometry.ts'
+import { type RingLayout, ringIdAtPoint, ringPointOf } from '../../../src/scene/ring.ts'
+import { layOutRingTicks } from '../../../src/scene/ringDial.ts'
+import { ringLabelPosition, ringLabelsOverlap, selectRingLabels } from '../../../src/scene/ringLabels.ts'
+import { successorPointerPath } from '../../../src/scene/ringPointers.ts'
 import {
-  carriedOver,
-  closest,
-  indicesOn,
-  nodeNear,
-  piecesIn,
-  withRingInSight,
-  zoomedLayout,
+  findNearestRingNode,
+  keepRingVisible,
+  maxRingZoom,
+  nodeIndicesOnArcs,
+  transferRingCamera,
+  visibleRingArcs,
+  zoomRingLayout,
 } from '../../../src/scene/ringView.ts'
 
 const size = 2 ** 20
@@ -27,20 +27,20 @@ const ids = fc
 const camera = fc
   .record({ k: fc.double({ min: 1, max: 300, noNaN: true }), id: fc.integer({ min: 0, max: size - 1 }) })
   .map(({ k, id }) => {
-    const at = pointOf(layout, id)
+    const at = ringPointOf(layout, id)
     return { k, x: 400 - at.x * k, y: 300 - at.y * k }
   })
 
 describe('a zoomed ring', () => {
   test('the default camera leaves the layout unchanged', () => {
-    expect(zoomedLayout(layout, HOME)).toBe(layout)
+    expect(zoomRingLayout(layout, DEFAULT_CAMERA)).toBe(layout)
   })
 
   test('zooming spreads the positions apart, but shapes keep their size', () => {
     fc.assert(
       fc.property(camera, fc.integer({ min: 0, max: size - 1 }), (seen, id) => {
-        const zoomed = zoomedLayout(layout, seen)
-        const [home, at] = [pointOf(layout, id), pointOf(zoomed, id)]
+        const zoomed = zoomRingLayout(layout, seen)
+        const [home, at] = [ringPointOf(layout, id), ringPointOf(zoomed, id)]
         expect(at.x).toBeCloseTo(home.x * seen.k + seen.x, 4)
         expect(at.y).toBeCloseTo(home.y * seen.k + seen.y, 4)
         expect(zoomed.zoom).toBe(layout.zoom)
@@ -57,15 +57,15 @@ describe('a zoomed ring', () => {
     }
     fc.assert(
       fc.property(camera, (seen) => {
-        const moved = carriedOver(seen, before, after)
+        const moved = transferRingCamera(seen, before, after)
         expect(moved.k).toBe(seen.k)
         // Returns a point's offset from the center of the ring, in units of the radius.
         const middleOf = ({ centre, radius }: RingLayout, { x, y }: { x: number; y: number }) => [
           (x - centre.x) / radius,
           (y - centre.y) / radius,
         ]
-        const [x, y] = middleOf(zoomedLayout(layout, seen), before.middle)
-        const [x2, y2] = middleOf(zoomedLayout(after.layout, moved), after.middle)
+        const [x, y] = middleOf(zoomRingLayout(layout, seen), before.middle)
+        const [x2, y2] = middleOf(zoomRingLayout(after.layout, moved), after.middle)
         expect(x2).toBeCloseTo(x as number, 6)
         expect(y2).toBeCloseTo(y as number, 6)
       }),
@@ -73,20 +73,20 @@ describe('a zoomed ring', () => {
   })
 
   test('the maximum zoom leaves space for the label of each of 4,096 nodes', () => {
-    const gap = (2 * Math.PI * layout.radius * closest(layout, 4096)) / 4096
+    const gap = (2 * Math.PI * layout.radius * maxRingZoom(layout, 4096)) / 4096
     expect(gap).toBeGreaterThan(90)
-    expect(closest(layout, 40)).toBe(8)
+    expect(maxRingZoom(layout, 40)).toBe(8)
   })
 
   test('the visible arcs contain exactly the identifiers that are on screen', () => {
-    const box = boxOf(stage, 40)
+    const box = viewportBounds(stage, 40)
     fc.assert(
       fc.property(camera, fc.array(fc.integer({ min: 0, max: size - 1 }), { minLength: 50 }), (seen, some) => {
-        const zoomed = zoomedLayout(layout, seen)
-        const pieces = piecesIn(zoomed, box)
+        const zoomed = zoomRingLayout(layout, seen)
+        const pieces = visibleRingArcs(zoomed, box)
         for (const id of some) {
           const isIn = pieces.some(({ from, to }) => (id >= from && id <= to) || id + size <= to)
-          expect(isIn).toBe(contains(box, pointOf(zoomed, id)))
+          expect(isIn).toBe(boundsContain(box, ringPointOf(zoomed, id)))
         }
       }),
     )
@@ -98,7 +98,7 @@ describe('a zoomed ring', () => {
       .map(({ from, length }) => ({ from, to: from + length }))
     fc.assert(
       fc.property(ids, piece, (sorted, { from, to }) => {
-        const found = indicesOn([{ from, to }], sorted, size)
+        const found = nodeIndicesOnArcs([{ from, to }], sorted, size)
         const isOn = (id: number) => (id >= from && id < to) || id + size < to
         const on = sorted.flatMap((id, i) => (isOn(id) ? [i] : []))
         expect(found).toEqual(expect.arrayContaining(on))
@@ -109,9 +109,9 @@ describe('a zoomed ring', () => {
   })
 
   test('nothing is drawn if the ring is off screen', () => {
-    const inside = zoomedLayout(layout, { k: 40, x: -400 * 39, y: -300 * 39 })
-    expect(piecesIn(inside, boxOf(stage))).toEqual([])
-    expect(indicesOn([], [1, 2, 3], size)).toEqual([])
+    const inside = zoomRingLayout(layout, { k: 40, x: -400 * 39, y: -300 * 39 })
+    expect(visibleRingArcs(inside, viewportBounds(stage))).toEqual([])
+    expect(nodeIndicesOnArcs([], [1, 2, 3], size)).toEqual([])
   })
 })
 
@@ -119,14 +119,14 @@ describe('the node at a point', () => {
   test('is the nearest node on the ring', () => {
     fc.assert(
       fc.property(ids, camera, fc.nat({ max: size - 1 }), (sorted, seen, id) => {
-        const zoomed = zoomedLayout(layout, seen)
-        const at = pointOf(zoomed, id, 3)
+        const zoomed = zoomRingLayout(layout, seen)
+        const at = ringPointOf(zoomed, id, 3)
         const away = (other: number) => {
-          const place = pointOf(zoomed, other)
+          const place = ringPointOf(zoomed, other)
           return Math.hypot(place.x - at.x, place.y - at.y)
         }
         const nearest = Math.min(...sorted.map(away))
-        const found = nodeNear(zoomed, sorted, at, 14)
+        const found = findNearestRingNode(zoomed, sorted, at, 14)
         if (found === undefined) expect(nearest).toBeGreaterThan(14 - 1e-6)
         else expect(away(found)).toBeCloseTo(nearest, 6)
       }),
@@ -135,15 +135,15 @@ describe('the node at a point', () => {
 
   test('is found across identifier 0, and is undefined away from the ring', () => {
     const last = size - 200
-    expect(nodeNear(layout, [5000, last], pointOf(layout, 10), 14)).toBe(last)
-    expect(nodeNear(layout, [0], layout.centre, 14)).toBeUndefined()
-    expect(nodeNear(layout, [], pointOf(layout, 10), 14)).toBeUndefined()
+    expect(findNearestRingNode(layout, [5000, last], ringPointOf(layout, 10), 14)).toBe(last)
+    expect(findNearestRingNode(layout, [0], layout.centre, 14)).toBeUndefined()
+    expect(findNearestRingNode(layout, [], ringPointOf(layout, 10), 14)).toBeUndefined()
   })
 
   test('converting an identifier to a point and back gives the same identifier', () => {
     fc.assert(
       fc.property(fc.nat({ max: size - 1 }), (id) => {
-        const found = idAt(layout, pointOf(layout, id))
+        const found = ringIdAtPoint(layout, ringPointOf(layout, id))
         const away = Math.abs(found - id)
         expect(Math.min(away, size - away)).toBeLessThan(1e-3)
       }),
@@ -156,15 +156,15 @@ describe('node labels', () => {
     let pairs = 0
     fc.assert(
       fc.property(ids, fc.double({ min: 1, max: 60, noNaN: true }), (sorted, k) => {
-        const zoomed = zoomedLayout(layout, { k, x: 0, y: 0 })
-        const hasRoom = roomForLabels(zoomed, sorted)
+        const zoomed = zoomRingLayout(layout, { k, x: 0, y: 0 })
+        const hasRoom = selectRingLabels(zoomed, sorted)
         expect(hasRoom(0)).toBe(true)
-        const labels = sorted.flatMap((id, i) => (hasRoom(i) ? [{ id, at: labelPoint(zoomed, id, 8) }] : []))
+        const labels = sorted.flatMap((id, i) => (hasRoom(i) ? [{ id, at: ringLabelPosition(zoomed, id, 8) }] : []))
         for (const [i, label] of labels.entries()) {
           const next = labels[(i + 1) % labels.length] as (typeof labels)[number]
           if (next === label) continue
           pairs++
-          expect(collide(label, next, 1)).toBe(false)
+          expect(ringLabelsOverlap(label, next, 1)).toBe(false)
         }
       }),
     )
@@ -174,7 +174,7 @@ describe('node labels', () => {
   test('do not change while the ring is panned', () => {
     const sorted = Array.from({ length: 500 }, (_, i) => (i * 7919 * 7919) % size).sort((a, b) => a - b)
     const shown = [0, -900].map((x) => {
-      const hasRoom = roomForLabels(zoomedLayout(layout, { k: 12, x, y: x / 2 }), sorted)
+      const hasRoom = selectRingLabels(zoomRingLayout(layout, { k: 12, x, y: x / 2 }), sorted)
       return sorted.map((_, i) => hasRoom(i))
     })
     expect(shown[0]).toEqual(shown[1])
@@ -187,15 +187,15 @@ describe('the dial', () => {
   const ticks = (path: string) => path.split('M').length - 1
 
   test('has one tick per identifier, up to 64 ticks', () => {
-    expect(ticks(dial({ ...layout, size: 32 }, []).path)).toBe(32)
-    expect(ticks(dial({ ...layout, size: 64 }, []).path)).toBe(64)
-    expect(ticks(dial(layout, []).path)).toBe(64)
+    expect(ticks(layOutRingTicks({ ...layout, size: 32 }, []).path)).toBe(32)
+    expect(ticks(layOutRingTicks({ ...layout, size: 64 }, []).path)).toBe(64)
+    expect(ticks(layOutRingTicks(layout, []).path)).toBe(64)
   })
 
   test('has finer ticks when zoomed in, and draws only the visible ticks', () => {
-    const zoomed = zoomedLayout(layout, { k: 64, x: 400 - 400 * 64, y: 300 - 60 * 64 })
-    const pieces = piecesIn(zoomed, boxOf(stage))
-    const { path, labels } = dial(zoomed, [], [], pieces)
+    const zoomed = zoomRingLayout(layout, { k: 64, x: 400 - 400 * 64, y: 300 - 60 * 64 })
+    const pieces = visibleRingArcs(zoomed, viewportBounds(stage))
+    const { path, labels } = layOutRingTicks(zoomed, [], [], pieces)
     expect(ticks(path)).toBeGreaterThan(10)
     expect(ticks(path)).toBeLessThan(64)
     expect(labels.map(({ id }) => id)).toContain(0)
@@ -203,17 +203,17 @@ describe('the dial', () => {
   })
 
   test('never has more ticks than identifiers', () => {
-    const small = zoomedLayout({ ...layout, size: 128 }, { k: 8, x: 0, y: 0 })
-    expect(ticks(dial(small, []).path)).toBe(128)
+    const small = zoomRingLayout({ ...layout, size: 128 }, { k: 8, x: 0, y: 0 })
+    expect(ticks(layOutRingTicks(small, []).path)).toBe(128)
   })
 })
 
 test('no dial label overlaps a long pointer that the edge of the stage has flattened', () => {
   const low: RingLayout = { centre: { x: 400, y: 200 }, radius: 140, size: 64, zoom: 1, height: 384 }
   const [from, to] = [0, 50] as const
-  const line = successorPath(low, from, to, 18, 18).match(/-?[\d.]+/g) ?? []
+  const line = successorPointerPath(low, from, to, 18, 18).match(/-?[\d.]+/g) ?? []
   const points = line.flatMap((x, i) => (i % 2 === 0 ? [{ x: Number(x), y: Number(line[i + 1]) }] : []))
-  const { labels } = dial(low, [from, to], [[from, to]])
+  const { labels } = layOutRingTicks(low, [from, to], [[from, to]])
   expect(labels.map(({ id }) => id)).toContain(56)
   for (const { id, at } of labels)
     expect(Math.min(...points.map(({ x, y }) => Math.hypot(x - at.x, y - at.y))), `${id}`).toBeGreaterThan(12)
@@ -222,12 +222,12 @@ test('no dial label overlaps a long pointer that the edge of the stage has flatt
 describe('the pointer of a node that is its own successor', () => {
   const low: RingLayout = { centre: { x: 400, y: 200 }, radius: 140, size: 64, zoom: 1, height: 384 }
   const pointsOf = (id: number) => {
-    const numbers = (successorPath(low, id, id, 18, 18).match(/-?[\d.]+/g) ?? []).map(Number)
+    const numbers = (successorPointerPath(low, id, id, 18, 18).match(/-?[\d.]+/g) ?? []).map(Number)
     return numbers.flatMap((x, i) => (i % 2 === 0 ? [{ x, y: numbers[i + 1] as number }] : []))
   }
 
   test('is a small loop outside the ring, not a circle around the ring', () => {
-    const at = pointOf(low, 16)
+    const at = ringPointOf(low, 16)
     for (const point of pointsOf(16)) {
       expect(distance(point, low.centre)).toBeGreaterThan(low.radius)
       expect(distance(point, at)).toBeLessThan(80)
@@ -238,7 +238,7 @@ describe('the pointer of a node that is its own successor', () => {
 
   test('stays inside the figure when space is tight', () => {
     const [from, one, other, to] = pointsOf(32) as [Point, Point, Point, Point]
-    const middle = pointAt({ from, control: one, control2: other, to }, 0.5)
+    const middle = pointOnCurve({ from, control: one, control2: other, to }, 0.5)
     expect(middle.y).toBeLessThanOrEqual(384)
     expect(middle.y).toBeGreaterThan(200 + 140 + 18)
   })
@@ -252,16 +252,16 @@ test('part of the ring stays visible at every pan and zoom', () => {
       fc.double({ min: 0, max: 1, noNaN: true }),
       (k, right, down) => {
         const camera = { k, x: -right * (k - 1) * stage.width, y: -down * (k - 1) * stage.height }
-        const kept = withRingInSight(layout, camera)
+        const kept = keepRingVisible(layout, camera)
         expect(kept.k).toBe(k)
-        expect(piecesIn(zoomedLayout(layout, kept), boxOf(stage))).not.toEqual([])
-        const again = withRingInSight(layout, kept)
+        expect(visibleRingArcs(zoomRingLayout(layout, kept), viewportBounds(stage))).not.toEqual([])
+        const again = keepRingVisible(layout, kept)
         expect(distance({ x: again.x, y: again.y }, { x: kept.x, y: kept.y })).toBeLessThan(1e-6)
       },
     ),
   )
   // Without the correction, zooming in on the center of the ring would show nothing.
   const middle = { k: 20, x: -19 * layout.centre.x, y: -19 * layout.centre.y }
-  expect(piecesIn(zoomedLayout(layout, middle), boxOf(stage))).toEqual([])
-  expect(withRingInSight(layout, HOME)).toBe(HOME)
+  expect(visibleRingArcs(zoomRingLayout(layout, middle), viewportBounds(stage))).toEqual([])
+  expect(keepRingVisible(layout, DEFAULT_CAMERA)).toBe(DEFAULT_CAMERA)
 })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { routeOf } from '../../../src/scene/route.ts'
+import { findRequestRoute } from '../../../src/scene/route.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 function routes(name: string): string[] {
@@ -11,7 +11,7 @@ function routes(name: string): string[] {
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
   return Array.from({ length: recording.length + 1 }, (_, cursor) =>
-    routeOf(recording.frame(cursor), protocol)
+    findRequestRoute(recording.frame(cursor), protocol)
       .map(({ from, to }) => `${from}→${to}`)
       .join(' '),
   )

@@ -5,7 +5,7 @@ import { hiddenProperties } from '../../../src/labs/chord/hiddenProperties.ts'
 import { mesosViews } from '../../../src/labs/mesos/views.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { summarizeRun } from '../../../src/scene/runSummary.ts'
-import { causeOf, directCause } from '../../../src/scene/why/directCause.ts'
+import { describeDirectCause, findDirectCause } from '../../../src/scene/why/directCause.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function runOf(name: string, extraActions: readonly { do: string }[] = [], changes = {}) {
@@ -83,14 +83,14 @@ test('the agents and running tasks of Mesos are not reported as unfinished opera
 
 test('the direct cause of a delivery is the step that sent the message', () => {
   const run = runOf('chord-join-50')
-  expect(causeOf(run.recording.step(11), run).index).toBe(10)
-  expect(causeOf(run.recording.step(8), run)).toBeUndefined()
+  expect(findDirectCause(run.recording.step(11), run).index).toBe(10)
+  expect(findDirectCause(run.recording.step(8), run)).toBeUndefined()
 })
 
 test('the direct cause of a thread’s step is an earlier step that it depends on', () => {
   const run = runOf('threads-counter')
   const last = run.recording.step(run.recording.stopBefore(run.recording.length + 1))
-  const cause = causeOf(last, run)
+  const cause = findDirectCause(last, run)
   expect(cause.index).toBeLessThan(last.index)
   expect(cause.node).not.toBe('memory')
 })
@@ -98,9 +98,9 @@ test('the direct cause of a thread’s step is an earlier step that it depends o
 test('a periodic timer is named with its node', () => {
   const run = runOf('mesos-two-frameworks')
   const round = run.recording.steps.findLast(
-    (step) => step.kind === 'timer' && step.input.kind === 'allocate' && causeOf(step, run) === undefined,
+    (step) => step.kind === 'timer' && step.input.kind === 'allocate' && findDirectCause(step, run) === undefined,
   )
-  expect(sentenceToText(directCause(round, run))).toMatchInlineSnapshot(
+  expect(sentenceToText(describeDirectCause(round, run))).toMatchInlineSnapshot(
     `"The allocation timer fired at the master. Timers let a node act without waiting for a message."`,
   )
 })

@@ -3,17 +3,17 @@ import type { Recording } from '../../../src/engine/record/recording.ts'
 import { lanes as dhtLanes } from '../../../src/labs/dht/lanes.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { foldLanes } from '../../../src/scene/laneFolding.ts'
-import { plotRows } from '../../../src/scene/plotRows.ts'
+import { layOutTimelineRows } from '../../../src/scene/plotRows.ts'
 import {
-  laneHeights,
+  findSpaceTimeTarget,
+  laneYPositions,
   layOutSpaceTime,
-  messagesIn,
-  nearestMark,
-  pointOnLine,
-  tenseOf,
+  messagesInWindow,
+  messageTense,
+  pointOnMessageArrow,
 } from '../../../src/scene/spaceTime.ts'
-import { stepAxis } from '../../../src/scene/stepAxis.ts'
-import { violationsIn } from '../../../src/scene/violations.ts'
+import { createStepAxis } from '../../../src/scene/stepAxis.ts'
+import { findViolationRanges } from '../../../src/scene/violations.ts'
 import { chordScenario, type Document, publicText, read, recorded, recordedChord } from '../../support/scenarios.ts'
 
 const LANES = [15, 20, 32, 35, 44, 50, 58]
@@ -28,7 +28,7 @@ function record(name: string, ...actions: Document[]): Recording<unknown> {
 }
 
 function layOut(recording: Recording<unknown>, first = 0, last = recording.length, lanes = LANES) {
-  const axis = stepAxis({ first, last }, 1064)
+  const axis = createStepAxis({ first, last }, 1064)
   const extent = { recorded: recording.length, isRecording: false }
   return layOutSpaceTime(recording, extent, lanes, axis, BAND, MEMBERS)
 }
@@ -38,7 +38,7 @@ const join = record('chord-join-50')
 describe('the lanes', () => {
   test('are inside their band and aligned to half pixels', () => {
     for (let count = 1; count <= 7; count++) {
-      const heights = laneHeights(count, BAND)
+      const heights = laneYPositions(count, BAND)
       expect(heights).toHaveLength(count)
       for (const y of heights) {
         expect(y % 1).toBe(0.5)
@@ -49,13 +49,13 @@ describe('the lanes', () => {
   })
 
   test('five lanes have the positions given in the design', () => {
-    expect(laneHeights(5, { top: 18, bottom: 109 })).toEqual([25.5, 44.5, 63.5, 82.5, 101.5])
+    expect(laneYPositions(5, { top: 18, bottom: 109 })).toEqual([25.5, 44.5, 63.5, 82.5, 101.5])
   })
 
   test('a node is marked as down from its crash to its recovery', () => {
     const recording = record('chord-join-50', { do: 'crash', node: 8 }, { do: 'recover', node: 8 })
     const [crash, recovery] = recording.steps.filter(({ kind }) => kind === 'crash' || kind === 'recover')
-    const axis = stepAxis({ first: 0, last: recording.length }, 1064)
+    const axis = createStepAxis({ first: 0, last: recording.length }, 1064)
     const { lanes, events } = layOutSpaceTime(
       recording,
       { recorded: recording.length, isRecording: false },
@@ -161,12 +161,12 @@ describe('the markers', () => {
     if (mark === undefined) throw new Error('the first message is not drawn')
     expect(mark.from).toEqual({ x: 66.5, y: layout.lanes[5]?.y })
     expect(mark.to).toEqual({ x: 133, y: layout.lanes[0]?.y })
-    expect(pointOnLine(mark, 99.75).y).toBeCloseTo((mark.from.y + mark.to.y) / 2)
+    expect(pointOnMessageArrow(mark, 99.75).y).toBeCloseTo((mark.from.y + mark.to.y) / 2)
   })
 
   test('a message is in the future, in flight or in the past, depending on the cursor', () => {
     const mark = layout.messages.find(({ sentStep }) => sentStep === 10)
-    expect([9, 10, 11].map((cursor) => mark && tenseOf(mark, cursor))).toEqual(['future', 'now', 'past'])
+    expect([9, 10, 11].map((cursor) => mark && messageTense(mark, cursor))).toEqual(['future', 'now', 'past'])
   })
 
   test('all messages are within the axis', () => {
@@ -185,7 +185,7 @@ describe('the markers', () => {
 
   test('closely spaced steps are drawn smaller', () => {
     expect(layout.scale).toBe(1)
-    const axis = stepAxis({ first: 0, last: 100 }, 600)
+    const axis = createStepAxis({ first: 0, last: 100 }, 600)
     const extent = { recorded: join.length, isRecording: false }
     expect(layOutSpaceTime(join, extent, LANES, axis, BAND, MEMBERS).scale).toBeLessThan(1)
   })
@@ -203,7 +203,7 @@ describe('a message that does not arrive', () => {
 
   test('is not shown as lost until the recording reaches that step', () => {
     const lost = record('chord-lost-notify')
-    const axis = stepAxis({ first: 0, last: 10 }, 1064)
+    const axis = createStepAxis({ first: 0, last: 10 }, 1064)
     const layout = layOutSpaceTime(lost, { recorded: 10, isRecording: true }, LANES, axis, BAND, MEMBERS)
     expect(layout.messages.find(({ id }) => id === 9)).toMatchObject({ lost: false, endStep: Infinity })
   })
@@ -211,13 +211,13 @@ describe('a message that does not arrive', () => {
 
 describe('a window of a trace', () => {
   test('includes the messages that were in flight at its start', () => {
-    expect(messagesIn(join, { first: 3, last: 5 }).map(({ sentStep }) => sentStep)).toEqual([3, 4, 5])
+    expect(messagesInWindow(join, { first: 3, last: 5 }).map(({ sentStep }) => sentStep)).toEqual([3, 4, 5])
     const long = record('chord-join-50', { do: 'maintain', rounds: 1 })
     for (let first = 0; first < long.length; first++) {
       const expected = long.messages.filter(
         ({ sentStep, endStep }) => sentStep <= first + 2 && (endStep > first || sentStep >= first),
       )
-      expect(messagesIn(long, { first, last: first + 2 })).toEqual(expected)
+      expect(messagesInWindow(long, { first, last: first + 2 })).toEqual(expected)
     }
   })
 })
@@ -227,18 +227,18 @@ describe('the marker under the pointer', () => {
 
   test('is an event in preference to a message line', () => {
     const event = layout.events[4] ?? { x: 0, y: 0, step: 0 }
-    expect(nearestMark(layout, { x: event.x + 2, y: event.y + 2 }, 9)).toEqual({ event: event.step })
+    expect(findSpaceTimeTarget(layout, { x: event.x + 2, y: event.y + 2 }, 9)).toEqual({ event: event.step })
   })
 
   test('is the nearest message line if no event is near', () => {
     const mark = layout.messages[0]
     if (mark === undefined) throw new Error('there is no message')
-    const middle = pointOnLine(mark, (mark.from.x + mark.to.x) / 2)
-    expect(nearestMark(layout, { ...middle, y: middle.y + 3 }, 9)).toEqual({ message: mark.id })
+    const middle = pointOnMessageArrow(mark, (mark.from.x + mark.to.x) / 2)
+    expect(findSpaceTimeTarget(layout, { ...middle, y: middle.y + 3 }, 9)).toEqual({ message: mark.id })
   })
 
   test('is undefined in an empty area', () => {
-    expect(nearestMark(layout, { x: 1000, y: 25 }, 9)).toBeUndefined()
+    expect(findSpaceTimeTarget(layout, { x: 1000, y: 25 }, 9)).toBeUndefined()
   })
 })
 
@@ -246,8 +246,8 @@ test('an invariant is marked at the steps where it is violated', () => {
   const recording = record('chord-join-50', { do: 'crash', node: 35 })
   const { properties } = getLoadedProtocol('chord').suite
   const crash = recording.steps.find(({ kind }) => kind === 'crash')?.index ?? 0
-  expect(violationsIn(join, properties, { first: 0, last: join.length }, {})).toEqual([])
-  expect(violationsIn(recording, properties, { first: 0, last: recording.length }, {})).toEqual([
+  expect(findViolationRanges(join, properties, { first: 0, last: join.length }, {})).toEqual([])
+  expect(findViolationRanges(recording, properties, { first: 0, last: recording.length }, {})).toEqual([
     { from: crash, to: recording.length },
   ])
 })
@@ -259,7 +259,7 @@ describe('the rows of the timeline', () => {
   test('are stacked without overlap in every configuration', () => {
     for (const height of [128, 176, 240]) {
       for (const overview of [false, true]) {
-        const { lanes, overviewY, trackY, dragAreaTop } = plotRows({
+        const { lanes, overviewY, trackY, dragAreaTop } = layOutTimelineRows({
           height,
           overview,
           hint: height > 150,
@@ -278,7 +278,7 @@ describe('the rows of the timeline', () => {
 
   test('leave space for touch-sized labels below the track, even in a short timeline', () => {
     for (const height of [136, 160, 176]) {
-      const { trackY } = plotRows({ height, overview: false, hint: false, scrubberOnly: false, touch: true })
+      const { trackY } = layOutTimelineRows({ height, overview: false, hint: false, scrubberOnly: false, touch: true })
       expect(height - (trackY + LABELS_BELOW_TRACK)).toBeGreaterThanOrEqual(38)
     }
   })

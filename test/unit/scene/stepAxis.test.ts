@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { between, followWindow, stepAxis, WINDOW_STEPS } from '../../../src/scene/stepAxis.ts'
+import { createStepAxis, MAX_WINDOW_STEPS, sliceByKeyRange, stepWindowForCursor } from '../../../src/scene/stepAxis.ts'
 
 const trace = fc.integer({ min: 0, max: 200_000 })
 const walk = fc.tuple(trace, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 30 }))
@@ -9,15 +9,15 @@ describe('the window of steps', () => {
   test('always shows the cursor, lies within the trace and is never too long', () => {
     fc.assert(
       fc.property(walk, ([length, places]) => {
-        let window = followWindow(undefined, 0, length)
+        let window = stepWindowForCursor(undefined, 0, length)
         for (const place of places) {
           const cursor = Math.round(place * length)
-          window = followWindow(window, cursor, length)
+          window = stepWindowForCursor(window, cursor, length)
           expect(window.first).toBeGreaterThanOrEqual(0)
           expect(window.first).toBeLessThanOrEqual(cursor)
           expect(window.last).toBeGreaterThanOrEqual(cursor)
           expect(window.last).toBeLessThanOrEqual(length)
-          expect(window.last - window.first).toBe(Math.min(length, WINDOW_STEPS))
+          expect(window.last - window.first).toBe(Math.min(length, MAX_WINDOW_STEPS))
         }
       }),
     )
@@ -26,53 +26,53 @@ describe('the window of steps', () => {
   test('is reused if the cursor has not moved', () => {
     fc.assert(
       fc.property(walk, ([length, places]) => {
-        let window = followWindow(undefined, 0, length)
+        let window = stepWindowForCursor(undefined, 0, length)
         for (const place of places) {
           const cursor = Math.round(place * length)
-          window = followWindow(window, cursor, length)
-          expect(followWindow(window, cursor, length)).toBe(window)
+          window = stepWindowForCursor(window, cursor, length)
+          expect(stepWindowForCursor(window, cursor, length)).toBe(window)
         }
       }),
     )
   })
 
   test('shifts only rarely while stepping through a long trace', () => {
-    let window = followWindow(undefined, 0, 2000)
+    let window = stepWindowForCursor(undefined, 0, 2000)
     let turns = 0
     for (let cursor = 1; cursor <= 2000; cursor++) {
-      const next = followWindow(window, cursor, 2000)
+      const next = stepWindowForCursor(window, cursor, 2000)
       if (next !== window) turns++
       window = next
     }
-    expect(turns).toBeLessThan(2000 / (WINDOW_STEPS / 2))
+    expect(turns).toBeLessThan(2000 / (MAX_WINDOW_STEPS / 2))
   })
 
   test('does not shift again when stepping back and forth at its edge', () => {
-    const window = followWindow(followWindow(undefined, 0, 2000), WINDOW_STEPS - 1, 2000)
+    const window = stepWindowForCursor(stepWindowForCursor(undefined, 0, 2000), MAX_WINDOW_STEPS - 1, 2000)
     for (const cursor of [-1, 1, 0]) {
-      expect(followWindow(window, WINDOW_STEPS - 1 + cursor, 2000)).toBe(window)
+      expect(stepWindowForCursor(window, MAX_WINDOW_STEPS - 1 + cursor, 2000)).toBe(window)
     }
   })
 })
 
 describe('the axis', () => {
   test('converts a step to a position and back', () => {
-    const axis = stepAxis({ first: 40, last: 140 }, 1064)
+    const axis = createStepAxis({ first: 40, last: 140 }, 1064)
     for (let step = 40; step <= 140; step++) expect(axis.stepAt(axis.x(step))).toBe(step)
   })
 
   test('stays within its window', () => {
-    const axis = stepAxis({ first: 40, last: 140 }, 1064)
+    const axis = createStepAxis({ first: 40, last: 140 }, 1064)
     expect(axis.stepAt(-50)).toBe(40)
     expect(axis.stepAt(5000)).toBe(140)
   })
 
   test('exists even for a recording without steps', () => {
-    expect(stepAxis({ first: 0, last: 0 }, 100).x(0)).toBe(0)
+    expect(createStepAxis({ first: 0, last: 0 }, 100).x(0)).toBe(0)
   })
 
   test('leaves space for one more step if the run has not ended', () => {
-    expect(stepAxis({ first: 0, last: 9 }, 100, true).x(9)).toBe(90)
+    expect(createStepAxis({ first: 0, last: 9 }, 100, true).x(9)).toBe(90)
   })
 })
 
@@ -80,7 +80,9 @@ test('between() returns the same items as a filter', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 50 })), fc.nat(50), fc.nat(50), (keys, first, last) => {
       const items = keys.toSorted((a, b) => a - b)
-      expect(between(items, first, last, (key) => key)).toEqual(items.filter((key) => key >= first && key <= last))
+      expect(sliceByKeyRange(items, first, last, (key) => key)).toEqual(
+        items.filter((key) => key >= first && key <= last),
+      )
     }),
   )
 })

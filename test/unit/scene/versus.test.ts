@@ -3,10 +3,10 @@ import type { Side } from '../../../src/app/versus/useSide.ts'
 import { summaryOf } from '../../../src/app/versus/words.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { twigsOf } from '../../../src/scene/branchDrawing.ts'
-import { differencesOf } from '../../../src/scene/versus/differences.ts'
-import { both, type ComparedRun, pair } from '../../../src/scene/versus/pairing.ts'
-import { formatVersus, readVersus } from '../../../src/store/versus/address.ts'
+import { layOutBranchTree } from '../../../src/scene/branchDrawing.ts'
+import { diffFrames } from '../../../src/scene/versus/differences.ts'
+import { type ComparedRun, mapBothSides, pairRuns } from '../../../src/scene/versus/pairing.ts'
+import { formatCompareUrlState, parseCompareUrlState } from '../../../src/store/versus/address.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function run(name: string, change = (actions: readonly ScenarioAction[]) => actions): ComparedRun {
@@ -17,9 +17,9 @@ function run(name: string, change = (actions: readonly ScenarioAction[]) => acti
 }
 
 const atEnd = (...runs: [ComparedRun, ComparedRun]) =>
-  differencesOf(
+  diffFrames(
     runs,
-    both(runs, ({ recording }) => recording.frame(recording.length)),
+    mapBothSides(runs, ({ recording }) => recording.frame(recording.length)),
   )
 
 test.each([
@@ -32,11 +32,11 @@ test.each([
   ['threads-counter', 'threads-counter-lock'],
 ])('%s has no differences from itself, and comparing it with %s skips no stop of either run', (first, second) => {
   const [a, again, b] = [run(first), run(first), run(second)]
-  expect(pair([a, again]).divergences).toEqual([])
+  expect(pairRuns([a, again]).divergences).toEqual([])
   expect(atEnd(a, again)).toMatchObject({ nodes: [], checks: [] })
-  const { alignment, divergences } = pair([a, b])
+  const { alignment, divergences } = pairRuns([a, b])
   expect(divergences).not.toEqual([])
-  both([a, b], ({ recording }, side) => {
+  mapBothSides([a, b], ({ recording }, side) => {
     let cursor = 0
     for (let position = 1; position <= alignment.length; position++) {
       if (!alignment.isWaitingAt(side, position)) cursor = recording.stopAfter(cursor)
@@ -49,17 +49,20 @@ test.each([
 test('an unnoticed crash makes the runs differ in one step and one value', () => {
   const a = run('chord-join-50')
   const b = run('chord-join-50', (actions) => [...actions, { do: 'crash', node: 8, at_step: 2 }])
-  expect(pair([a, b]).divergences).toEqual([{ from: 3, to: 3 }])
+  expect(pairRuns([a, b]).divergences).toEqual([{ from: 3, to: 3 }])
   expect(atEnd(a, b).values).toMatchObject([{ node: 8, what: 'status' }])
 })
 
 test('states that differ before the events do are reported as such, with one row for a key store', () => {
-  const sides = both(['chord-join-50', 'chord-lost-notify'], (name) => ({ ...run(name), lab: { id: 'chord' } }) as Side)
-  const differences = differencesOf(
-    sides,
-    both(sides, ({ recording }) => recording.frame(3)),
+  const sides = mapBothSides(
+    ['chord-join-50', 'chord-lost-notify'],
+    (name) => ({ ...run(name), lab: { id: 'chord' } }) as Side,
   )
-  expect(summaryOf(sides, pair(sides), 3, differences, true)).toMatchInlineSnapshot(
+  const differences = diffFrames(
+    sides,
+    mapBothSides(sides, ({ recording }) => recording.frame(3)),
+  )
+  expect(summaryOf(sides, pairRuns(sides), 3, differences, true)).toMatchInlineSnapshot(
     `"Both runs have the same events before step 11, but their states are not the same: 1 invariant and 7 nodes already differ."`,
   )
   expect(differences.values[0]).toMatchInlineSnapshot(`
@@ -83,9 +86,9 @@ test('runs of two labs are aligned at the marks that they share', () => {
       actions.map((action, i) => ({ ...action, mark: marks[i] ?? 'later', mark_id: undefined })),
     ),
   ] as const
-  const { actions, alignment } = pair(runs)
+  const { actions, alignment } = pairRuns(runs)
   const met = actions.map(({ position }) =>
-    both(runs, ({ recording }, side) => recording.step(alignment.cursorAt(side, position))?.milestone?.id),
+    mapBothSides(runs, ({ recording }, side) => recording.step(alignment.cursorAt(side, position))?.milestone?.id),
   )
   expect(met).toEqual([
     ['put(1)', 'put(1)'],
@@ -98,7 +101,7 @@ test.each(['', 'at/4', 'a/b/0/eNq/vs/c/~eNq/2', 'a/b/vs/c/d/at/0'])(
   'the URL state "%s" survives a round trip',
   (rest) => {
     const own = ['/x/y', '/x/z'] as const
-    expect(formatVersus(readVersus(rest, own), own)).toBe(rest)
+    expect(formatCompareUrlState(parseCompareUrlState(rest, own), own)).toBe(rest)
   },
 )
 
@@ -107,7 +110,7 @@ test('in the branch tree, a branch that forks before its parent starts is attach
     id,
     origin: { parent, action: { at_step } },
   })
-  expect(twigsOf([{ id: 0, origin: undefined }, fork(1, 0, 5), fork(2, 1, 2), fork(3, 1, 9)])).toEqual([
+  expect(layOutBranchTree([{ id: 0, origin: undefined }, fork(1, 0, 5), fork(2, 1, 2), fork(3, 1, 9)])).toEqual([
     { id: 0, from: 0, forks: [0.5, 0.25], passing: [] },
     { id: 1, from: 0.5, forks: [0.75], passing: [0.25] },
     { id: 3, from: 0.75, forks: [], passing: [0.25] },

@@ -3,8 +3,8 @@ import { CauseAnalyzer } from '../../../src/engine/causes/causes.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { isRoutineStep, type Step } from '../../../src/engine/record/step.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { withTerms } from '../../../src/scene/terms.ts'
-import { causesOf } from '../../../src/scene/why/story.ts'
+import { splitAtGlossaryTerms } from '../../../src/scene/terms.ts'
+import { traceCauses } from '../../../src/scene/why/story.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function asking(name: string, horizon?: number) {
@@ -14,7 +14,7 @@ function asking(name: string, horizon?: number) {
   const causes = new CauseAnalyzer(recording, names.behavior(scenario))
   const run = { causes, recording, names, listing: names.listing(scenario), horizon }
   const why = (step: number) =>
-    [...causesOf(run, recording.step(step) as Step<unknown>)].filter((link) => link !== undefined)
+    [...traceCauses(run, recording.step(step) as Step<unknown>)].filter((link) => link !== undefined)
   return { recording, why }
 }
 
@@ -90,6 +90,6 @@ test.each([
 })
 
 test('the glossary matches the longest term, including plurals, and never matches inside a word', () => {
-  const pieces = withTerms('Successor lists go back', { successor: '', 'successor list': '', ack: '' })
+  const pieces = splitAtGlossaryTerms('Successor lists go back', { successor: '', 'successor list': '', ack: '' })
   expect(pieces.filter(({ term }) => term)).toEqual([{ text: 'Successor lists', term: 'successor list' }])
 })

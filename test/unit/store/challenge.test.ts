@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
-import { allowedWords } from '../../../src/store/challenge/allowed.ts'
-import { attemptOf, attemptsOf } from '../../../src/store/challenge/attempts.ts'
+import { describeAllowedMoves } from '../../../src/store/challenge/allowed.ts'
+import { evaluateChallengeAttempt, listChallengeAttempts } from '../../../src/store/challenge/attempts.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
@@ -21,7 +21,7 @@ beforeEach(async () => {
 })
 
 test('a forbidden move is rejected with a description of the allowed moves', () => {
-  const refusal = { path: '', text: expect.stringContaining(allowedWords(scenario.allowed)) }
+  const refusal = { path: '', text: expect.stringContaining(describeAllowedMoves(scenario.allowed)) }
   const notAllowed = session().act({ do: 'crash', node: 50 })
   expect(notAllowed).toEqual([refusal])
   expect(notAllowed[0].text).toMatchInlineSnapshot(`"In this challenge, you may only drop one message."`)
@@ -43,38 +43,38 @@ test('each branch is an attempt, which is evaluated at the end of its run', () =
   session().switchTo(0)
   session().goTo(6)
   session().act({ do: 'drop', message: 6 })
-  expect(attemptsOf(opened())).toMatchObject([
+  expect(listChallengeAttempts(opened())).toMatchObject([
     { branch: 1, met: false, isOver: true },
     { branch: 2, met: true, isOver: true, isShown: false },
   ])
-  expect(attemptOf(opened(), 0)).toMatchObject({ met: false, isOver: false, deeds: [] })
+  expect(evaluateChallengeAttempt(opened(), 0)).toMatchObject({ met: false, isOver: false, deeds: [] })
 })
 
 test('a solution is shown as a branch that can be undone', () => {
   session().addBranch({ parent: 0, action: scenario.solution?.[0] as ScenarioAction })
   expect(opened()).toMatchObject({ branch: 1, cursor: 6 })
-  expect(attemptsOf(opened())).toMatchObject([{ met: true, isShown: true }])
+  expect(listChallengeAttempts(opened())).toMatchObject([{ met: true, isShown: true }])
   session().undo()
   expect(opened().tree.branches).toHaveLength(1)
 })
 
 test('a branch with a forbidden move does not reach the goal', () => {
   session().addBranch({ parent: 0, action: { do: 'crash', node: 50, at_step: 1 } })
-  expect(attemptOf(opened(), 1)).toMatchObject({ met: false, isOver: true, parts: [{ met: true }] })
+  expect(evaluateChallengeAttempt(opened(), 1)).toMatchObject({ met: false, isOver: true, parts: [{ met: true }] })
 })
 
 test('for a sequence of moves, only the last branch counts as an attempt', async () => {
   await open(publicScenario('quorum-challenge-new-then-old'), 8)
   session().act({ do: 'drop', message: 9 })
-  expect(attemptsOf(opened())).toMatchObject([{ isOver: false }])
+  expect(listChallengeAttempts(opened())).toMatchObject([{ isOver: false }])
   session().act({ do: 'drop', message: 10 })
-  expect(attemptsOf(opened())).toMatchObject([{ met: true, isOver: true, deeds: [{}, {}] }])
+  expect(listChallengeAttempts(opened())).toMatchObject([{ met: true, isOver: true, deeds: [{}, {}] }])
 })
 
 test('the allowed moves are described in a phrase', () => {
-  expect(allowedWords([{ do: 'drop', times: 2 }])).toMatchInlineSnapshot(`"drop two messages"`)
+  expect(describeAllowedMoves([{ do: 'drop', times: 2 }])).toMatchInlineSnapshot(`"drop two messages"`)
   expect(
-    allowedWords([
+    describeAllowedMoves([
       { do: 'crash', times: 1, nodes: [10] },
       { do: 'clockSkew', times: 1 },
       { do: 'crash', times: 2, nodes: ['a', 'b', 'c'] },

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { replicaSlider } from '../../../src/labs/quorum/replicaSlider.ts'
 import { withQuorums } from '../../../src/labs/quorum/sizes.ts'
-import { loadBuiltIn } from '../../../src/store/builtIn.ts'
+import { loadBuiltInScenario } from '../../../src/store/builtIn.ts'
 import { editScenario } from '../../../src/store/editScenario.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import { perform } from '../../../src/store/perform.ts'
+import { performAction } from '../../../src/store/perform.ts'
 import { usePlayer } from '../../../src/store/player.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { publicText } from '../../support/scenarios.ts'
@@ -29,7 +29,7 @@ const setW = (w) => editScenario('W', (old) => withQuorums(old, { w }))
 const recorded = () => vi.waitFor(() => expect(opened()?.isRecording).toBe(false), { timeout: 300_000 })
 
 async function openBuiltIn(name) {
-  const loaded = await loadBuiltIn(name)
+  const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) throw new Error(loaded.lines.join(' '))
   await useSession.getState().open(loaded.scenario, { builtIn: name })
   await recorded()
@@ -138,7 +138,7 @@ async function doAtEnd(...actions) {
   for (const action of actions) {
     await recorded()
     usePlayer.getState().seek(opened().recording.length)
-    expect(perform(action)).toBe(true)
+    expect(performAction(action)).toBe(true)
   }
   await recorded()
 }
@@ -148,7 +148,7 @@ test.each([{ dimensions: 3 }, { overlay: 'kademlia' }])(
   async (values) => {
     await openBuiltIn('overlays-can-lookup')
     usePlayer.getState().seek(1)
-    perform({ do: 'drop', message: opened().frame.inFlight[0].id })
+    performAction({ do: 'drop', message: opened().frame.inFlight[0].id })
     await doAtEnd({ do: 'put', from: 60, key: 30, value: 'red' }, { do: 'get', from: 8, key: 30 })
     editScenario('it', (old) => ({ ...old, config: { ...old.config, ...values } }))
     await recorded()

@@ -3,20 +3,20 @@ import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { keyMoves, moveActions } from '../../../src/labs/chord/hands/nodeMove.ts'
 import { groundOf } from '../../../src/labs/chord/picture/ground.ts'
 import { setBeside, setPulled } from '../../../src/labs/quorum/hands/readSets.ts'
-import { focusOf } from '../../../src/scene/focus.ts'
-import { act } from '../../../src/store/byHand.ts'
-import type { Opened } from '../../../src/store/opened.ts'
+import { frameFocus } from '../../../src/scene/focus.ts'
+import { applyUserActions } from '../../../src/store/byHand.ts'
+import type { OpenRun } from '../../../src/store/opened.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { outcomeOf } from '../../../src/ui/hands/messageFate.ts'
 import { chordResult, publicScenario, recorded } from '../../support/scenarios.ts'
 
-async function openAt(name: string, cursor: number): Promise<Opened> {
+async function openAt(name: string, cursor: number): Promise<OpenRun> {
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor })
-  return useSession.getState().opened as Opened
+  return useSession.getState().opened as OpenRun
 }
 
-function branchOf(opened: Opened, actions: readonly ScenarioAction[]) {
-  const outcome = act(opened, actions, 1)
+function branchOf(opened: OpenRun, actions: readonly ScenarioAction[]) {
+  const outcome = applyUserActions(opened, actions, 1)
   if (!outcome.ok) throw new Error(JSON.stringify(outcome.faults))
   return outcome.next.tree.branch(outcome.next.branch).scenario
 }
@@ -25,7 +25,7 @@ const changeIn = (sentence) => sentence.find((part) => part.change !== undefined
 
 test('wherever a node is dropped, exactly the previewed keys move', async () => {
   const opened = await openAt('chord-join-50', 16)
-  const ground = groundOf(opened.frame, focusOf(opened.frame))
+  const ground = groundOf(opened.frame, frameFocus(opened.frame))
   const holders = ({ nodes }: ReturnType<typeof chordResult>) =>
     new Map(nodes.flatMap(({ id, keys }) => Object.keys(keys).map((key) => [Number(key), id] as const)))
   const before = holders(chordResult(opened.scenario))

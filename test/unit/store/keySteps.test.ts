@@ -5,17 +5,17 @@ import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { lessons as mesosLessons } from '../../../src/labs/mesos/lessons.ts'
 import { editSizes } from '../../../src/labs/quorum/editSizes.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
-import { placeBeats } from '../../../src/scene/beats.ts'
+import { locateKeySteps } from '../../../src/scene/beats.ts'
 import { keyStepAxis } from '../../../src/scene/keyStepAxis.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
-import { beatsOf, claimAt } from '../../../src/store/beats.ts'
-import { loadBuiltIn } from '../../../src/store/builtIn.ts'
+import { currentKeyStepClaim, keyStepsOfRun } from '../../../src/store/beats.ts'
+import { loadBuiltInScenario } from '../../../src/store/builtIn.ts'
 import { editScenario } from '../../../src/store/editScenario.ts'
 import { formatLink, parseLink } from '../../../src/store/link.ts'
-import { perform } from '../../../src/store/perform.ts'
+import { performAction } from '../../../src/store/perform.ts'
 import { usePlayer } from '../../../src/store/player.ts'
 import { useSession } from '../../../src/store/session.ts'
-import { impliedPace, openLesson, paceForLink } from '../../../src/store/steppingMode.ts'
+import { impliedSteppingMode, openLesson, steppingModeForLink } from '../../../src/store/steppingMode.ts'
 import { counterAt } from '../../../src/ui/timeline/counter.ts'
 import { publicScenario, publicText } from '../../support/scenarios.ts'
 
@@ -29,7 +29,7 @@ afterAll(() => vi.unstubAllGlobals())
 
 const opened = () => useSession.getState().opened
 const player = () => usePlayer.getState()
-const keySteps = () => beatsOf(opened()).map(({ step }) => step)
+const keySteps = () => keyStepsOfRun(opened()).map(({ step }) => step)
 const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 
 async function open(scenario, builtIn?: string) {
@@ -38,7 +38,7 @@ async function open(scenario, builtIn?: string) {
   await recorded()
 }
 
-const openBuiltIn = async (name: string) => open((await loadBuiltIn(name)).scenario, name)
+const openBuiltIn = async (name: string) => open((await loadBuiltInScenario(name)).scenario, name)
 
 /** Presses → until the cursor stops, and returns a value for each step that it visited. */
 function visit(read = () => opened().cursor) {
@@ -69,9 +69,9 @@ describe('opening a run', () => {
 
 test('a link includes its mode only if the step does not imply it', async () => {
   await openBuiltIn('mesos-drf')
-  expect([impliedPace(opened()), paceForLink(opened())]).toEqual(['beats', undefined])
+  expect([impliedSteppingMode(opened()), steppingModeForLink(opened())]).toEqual(['beats', undefined])
   player().seek(1)
-  expect([impliedPace(opened()), paceForLink(opened())]).toEqual(['events', 'beats'])
+  expect([impliedSteppingMode(opened()), steppingModeForLink(opened())]).toEqual(['events', 'beats'])
   for (const pace of ['beats', 'events'] as const) {
     expect(parseLink(formatLink(opened(), 'hdfs', pace)).link).toMatchObject({
       cursor: 1,
@@ -89,7 +89,7 @@ describe('the user’s own input', () => {
     expect(keySteps().length).toBeLessThanOrEqual(10)
     const kinds = keySteps().map((step) => opened().recording.step(step).milestone?.kind)
     expect(kinds).toEqual(expect.arrayContaining(['mapsDone', 'shuffleDone', 'jobDone']))
-    expect(claimAt(opened())).toBeUndefined()
+    expect(currentKeyStepClaim(opened())).toBeUndefined()
   })
 
   test('a file’s own key steps are used as they are', async () => {
@@ -109,17 +109,17 @@ describe('the user’s own input', () => {
   test('a crash by the user is a key step with its own narration', async () => {
     await openBuiltIn('chord-join-50')
     player().seek(10)
-    perform({ do: 'crash', node: 50 })
+    performAction({ do: 'crash', node: 50 })
     await recorded()
     expect(keySteps()).toContain(11)
-    expect(claimAt(opened())).toBeUndefined()
+    expect(currentKeyStepClaim(opened())).toBeUndefined()
   })
 
   test('→ stops at the result of a lookup that the user starts', async () => {
     await openBuiltIn('chord-join-50')
     player().setSteppingMode('beats')
     player().seek(7)
-    expect(perform({ do: 'lookup', key: 37, from: 4 })).toBe(true)
+    expect(performAction({ do: 'lookup', key: 37, from: 4 })).toBe(true)
     await recorded()
     const lookup = opened().recording.operationRecords.find(({ invokedStep }) => invokedStep === 8)
     expect(keySteps()).toContain(8)
@@ -128,7 +128,7 @@ describe('the user’s own input', () => {
 })
 
 describe('an edited built-in scenario', () => {
-  const headlines = () => keySteps().flatMap((cursor) => claimAt(atStep(cursor)) ?? [])
+  const headlines = () => keySteps().flatMap((cursor) => currentKeyStepClaim(atStep(cursor)) ?? [])
   const atStep = (cursor: number) => ({ ...opened(), cursor, frame: opened().recording.frame(cursor) })
   const configured = (old, values) => ({ ...old, config: { ...old.config, ...values } })
   const setDelay = () => editScenario('delay', (old) => ({ ...old, network: { ...old.network, latency_ms: 20 } }))
@@ -178,9 +178,9 @@ describe('an edited built-in scenario', () => {
     editScenario('reducers', (old) => configured(old, { reducers: 1 }))
     await recorded()
     const { beats } = validateScenario(toScenarioDocument(withShownKeySteps(opened())), scenarioFormats).scenario
-    const placed = placeBeats(opened().recording, beats, true)
+    const placed = locateKeySteps(opened().recording, beats, true)
     expect(placed.map(({ step, beat }) => [step, beat.claim])).toEqual(
-      beatsOf(opened()).map(({ step, beat }) => [step, beat.claim]),
+      keyStepsOfRun(opened()).map(({ step, beat }) => [step, beat.claim]),
     )
   })
 

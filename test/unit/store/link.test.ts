@@ -8,10 +8,10 @@ import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
 import { type BranchOrigin, BranchTree } from '../../../src/store/branches.ts'
-import { eventMark } from '../../../src/store/eventMark.ts'
-import { formatLink, type LinkProblem, parseLink } from '../../../src/store/link.ts'
-import { placeOf } from '../../../src/store/linkedPlace.ts'
-import { pack, unpack } from '../../../src/store/pack.ts'
+import { hashEventName } from '../../../src/store/eventMark.ts'
+import { formatLink, type LinkError, parseLink } from '../../../src/store/link.ts'
+import { resolveLink } from '../../../src/store/linkedPlace.ts'
+import { compressForUrl, decompressFromUrl } from '../../../src/store/pack.ts'
 
 const join50 = load('chord-join-50')
 const own = { builtIn: undefined } as const
@@ -36,13 +36,13 @@ function linkOf(scenario: Scenario, origins: readonly BranchOrigin[] = [], branc
   return path
 }
 
-function problemOf(path: string): LinkProblem {
+function problemOf(path: string): LinkError {
   const result = parseLink(path)
   if (result.ok) throw new Error(`${path} was read`)
   return result.problem
 }
 
-const textOf = ({ title, lines }: LinkProblem) => [title, ...lines]
+const textOf = ({ title, lines }: LinkError) => [title, ...lines]
 
 function base64Url(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString('base64url')
@@ -134,9 +134,9 @@ describe('a link that contains its scenario', () => {
 
 describe('a link from a newer version', () => {
   test.each([
-    ['its scenario', `/chord/~${pack({ v: 3, scenario: {}, more: 1 })}/3`],
-    ['its branches', `/chord/chord-join-50/3/${pack({ v: 3, tree: [] })}`],
-    ['the format of its scenario', `/chord/~${pack({ v: 1, scenario: { schema: 'clusterscope/2' } })}`],
+    ['its scenario', `/chord/~${compressForUrl({ v: 3, scenario: {}, more: 1 })}/3`],
+    ['its branches', `/chord/chord-join-50/3/${compressForUrl({ v: 3, tree: [] })}`],
+    ['the format of its scenario', `/chord/~${compressForUrl({ v: 1, scenario: { schema: 'clusterscope/2' } })}`],
   ])('is recognized by %s', (_, path) => {
     expect(problemOf(path).kind).toBe('newer')
     expect(textOf(problemOf(path))).toMatchSnapshot()
@@ -207,16 +207,16 @@ describe('size limits', () => {
     const before = process.memoryUsage().arrayBuffers
     expect(problemOf(`/chord/~${bomb}/3`).kind).toBe('tooLarge')
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(60_000_000)
-    expect(unpack(bomb, 1000)).toEqual({ ok: false, reason: 'tooLarge' })
+    expect(decompressFromUrl(bomb, 1000)).toEqual({ ok: false, reason: 'tooLarge' })
   })
 
   test('packed data that inflates beyond the limit is rejected', () => {
-    expect(unpack(pack('a'.repeat(100_000)), 1000)).toEqual({ ok: false, reason: 'tooLarge' })
+    expect(decompressFromUrl(compressForUrl('a'.repeat(100_000)), 1000)).toEqual({ ok: false, reason: 'tooLarge' })
   })
 
   test('a link with more than 200 branches is neither parsed nor created', () => {
     const origins = Array.from({ length: 201 }, () => crash(58, 5))
-    const path = `/chord/chord-join-50/3/${pack({ v: 1, branches: origins, current: 0 })}`
+    const path = `/chord/chord-join-50/3/${compressForUrl({ v: 1, branches: origins, current: 0 })}`
     expect(problemOf(path).lines[0]).toMatch(/201.*200/)
     expect(problemOf(path).lines[0]).toMatchInlineSnapshot(
       `"The link has 201 branches (alternative runs), but the limit is 200."`,
@@ -228,7 +228,7 @@ describe('size limits', () => {
 
 describe('the branches of a link', () => {
   const withBranches = (branches: unknown, current: unknown = 0) =>
-    problemOf(`/chord/chord-join-50/3/${pack({ v: 1, branches, current })}`)
+    problemOf(`/chord/chord-join-50/3/${compressForUrl({ v: 1, branches, current })}`)
 
   test.each([
     ['not a list', 7],
@@ -252,9 +252,9 @@ describe('the branches of a link', () => {
   )
 
   const placeWith = (branches: readonly unknown[]) => {
-    const result = parseLink(`/chord/chord-join-50/3/${pack({ v: 2, branches, current: 0 })}`)
+    const result = parseLink(`/chord/chord-join-50/3/${compressForUrl({ v: 2, branches, current: 0 })}`)
     if (!result.ok) throw new Error('the link was not read')
-    return placeOf(result.link, join50, 'chord-join-50')
+    return resolveLink(result.link, join50, 'chord-join-50')
   }
 
   test('are validated against their scenario', async () => {
@@ -279,7 +279,7 @@ describe('the branches of a link', () => {
       const actions = [...join50.actions, { do: 'crash', node: 4, at_step, at_event }]
       const result = parseLink('/chord/chord-join-50/3')
       if (!result.ok) throw new Error('the link was not read')
-      return placeOf(result.link, { ...join50, actions }, undefined)
+      return resolveLink(result.link, { ...join50, actions }, undefined)
     }
     // The event was step 5 when the link was created, and is step 1 in the current run.
     const event = eventName(traceScenario(getLoadedProtocol('chord'), join50, 1), 1) as string
@@ -300,25 +300,25 @@ describe('the branches of a link', () => {
     const branches = [
       { parent: 0, action: { do: 'drop', message: rose.id - later.length, at_step: rose.sentStep - 4 } },
     ]
-    const path = `/mapreduce/~${pack({ v: 1, scenario: toScenarioDocument(own) })}/${later[0]}/${pack({ v: 1, branches, current: 0 })}`
+    const path = `/mapreduce/~${compressForUrl({ v: 1, scenario: toScenarioDocument(own) })}/${later[0]}/${compressForUrl({ v: 1, branches, current: 0 })}`
     const result = parseLink(path)
     if (!result.ok) throw new Error('the link was not read')
-    const place = await placeOf(result.link, own, undefined)
+    const place = await resolveLink(result.link, own, undefined)
     if ('kind' in place) throw new Error(place.title)
-    expect(place.event).toBe(eventMark(eventName(run, later[0] + 1) as string))
+    expect(place.event).toBe(hashEventName(eventName(run, later[0] + 1) as string))
     expect(place.tree.origins[0]?.action).toMatchObject({ message: rose.id, at_step: rose.sentStep })
   })
 
   test('get the default values for their actions, as a file does', async () => {
     const scenario = load('quorum-put-k14')
-    const path = `/quorum/quorum-put-k14/0/${pack({
+    const path = `/quorum/quorum-put-k14/0/${compressForUrl({
       v: 1,
       branches: [{ parent: 0, action: { do: 'refuse', node: 'N1', at_step: 0 } }],
       current: 1,
     })}`
     const result = parseLink(path)
     if (!result.ok) throw new Error('the link was not read')
-    const place = await placeOf(result.link, scenario, 'quorum-put-k14')
+    const place = await resolveLink(result.link, scenario, 'quorum-put-k14')
     if ('kind' in place) throw new Error(place.title)
     expect(place.tree.origins[0]?.action).toMatchObject({ do: 'refuse', count: 1 })
   })

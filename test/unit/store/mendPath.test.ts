@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { mendPath } from '../../../src/store/mendPath.ts'
+import { repairLinkPath } from '../../../src/store/mendPath.ts'
 
 const packed = `eNolzDEOgCAMRuG7_DODjPYqxhiERh0E0lYXwt0lcX_va3hB3mGXkOPJCloaahDOBpocQrSrZFBDKiAkKRUON6uGg0HzKGxT4zqUqffVIT7y375_cXgeAQ`
 
@@ -26,12 +26,12 @@ const harms: readonly (readonly [string, (path: string) => string])[] = [
 ]
 
 test('a link to a step survives the formatting characters that chat apps put around it', () => {
-  expect(mendPath('/chord/chord-join-50/8_')).toBe('/chord/chord-join-50/8')
-  expect(mendPath('/chord/chord-join-50/8*')).toBe('/chord/chord-join-50/8')
+  expect(repairLinkPath('/chord/chord-join-50/8_')).toBe('/chord/chord-join-50/8')
+  expect(repairLinkPath('/chord/chord-join-50/8*')).toBe('/chord/chord-join-50/8')
 })
 
 describe.each(links)('a link to %s', (_, path) => {
   test.each(harms)('survives %s', (_harm, harm) => {
-    expect(mendPath(harm(path))).toBe(path)
+    expect(repairLinkPath(harm(path))).toBe(path)
   })
 })

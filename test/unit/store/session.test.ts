@@ -4,8 +4,8 @@ import { withEventNames } from '../../../src/engine/run/placeActions.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
-import { edit } from '../../../src/store/byHand.ts'
-import { originOf } from '../../../src/store/futures/originOf.ts'
+import { applyScenarioEdit } from '../../../src/store/byHand.ts'
+import { branchOriginForOrder } from '../../../src/store/futures/originOf.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { chordScenario, publicScenario } from '../../support/scenarios.ts'
@@ -147,7 +147,7 @@ describe('changing a parameter in a branch', () => {
     session().goTo((last?.endStep ?? 1) - 1)
     session().act({ do: 'drop', message: last?.id })
     const withoutSecond = (old) => ({ ...old, actions: old.actions.filter((_, i) => i !== 1) })
-    expect(edit(opened(), withoutSecond)).toMatchObject({ removedActions: 'byHand' })
+    expect(applyScenarioEdit(opened(), withoutSecond)).toMatchObject({ removedActions: 'byHand' })
     session().edit(withoutSecond)
     expect(opened().scenario.actions).toEqual([twoLookups.actions[0]])
     expect(notices()).toMatchObject([{ kind: 'info' }])
@@ -165,7 +165,7 @@ describe('changing a parameter in a branch', () => {
       'answer N3>bob',
     ])
     const withoutPuts = (old) => ({ ...old, actions: old.actions.filter((action) => action.do !== 'put') })
-    expect(edit(opened(), withoutPuts)).toMatchObject({ removedActions: 'someOfScript' })
+    expect(applyScenarioEdit(opened(), withoutPuts)).toMatchObject({ removedActions: 'someOfScript' })
     session().edit(withoutPuts)
     expect(delays().length).toBeLessThan(3)
     expect(notices()).toMatchObject([{ kind: 'info' }])
@@ -232,7 +232,7 @@ test('a delivery order becomes a branch with one step per message, and has the p
   const futures = new DeliveryOrderSearch(opened().protocol, quorumRun, 12)
   for (let future = futures.next(); future !== undefined; future = futures.next()) {
     const { order, milestones } = future
-    session().addBranch(originOf(opened(), order))
+    session().addBranch(branchOriginForOrder(opened(), order))
     const { recording, cursor, branch, tree } = opened()
     expect([cursor, branch]).toEqual([12, tree.branches.length - 1])
     expect(order.map((_, i) => recording.step(13 + i)?.messageId)).toEqual(order)

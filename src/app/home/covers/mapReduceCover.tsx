@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { pictureOf } from '../../../labs/mapreduce/picture/picture.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import { frameFocus } from '../../../scene/focus.ts'
 import type { Cover } from './cover.ts'
 import { LabeledBox, Sheet } from './shapes.tsx'
 
@@ -10,7 +10,7 @@ const reduceTop = (index: number) => 7 + 41 * index
 
 /** Input splits, map tasks and reducers, with a curve for each partition that has pairs. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const { maps, reduces } = pictureOf(frame, focusOf(frame), frame.config as MapReduceConfig, true)
+  const { maps, reduces } = pictureOf(frame, frameFocus(frame), frame.config as MapReduceConfig, true)
   return (
     <>
       {maps.map(({ index, partitions }) => {

@@ -1,5 +1,5 @@
 import type { SVGProps } from 'react'
-import type { Box, Point } from '../../../scene/geometry.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
 
 /** The distance from the middle of a line of text to its baseline. */
 const BASELINE_OFFSET = 4.6
@@ -19,7 +19,7 @@ export function Label({ at, ...text }: { at: Point } & SVGProps<SVGTextElement>)
   )
 }
 
-export function LabeledBox({ box, label, fill = 'var(--paper)' }: { box: Box; label: string; fill?: string }) {
+export function LabeledBox({ box, label, fill = 'var(--paper)' }: { box: PixelRect; label: string; fill?: string }) {
   return (
     <>
       <rect {...box} rx={7} fill={fill} stroke="var(--ink-2)" strokeWidth={1.5} />

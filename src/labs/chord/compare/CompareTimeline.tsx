@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
 import { placeMilestones } from '../../../scene/milestones.ts'
-import { stepAxis } from '../../../scene/stepAxis.ts'
+import { createStepAxis } from '../../../scene/stepAxis.ts'
 import { movesAlong } from '../../../ui/movesAlong.ts'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
 import { textWidth } from '../../../ui/timeline/measureText.ts'
@@ -37,7 +37,7 @@ export function CompareTimeline({
   const box = useRef<HTMLDivElement>(null)
   const width = useSize(box)?.width ?? 0
   const fonts = useFonts()
-  const axis = useMemo(() => stepAxis({ first: 0, last: alignment.length }, width), [alignment.length, width])
+  const axis = useMemo(() => createStepAxis({ first: 0, last: alignment.length }, width), [alignment.length, width])
   const labels = useMemo(
     () =>
       placeMilestones(marksOf(comparison), axis, {

@@ -4,9 +4,9 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { captionOf } from '../../../scene/caption.ts'
+import { frameCaption } from '../../../scene/caption.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import type { Source } from '../../../store/opened.ts'
+import type { ScenarioSource } from '../../../store/opened.ts'
 import { QuietNarration } from '../../../ui/Narration.tsx'
 import { goingOnWords } from '../drawing/bestSuccessors.ts'
 import { standingsOf as nodeStandings } from '../picture/ground.ts'
@@ -33,7 +33,7 @@ export function VariantColumn({
   index: number
   position: number
   /** The source of the scenario. Only the run of the scenario's original variant links to it. */
-  source: Source
+  source: ScenarioSource
   /** Whether this is the visible column on a narrow screen, which shows one column at a time. */
   chosen: boolean
   onGo: (position: number) => void
@@ -80,7 +80,7 @@ export function VariantColumn({
         )}
       </header>
       <div className={styles.voice}>
-        <QuietNarration sentence={captionOf(frame, protocol, opening)} toneOf={tonesIn(frame)} />
+        <QuietNarration sentence={frameCaption(frame, protocol, opening)} toneOf={tonesIn(frame)} />
       </div>
       <VariantRing
         frame={frame}

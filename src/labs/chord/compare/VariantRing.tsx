@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import { frameFocus } from '../../../scene/focus.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 import { MessageLayer } from '../../../ui/MessageLayer.tsx'
 import { type Size, useSize } from '../../../ui/useSize.ts'
@@ -35,7 +35,7 @@ export function VariantRing({
   const size = useSize(box)
   const layout = useMemo(() => size && layoutFor(size, 2 ** bits), [size, bits])
   const marks = useMemo(
-    () => layout && withRings(ringMarks(frame, focusOf(frame), layout, undefined, LAYERS), frame),
+    () => layout && withRings(ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS), frame),
     [frame, layout],
   )
   return (

@@ -1,4 +1,4 @@
-import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { TwinTable } from '../../../ui/TwinTable.tsx'
 import { ringMembers, ringsWords } from '../picture/rings.ts'
@@ -63,7 +63,7 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
 
 const STATES = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
-function words(standing: Standing | undefined, places: StepPlaces): string {
+function words(standing: Standing | undefined, places: StepPositions): string {
   if (standing === undefined) return ''
   const { state, since, where } = standing
   const who = where.length === 0 ? '' : `: ${where.slice(0, 6).join(', ')}${where.length > 6 ? ' …' : ''}`

@@ -1,4 +1,4 @@
-import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
 import type { Standing } from './comparison.ts'
@@ -13,7 +13,7 @@ export function Verdicts({
   onStep,
 }: {
   statuses: readonly Standing[]
-  places: StepPlaces
+  places: StepPositions
   onStep: (step: number) => void
 }) {
   return (

@@ -2,10 +2,10 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { loadProtocol } from '../../../protocols/registry.ts'
 import { loadFirstReleaseNames } from '../../../protocols/releasedNames.ts'
-import { loadBuiltIn } from '../../../store/builtIn.ts'
-import { eventMark } from '../../../store/eventMark.ts'
+import { loadBuiltInScenario } from '../../../store/builtIn.ts'
+import { hashEventName } from '../../../store/eventMark.ts'
 import { formatLink, parseLink } from '../../../store/link.ts'
-import type { Source } from '../../../store/opened.ts'
+import type { ScenarioSource } from '../../../store/opened.ts'
 import { CHOICES } from './choices.ts'
 
 const LAB = 'chord'
@@ -13,7 +13,7 @@ const LAB = 'chord'
 /** The scenario to compare, and its source. */
 export interface Chosen {
   readonly scenario: Scenario
-  readonly source: Source
+  readonly source: ScenarioSource
 }
 
 export type Read =
@@ -48,12 +48,12 @@ export async function readAddress(rest: string): Promise<Read> {
   const opened = await openChoice(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
   const event = (await loadFirstReleaseNames(name))?.variantComparisonEvent(cursor)
-  return { ...opened, event: event && eventMark(event) }
+  return { ...opened, event: event && hashEventName(event) }
 }
 
 /** Loads a built-in scenario for the page. */
 export async function openChoice(name: string, position: number): Promise<Read> {
-  const loaded = await loadBuiltIn(name)
+  const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) return refuse(`The scenario ${name} could not be loaded`, loaded.lines)
   if (loaded.scenario.lab !== LAB) {
     return refuse(`${name} cannot be compared`, ['This page compares only Chord scenarios.'])
@@ -77,7 +77,7 @@ export function addressOf({ scenario, source }: Chosen, position: number): strin
  */
 export function linkTo(
   scenario: Scenario,
-  source: Source,
+  source: ScenarioSource,
   cursor: number,
   recording?: Recording<unknown>,
 ): string | undefined {

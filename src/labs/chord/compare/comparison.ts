@@ -2,20 +2,20 @@ import { isPropertyViolated, type Property } from '../../../engine/explore/prope
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
-import { type Alignment, align } from '../../../scene/alignment.ts'
+import { alignRuns, type RunAlignment } from '../../../scene/alignment.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
-import { type Turn, turnsOf } from '../../../scene/propertyHistory.ts'
-import { type Violation, violationsIn } from '../../../scene/violations.ts'
-import { stepWithMark } from '../../../store/eventMark.ts'
+import { findPropertyChanges, type PropertyStatusChange } from '../../../scene/propertyHistory.ts'
+import { findViolationRanges, type ViolationRange } from '../../../scene/violations.ts'
+import { findStepByEventHash } from '../../../store/eventMark.ts'
 import { hiddenProperties } from '../hiddenProperties.ts'
 import type { VariantRun } from './recordVariants.ts'
 
 /** The run of one variant, with precomputed data about its invariants. */
 export interface Column extends VariantRun {
   /** For each property, the steps at which it was violated and restored. */
-  readonly turns: readonly (readonly Turn[])[]
+  readonly turns: readonly (readonly PropertyStatusChange[])[]
   /** The ranges of positions (inclusive) in which an invariant is violated. */
-  readonly broken: readonly Violation[]
+  readonly broken: readonly ViolationRange[]
 }
 
 /** The three runs of a scenario, aligned on one timeline. */
@@ -23,22 +23,22 @@ export interface Comparison {
   readonly protocol: AnyProtocol
   readonly scenario: Scenario
   readonly columns: readonly Column[]
-  readonly alignment: Alignment
+  readonly alignment: RunAlignment
   /** The scripted actions. Each starts one part of the timeline, and part 0 is the time before the first action. */
   readonly script: readonly ScenarioAction[]
 }
 
 /** Aligns the recorded runs of the variants on one timeline. */
 export function compare(protocol: AnyProtocol, scenario: Scenario, runs: readonly VariantRun[]): Comparison {
-  const alignment = align(runs.map(({ parts }) => parts))
+  const alignment = alignRuns(runs.map(({ parts }) => parts))
   const { properties } = protocol.suite
   const columns = runs.map((run, index): Column => {
     const { recording } = run
     const whole = { first: 0, last: recording.length }
     return {
       ...run,
-      turns: properties.map((property, i) => turnsOf(recording, property, i)),
-      broken: violationsIn(
+      turns: properties.map((property, i) => findPropertyChanges(recording, property, i)),
+      broken: findViolationRanges(
         recording,
         properties,
         whole,
@@ -73,7 +73,7 @@ export function cursorOf({ alignment, columns }: Comparison, column: number, pos
 export function positionOfEvent({ alignment, columns, scenario }: Comparison, mark: string, expected: number): number {
   const own = columns.findIndex((column) => column.scenario === scenario)
   const { recording } = columns[own] ?? {}
-  const step = recording && stepWithMark(recording, mark, expected)
+  const step = recording && findStepByEventHash(recording, mark, expected)
   return step === undefined ? expected : alignment.positionOf(own, step)
 }
 

@@ -2,14 +2,14 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
-import type { Parts } from '../../../scene/alignment.ts'
+import type { RunParts } from '../../../scene/alignment.ts'
 import { messageSignature } from './messageSignature.ts'
 
 /** A run, divided into one part per scripted action. */
 export interface CutRun {
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
-  readonly parts: Parts
+  readonly parts: RunParts
 }
 
 /**
@@ -77,7 +77,7 @@ function isDone(step: number, part: number, { recording, parts, scenario }: CutR
 }
 
 /** Returns the index of the last part that has started by this step. */
-function partOfStep(step: number, parts: Parts): number {
+function partOfStep(step: number, parts: RunParts): number {
   return Math.max(
     0,
     parts.findLastIndex((stops) => (stops[0] ?? Number.POSITIVE_INFINITY) <= step),

@@ -4,7 +4,7 @@ import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordVariant } from '../../../protocols/chord/settings.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
-import { type Parts, partsOf } from '../../../scene/alignment.ts'
+import { type RunParts, splitRunByActions } from '../../../scene/alignment.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { recordInSlices } from '../../../store/recordInSlices.ts'
 import { actionWords } from '../../../ui/timeline/words.ts'
@@ -24,7 +24,7 @@ export interface VariantRun {
   readonly variant: ChordVariant
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
-  readonly parts: Parts
+  readonly parts: RunParts
   /** Describes the changes to the scenario other than the variant. */
   readonly notes: readonly string[]
 }
@@ -75,7 +75,7 @@ export function recordVariants(
     let current = adjusted.scenario
     const notes = [...adjusted.notes]
     let recording = await record(variant, new Recorder(protocol, current))
-    let parts = partsOf(recording, current.actions)
+    let parts = splitRunByActions(recording, current.actions)
     if (own === undefined) return { variant, scenario: current, recording, parts, notes }
     let earliest = 0
     for (const [number, action] of byHand(scenario).entries()) {
@@ -92,7 +92,7 @@ export function recordVariants(
       earliest = carried.at_step
       current = { ...current, actions: [...current.actions, carried] }
       recording = await record(variant, new Recorder(protocol, current, { recording, cursor: earliest }))
-      parts = partsOf(recording, current.actions)
+      parts = splitRunByActions(recording, current.actions)
     }
     return { variant, scenario: current, recording, parts, notes }
   }

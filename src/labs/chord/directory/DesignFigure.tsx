@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react'
-import { type Curve, curvePath, distance, type Point } from '../../../scene/geometry.ts'
+import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../scene/geometry.ts'
 import { useSize } from '../../../ui/useSize.ts'
 import styles from './DesignFigure.module.css'
 import { DIRECTORY_BOX, designMarks } from './designMarks.ts'
@@ -41,7 +41,7 @@ export function DesignFigure({ measured, label }: { measured: Measured | undefin
           {marks.crashed && <Cross at={marks.crashed} />}
           {marks.lost && (
             <>
-              <path className={styles.lost} d={curvePath(marks.lost)} />
+              <path className={styles.lost} d={curveToSvgPath(marks.lost)} />
               <Cross at={marks.lost.to} />
             </>
           )}
@@ -70,9 +70,9 @@ function Directory({ at, load, crashed }: { at: Point; load: number; crashed: bo
 }
 
 /** One hop of a query. A short hop has no space for an arrowhead. */
-function Step({ curve }: { curve: Curve }) {
+function Step({ curve }: { curve: BezierCurve }) {
   const head = distance(curve.from, curve.to) > 20 ? 'url(#head-message)' : undefined
-  return <path className={styles.way} d={curvePath(curve)} markerEnd={head} />
+  return <path className={styles.way} d={curveToSvgPath(curve)} markerEnd={head} />
 }
 
 /** A symbol from the figure, for use inside the legend's text. */

@@ -1,6 +1,6 @@
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import { arcPath, pointOf, type RingLayout } from '../../../scene/ring.ts'
-import { holdsName, nodeRadius } from '../../../scene/ringNodes.ts'
+import { type RingLayout, ringBandPath, ringPointOf } from '../../../scene/ring.ts'
+import { idFitsInsideNode, ringNodeRadius } from '../../../scene/ringNodes.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import type { ArcMark } from '../drawing/groundMarks.ts'
 import type { RingMarks } from '../drawing/marks.ts'
@@ -121,14 +121,14 @@ export function ringMarksOf({ after, before, change }: Directories, layout: Ring
   const drawn = [...after, ...gone].sort((a, b) => a - b)
   const nodes = drawn.map((id, i): NodeMark => {
     const isChanged = id === change?.id
-    const radius = nodeRadius(layout, drawn, i)
+    const radius = ringNodeRadius(layout, drawn, i)
     return {
       id,
-      at: pointOf(layout, id),
+      at: ringPointOf(layout, id),
       radius,
       status: isChanged ? (change.do === 'add' ? 'joining' : 'left') : 'member',
       labelAt: undefined,
-      hasLabelInside: holdsName(layout, radius, drawn.length),
+      hasLabelInside: idFitsInsideNode(layout, radius, drawn.length),
       active: false,
       selected: id === owner,
     }
@@ -136,13 +136,13 @@ export function ringMarksOf({ after, before, change }: Directories, layout: Ring
   const arcs = after.map((id, i): ArcMark => {
     const from = after[(i - 1 + after.length) % after.length] as DhtId
     const tone = id === owner ? 'selected' : i % 2 === 0 ? 'b' : 'a'
-    return { owner: id, path: arcPath(layout, from, id), tone }
+    return { owner: id, path: ringBandPath(layout, from, id), tone }
   })
   if (change !== undefined) {
     const sorted = change.do === 'add' ? after : before
     const at = sorted.indexOf(change.id)
     const from = sorted[(at - 1 + sorted.length) % sorted.length] as DhtId
-    arcs.push({ owner: change.id, path: arcPath(layout, from, change.id), tone: 'moving' })
+    arcs.push({ owner: change.id, path: ringBandPath(layout, from, change.id), tone: 'moving' })
   }
   const scene = ringScene(
     {

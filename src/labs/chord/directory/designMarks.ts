@@ -1,9 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type Curve, lerp, type Point, pair } from '../../../scene/geometry.ts'
-import { pointOf, type RingLayout, spanOf } from '../../../scene/ring.ts'
-import { messageCurve } from '../../../scene/ringPointers.ts'
+import { type BezierCurve, formatSvgPoint, lerp, type Point } from '../../../scene/geometry.ts'
+import { clockwiseAngle, type RingLayout, ringPointOf } from '../../../scene/ring.ts'
+import { ringMessageCurve } from '../../../scene/ringPointers.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { BITS } from './designs.ts'
 import type { Measured } from './measure.ts'
@@ -29,7 +29,7 @@ export interface DesignMarks {
   /** The positions of the individually drawn nodes. */
   readonly nodes: readonly Point[]
   /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
-  readonly hops: readonly Curve[]
+  readonly hops: readonly BezierCurve[]
   readonly pathArc: string | undefined
   readonly from: Point
   /** The position where the query finds its key, or undefined if it fails. */
@@ -37,7 +37,7 @@ export interface DesignMarks {
   /** The position of the crashed node. A crashed directory shows its status in its own box instead. */
   readonly crashed: Point | undefined
   /** The path of a query to the crashed directory. */
-  readonly lost: Curve | undefined
+  readonly lost: BezierCurve | undefined
 }
 
 export function designMarks(measured: Measured, size: Size): DesignMarks {
@@ -50,7 +50,7 @@ export function designMarks(measured: Measured, size: Size): DesignMarks {
     zoom: 1,
   }
   const place = (address: Address): Point =>
-    address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : pointOf(layout, address as DhtId)
+    address === CENTRAL_DIRECTORY_ADDRESS ? layout.centre : ringPointOf(layout, address as DhtId)
   const { example, crashed, nodes } = measured
   const [first, last] = [example[0] as Address, example[example.length - 1] as Address]
   const isLong = example.length > MOST_HOPS
@@ -76,24 +76,24 @@ function barsOf({ nodes }: Measured, layout: RingLayout, whole: number) {
     const load = part.reduce((sum, node) => sum + node.load, 0) / part.length
     const id = (part[Math.floor(part.length / 2)] as { id: DhtId }).id
     if (load * whole < 1) continue
-    path += `M${pair(pointOf(layout, id, 6))}L${pair(pointOf(layout, id, 6 + load * whole))}`
+    path += `M${formatSvgPoint(ringPointOf(layout, id, 6))}L${formatSvgPoint(ringPointOf(layout, id, 6 + load * whole))}`
   }
   return { bars: path, barWidth: Math.max(1.5, Math.min(5, (3 * layout.radius) / bars)) }
 }
 
-function curvesOf(example: readonly Address[], layout: RingLayout): Curve[] {
+function curvesOf(example: readonly Address[], layout: RingLayout): BezierCurve[] {
   return example.slice(1).map((to, i) => {
     const from = example[i] as Address
     if (from === CENTRAL_DIRECTORY_ADDRESS || to === CENTRAL_DIRECTORY_ADDRESS) return straight(from, to, layout)
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
-    const depth = 0.5 * Math.min(1, spanOf(layout, from as DhtId, to as DhtId) / (Math.PI / 6))
-    return messageCurve(layout, from as DhtId, to as DhtId, 4, 4, depth)
+    const depth = 0.5 * Math.min(1, clockwiseAngle(layout, from as DhtId, to as DhtId) / (Math.PI / 6))
+    return ringMessageCurve(layout, from as DhtId, to as DhtId, 4, 4, depth)
   })
 }
 
 /** Returns a straight line to or from the directory's box in the center. */
-function straight(from: Address, to: Address, layout: RingLayout): Curve {
-  const outside = pointOf(layout, (from === CENTRAL_DIRECTORY_ADDRESS ? to : from) as DhtId, -6)
+function straight(from: Address, to: Address, layout: RingLayout): BezierCurve {
+  const outside = ringPointOf(layout, (from === CENTRAL_DIRECTORY_ADDRESS ? to : from) as DhtId, -6)
   const [dx, dy] = [outside.x - layout.centre.x, outside.y - layout.centre.y]
   const { width, height } = DIRECTORY_BOX
   const toEdge = Math.min((width / 2 + 5) / Math.abs(dx), (height / 2 + 5) / Math.abs(dy))
@@ -107,6 +107,6 @@ function straight(from: Address, to: Address, layout: RingLayout): Curve {
 /** Returns a clockwise arc along the inside of the ring. */
 function along(layout: RingLayout, from: DhtId, to: DhtId): string {
   const r = layout.radius - 9
-  const large = spanOf(layout, from, to) > Math.PI ? 1 : 0
-  return `M${pair(pointOf(layout, from, -9))}A${r} ${r} 0 ${large} 1 ${pair(pointOf(layout, to, -9))}`
+  const large = clockwiseAngle(layout, from, to) > Math.PI ? 1 : 0
+  return `M${formatSvgPoint(ringPointOf(layout, from, -9))}A${r} ${r} 0 ${large} 1 ${formatSvgPoint(ringPointOf(layout, to, -9))}`
 }

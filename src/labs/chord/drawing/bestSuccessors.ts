@@ -3,8 +3,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { surveyRing } from '../../../protocols/chord/survey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { isDense } from '../../../scene/ringNodes.ts'
-import { successorPath } from '../../../scene/ringPointers.ts'
+import { isRingDense } from '../../../scene/ringNodes.ts'
+import { successorPointerPath } from '../../../scene/ringPointers.ts'
 import type { RingMarks } from './marks.ts'
 import type { PointerMark } from './pointerMarks.ts'
 
@@ -15,7 +15,7 @@ import type { PointerMark } from './pointerMarks.ts'
  * is down, the pointer to it is therefore drawn as old, and a pointer to the best successor is added.
  */
 export function withRings(marks: RingMarks, frame: Frame<unknown>): RingMarks {
-  const dense = isDense(marks.nodes.length)
+  const dense = isRingDense(marks.nodes.length)
   const { best } = surveyRing(frame as World<ChordState>)
   const { layout } = marks.scene
   const radii = new Map(marks.nodes.map(({ id, radius }) => [id, radius]))
@@ -25,7 +25,7 @@ export function withRings(marks: RingMarks, frame: Frame<unknown>): RingMarks {
     const tone = pointer.tone === 'background' && !dense ? 'plain' : pointer.tone
     const next = best.get(from)
     if (kind !== 'successor' || tone === 'old' || next == null || next === to) return [{ ...pointer, tone }]
-    const path = successorPath(layout, from, next, radiusOf(from), radiusOf(next))
+    const path = successorPointerPath(layout, from, next, radiusOf(from), radiusOf(next))
     const past = tone === 'new' ? pointer : { ...pointer, tone: 'old' as const }
     return [past, { name: `best ${from}`, kind, tone: 'plain', from, to: next, path, curve: undefined }]
   })

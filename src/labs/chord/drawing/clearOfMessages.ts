@@ -1,5 +1,5 @@
-import { CAPSULE } from '../../../scene/capsules.ts'
-import { type Point, pointAt } from '../../../scene/geometry.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/capsules.ts'
+import { type Point, pointOnCurve } from '../../../scene/geometry.ts'
 import { fingerLabelPlaces } from './fingerLabelPlaces.ts'
 import { FINGER_LABEL, type FingerMark, labelWidth } from './fingerMarks.ts'
 import type { MessageMark } from './messageMarks.ts'
@@ -26,8 +26,8 @@ export function clearOfMessages(
 ): readonly FingerMark[] {
   const ways = messages.map(
     ({ curve, rest, width }): Way => ({
-      points: Array.from({ length: PARTS + 1 }, (_, i) => pointAt(curve, i / PARTS)),
-      at: pointAt(curve, rest),
+      points: Array.from({ length: PARTS + 1 }, (_, i) => pointOnCurve(curve, i / PARTS)),
+      at: pointOnCurve(curve, rest),
       width,
     }),
   )
@@ -35,7 +35,7 @@ export function clearOfMessages(
   const isCrossed = (at: Point, width: number) =>
     ways.some(
       (way) =>
-        isOver(at, width, height, way.at, way.width, CAPSULE.height * zoom) ||
+        isOver(at, width, height, way.at, way.width, MESSAGE_CAPSULE_SIZE.height * zoom) ||
         way.points.some((point) => isOver(at, width, height, point, 2 * zoom, 2 * zoom)),
     )
   const labels = fingers

@@ -1,9 +1,9 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { pointOf, type RingLayout } from '../../../scene/ring.ts'
+import { type RingLayout, ringPointOf } from '../../../scene/ring.ts'
 
 /** A stored key, drawn beside the node that stores it. */
 export interface CopyMark {
@@ -39,7 +39,7 @@ const FLAT = 0.68
  */
 export function copyMarks(
   world: World<ChordState>,
-  focus: Focus,
+  focus: FrameFocus,
   layout: RingLayout,
   ids: readonly DhtId[],
   replicas: number,
@@ -52,17 +52,17 @@ export function copyMarks(
 
 function marksAt(
   world: World<ChordState>,
-  focus: Focus,
+  focus: FrameFocus,
   layout: RingLayout,
   id: DhtId,
   isShown: (key: DhtId) => boolean,
 ): CopyMark[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
-  const change = changeOf(focus, id, 'keys')
+  const change = findFocusedChange(focus, id, 'keys')
   const before = (change?.before ?? state.keys) as ChordState['keys']
   const after = (change?.after ?? state.keys) as ChordState['keys']
-  const moved = changeOf(focus, id, 'predecessor')
+  const moved = findFocusedChange(focus, id, 'predecessor')
   const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   const marks = keys.flatMap((text): Omit<CopyMark, 'at' | 'side'>[] => {
@@ -73,7 +73,7 @@ function marksAt(
     const owns = predecessor === null || inHalfOpenInterval(key, predecessor, id)
     return [{ node: id, key, kind: owns ? 'own' : 'copy', tone }]
   })
-  const side = pointOf(layout, id).x < layout.centre.x ? 'left' : 'right'
+  const side = ringPointOf(layout, id).x < layout.centre.x ? 'left' : 'right'
   const shown = marks.slice(0, MOST_AT_NODE)
   return shown.map((mark, i) => ({ ...mark, side, at: placeOf(layout, id, i, shown.length) }))
 }
@@ -81,8 +81,8 @@ function marksAt(
 /** Stacks the keys outward from the ring, or vertically where they would run into each other's labels. */
 function placeOf(layout: RingLayout, id: DhtId, i: number, count: number): Point {
   const { centre, radius, zoom } = layout
-  const isFlat = Math.abs(pointOf(layout, id).y - centre.y) < FLAT * radius
-  if (!isFlat) return pointOf(layout, id, (OUTSIDE + SPACE * i) * zoom)
-  const { x, y } = pointOf(layout, id, OUTSIDE * zoom)
+  const isFlat = Math.abs(ringPointOf(layout, id).y - centre.y) < FLAT * radius
+  if (!isFlat) return ringPointOf(layout, id, (OUTSIDE + SPACE * i) * zoom)
+  const { x, y } = ringPointOf(layout, id, OUTSIDE * zoom)
   return { x, y: y + (i - (count - 1) / 2) * SPACE * zoom }
 }

@@ -1,9 +1,9 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
-import type { Curve, Point } from '../../../scene/geometry.ts'
-import { BAND, type RingLayout } from '../../../scene/ring.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
+import type { BezierCurve, Point } from '../../../scene/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout } from '../../../scene/ring.ts'
 import { fingerCurve } from '../../../scene/ringPointers.ts'
 import { fingerGroups, fingerRows, groupText, replacedFingers } from '../picture/fingers.ts'
 import { fingerLabelPlaces } from './fingerLabelPlaces.ts'
@@ -15,7 +15,7 @@ export interface FingerMark {
   /** Empty if there is no space for a label. */
   readonly label: string
   readonly labelAt: Point
-  readonly curve: Curve
+  readonly curve: BezierCurve
   /**
    * `old` means that the event replaced this finger and no other entry points to its target. An old arrow has no label.
    */
@@ -36,7 +36,7 @@ export function labelWidth(label: string, zoom: number): number {
  */
 export function fingerMarks(
   world: World<ChordState>,
-  focus: Focus,
+  focus: FrameFocus,
   layout: RingLayout,
   id: DhtId,
   nodes: readonly { readonly at: Point; readonly radius: number }[],
@@ -72,7 +72,7 @@ export function fingerMarks(
 
 /** Returns a position at or near the middle of the curve where the label covers no node and no other label. */
 function placeLabel(
-  curve: Curve,
+  curve: BezierCurve,
   width: number,
   { centre, radius, zoom }: RingLayout,
   nodes: readonly { readonly at: Point; readonly radius: number }[],
@@ -85,7 +85,8 @@ function placeLabel(
       (o) => Math.abs(o.at.x - at.x) > o.radius + width / 2 || Math.abs(o.at.y - at.y) > o.radius + height / 2,
     )
   const isClearOfBand = ({ x, y }: Point) =>
-    Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) < radius - (BAND / 2) * zoom
+    Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
+    radius - (RING_BAND_WIDTH / 2) * zoom
   const free = fingerLabelPlaces(curve, width, height).filter(isFree)
   return free.find(isClearOfBand) ?? free[0]
 }

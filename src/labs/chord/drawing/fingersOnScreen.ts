@@ -1,7 +1,7 @@
-import { contains } from '../../../scene/camera.ts'
-import { distance, type Point, pointAt } from '../../../scene/geometry.ts'
-import { pointOf } from '../../../scene/ring.ts'
-import { isDense } from '../../../scene/ringNodes.ts'
+import { boundsContain } from '../../../scene/camera.ts'
+import { distance, type Point, pointOnCurve } from '../../../scene/geometry.ts'
+import { ringPointOf } from '../../../scene/ring.ts'
+import { isRingDense } from '../../../scene/ringNodes.ts'
 import { FINGER_LABEL, type FingerMark, labelWidth } from './fingerMarks.ts'
 import type { RingScene, Seen } from './ringScene.ts'
 
@@ -14,22 +14,22 @@ export function fingersOnScreen(
   { layout, snapshot, area }: RingScene,
   seen: Seen,
 ): readonly FingerMark[] {
-  if (!isDense(snapshot.ids.length)) return marks
+  if (!isRingDense(snapshot.ids.length)) return marks
   const { zoom } = layout
   const taken: { at: Point; width: number }[] = []
   const isFree = (at: Point, width: number) =>
-    (area === undefined || contains(area, at)) &&
+    (area === undefined || boundsContain(area, at)) &&
     taken.every(
       (o) => Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL.height * zoom,
     )
   // Place the longest fingers first, because their labels are the most informative and have the most candidate
   // positions.
   return marks.toReversed().flatMap((mark): FingerMark[] => {
-    const length = distance(pointOf(layout, mark.from), pointOf(layout, mark.to))
+    const length = distance(ringPointOf(layout, mark.from), ringPointOf(layout, mark.to))
     const curve = length < SHORTEST_FINGER * zoom ? undefined : seen(mark.curve)
     if (curve === undefined) return []
     const width = labelWidth(mark.label, zoom)
-    const places = [0.5, 0.6, 0.4, 0.7, 0.8, 0.3].map((t) => pointAt(curve, t))
+    const places = [0.5, 0.6, 0.4, 0.7, 0.8, 0.3].map((t) => pointOnCurve(curve, t))
     const at = places.find((place) => isFree(place, width))
     if (at === undefined) return [{ ...mark, curve, label: '' }]
     taken.push({ at, width })

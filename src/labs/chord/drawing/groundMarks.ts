@@ -1,9 +1,9 @@
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
-import { arcPath, pointOf, type RingLayout } from '../../../scene/ring.ts'
-import { isDense, nodeRadius } from '../../../scene/ringNodes.ts'
+import { type RingLayout, ringBandPath, ringPointOf } from '../../../scene/ring.ts'
+import { isRingDense, ringNodeRadius } from '../../../scene/ringNodes.ts'
 import { indexOf, keysOf, ownedFrom, type RingGround } from '../picture/ground.ts'
 import type { RingScene } from './ringScene.ts'
 
@@ -36,7 +36,7 @@ export interface KeyMark {
  */
 export function arcMarks(
   { snapshot, layout, visible, usesCanvas }: RingScene,
-  focus: Focus,
+  focus: FrameFocus,
   selected: DhtId | undefined,
 ): ArcMark[] {
   const { ids, predecessors } = snapshot
@@ -45,7 +45,7 @@ export function arcMarks(
     const predecessor = index === undefined ? undefined : ownedFrom(snapshot, index)
     if (index === undefined || predecessor === undefined) return
     const owner = ids[index] as DhtId
-    arcs.push({ owner, path: arcPath(layout, predecessor, owner), tone })
+    arcs.push({ owner, path: ringBandPath(layout, predecessor, owner), tone })
   }
   if (usesCanvas) add(selected === undefined ? undefined : indexOf(snapshot, selected), 'selected')
   else {
@@ -63,7 +63,7 @@ export function arcMarks(
   if (change !== undefined && typeof change.before === 'number' && typeof change.after === 'number') {
     arcs.push({
       owner: change.node as DhtId,
-      path: arcPath(layout, change.before, change.after),
+      path: ringBandPath(layout, change.before, change.after),
       tone: 'moving',
     })
   }
@@ -78,7 +78,7 @@ export interface Sought {
 }
 
 /** Returns the target of the query in the next or last message, or undefined if that message has no query. */
-export function soughtKey({ nextArrival, lastStep }: Focus): Sought | undefined {
+export function soughtKey({ nextArrival, lastStep }: FrameFocus): Sought | undefined {
   const about = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
   if (about === undefined || !('query' in about)) return undefined
   const { key, do: verb } = about.query
@@ -94,7 +94,7 @@ export function keyMarks({ snapshot, layout, usesCanvas }: RingScene, sought: So
   return [...keys].map((key) => {
     const isSought = key === sought?.key
     const bare = isSought && !sought.isKey && !stored.includes(key)
-    const at = pointOf(layout, key)
+    const at = ringPointOf(layout, key)
     const covered = !usesCanvas && isCovered(snapshot, layout, at)
     return { key, at, covered, isLookupTarget: isSought, isIdentifierOnly: bare }
   })
@@ -109,10 +109,10 @@ const HALF = 6.4
 function isCovered({ ids }: RingGround, layout: RingLayout, at: Point): boolean {
   const reach = HALF * layout.zoom
   return (
-    !isDense(ids.length) &&
+    !isRingDense(ids.length) &&
     ids.some((id, i) => {
-      const radius = nodeRadius(layout, ids, i)
-      return radius > 1.5 * reach && distance(pointOf(layout, id), at) < radius + reach
+      const radius = ringNodeRadius(layout, ids, i)
+      return radius > 1.5 * reach && distance(ringPointOf(layout, id), at) < radius + reach
     })
   )
 }

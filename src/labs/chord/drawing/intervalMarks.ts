@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Box } from '../../../scene/camera.ts'
-import { type Point, pair } from '../../../scene/geometry.ts'
-import { angleOf, polar, type RingLayout, spanOf } from '../../../scene/ring.ts'
+import type { PixelBounds } from '../../../scene/camera.ts'
+import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
+import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle } from '../../../scene/ring.ts'
 import type { FingerRow } from '../picture/fingers.ts'
 import type { FingerRange } from '../picture/fingerTable.ts'
 
@@ -29,11 +29,11 @@ export interface IntervalLabel {
  */
 export function intervalPath(layout: RingLayout, start: DhtId, end: DhtId, offset: number): string {
   const radius = layout.radius + offset
-  const span = spanOf(layout, start, end)
+  const span = clockwiseAngle(layout, start, end)
   const sweep = span - Math.min(span / 2, END_GAP / radius)
-  const from = angleOf(layout, start)
-  const [a, b] = [polar(layout, from, offset), polar(layout, from + sweep, offset)]
-  return `M${pair(a)}A${radius} ${radius} 0 ${sweep > Math.PI ? 1 : 0} 1 ${pair(b)}`
+  const from = ringAngleOf(layout, start)
+  const [a, b] = [ringPointAtAngle(layout, from, offset), ringPointAtAngle(layout, from + sweep, offset)]
+  return `M${formatSvgPoint(a)}A${radius} ${radius} 0 ${sweep > Math.PI ? 1 : 0} 1 ${formatSvgPoint(b)}`
 }
 
 /**
@@ -43,14 +43,14 @@ export function intervalLabels(
   layout: RingLayout,
   rows: readonly FingerRow[],
   lit: FingerRange | undefined,
-  bounds: Box,
+  bounds: PixelBounds,
 ): IntervalLabel[] {
   const zoom = Math.max(1, layout.zoom)
   const height = LABEL.height * zoom
   const labels: IntervalLabel[] = []
   const labelAt = (text: string, angle: number, isLit: boolean): IntervalLabel => {
     const width = text.length * LABEL.character * zoom
-    const edge = polar(layout, angle, (INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
+    const edge = ringPointAtAngle(layout, angle, (INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
     const side = (value: number) => Math.max(-1, Math.min(1, 2.5 * value))
     const at = {
       x: edge.x + (side(Math.sin(angle)) * width) / 2,
@@ -70,9 +70,9 @@ export function intervalLabels(
   }
   const [first, last] = lit === undefined ? [] : [rows[lit.first], rows[lit.last]]
   if (first !== undefined && last !== undefined) {
-    const from = angleOf(layout, first.start)
+    const from = ringAngleOf(layout, first.start)
     placeFirstFree([`start ${first.start}`, `${first.start}`].map((text) => labelAt(text, from, true)))
-    const span = spanOf(layout, first.start, last.end)
+    const span = clockwiseAngle(layout, first.start, last.end)
     const middle = from + span / 2
     const corners = CORNERS.map((turn) => 2 * Math.PI * turn).filter(
       (angle) => Math.cos(angle - middle) > Math.cos(span / 2),
@@ -85,6 +85,6 @@ export function intervalLabels(
     )
   }
   for (const { start } of rows.toReversed())
-    if (start !== first?.start) placeFirstFree([labelAt(`${start}`, angleOf(layout, start), false)])
+    if (start !== first?.start) placeFirstFree([labelAt(`${start}`, ringAngleOf(layout, start), false)])
   return labels
 }

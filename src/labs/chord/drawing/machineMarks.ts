@@ -2,7 +2,13 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { angleOf, LETTERS, pointOf, polar, type RingLayout } from '../../../scene/ring.ts'
+import {
+  RING_LETTER_SPACING,
+  type RingLayout,
+  ringAngleOf,
+  ringPointAtAngle,
+  ringPointOf,
+} from '../../../scene/ring.ts'
 
 /** A physical machine in a ring with virtual nodes. */
 export interface Machine {
@@ -74,8 +80,8 @@ export function letterMarks(
 ): LetterMark[] {
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
-  const angles = lettered.map((id) => angleOf(layout, id))
-  const least = Math.min((APART * zoom) / (radius + LETTERS.outside * zoom), (2 * Math.PI) / angles.length)
+  const angles = lettered.map((id) => ringAngleOf(layout, id))
+  const least = Math.min((APART * zoom) / (radius + RING_LETTER_SPACING.outside * zoom), (2 * Math.PI) / angles.length)
   for (let round = 0; round < ROUNDS; round++) {
     angles.forEach((angle, i) => {
       const next = (i + 1) % angles.length
@@ -88,11 +94,11 @@ export function letterMarks(
   }
   return lettered.map((id, i) => {
     const angle = angles[i] as number
-    const lead = [pointOf(layout, id, LEAD.from * zoom), polar(layout, angle, LEAD.to * zoom)] as const
+    const lead = [ringPointOf(layout, id, LEAD.from * zoom), ringPointAtAngle(layout, angle, LEAD.to * zoom)] as const
     return {
       id,
       machine: machines.get(id) as number,
-      at: polar(layout, angle, LETTERS.outside * zoom),
+      at: ringPointAtAngle(layout, angle, RING_LETTER_SPACING.outside * zoom),
       leaderLine: lead,
     }
   })

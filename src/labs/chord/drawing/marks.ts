@@ -3,12 +3,12 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordMessage, type ChordState, chordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { clipped } from '../../../scene/camera.ts'
-import type { Focus } from '../../../scene/focus.ts'
-import { type Curve, distance, type Point } from '../../../scene/geometry.ts'
+import { clipCurve } from '../../../scene/camera.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
+import { type BezierCurve, distance, type Point } from '../../../scene/geometry.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
-import { nodeNear } from '../../../scene/ringView.ts'
-import { type Hop, routeOf } from '../../../scene/route.ts'
+import { findNearestRingNode } from '../../../scene/ringView.ts'
+import { findRequestRoute, type RouteHop } from '../../../scene/route.ts'
 import type { Layers } from '../layers.ts'
 import type { ShownPaths } from '../pathLayers.ts'
 import { groundOf, newcomerOf } from '../picture/ground.ts'
@@ -51,7 +51,7 @@ export interface RingMarks {
  */
 export function ringMarks(
   frame: Frame<unknown>,
-  focus: Focus,
+  focus: FrameFocus,
   home: RingLayout,
   selected: DhtId | undefined,
   layers: Layers,
@@ -66,7 +66,7 @@ export function ringMarks(
   const onRoute = new Set<DhtId>(route.flatMap(({ from, to }) => [from as DhtId, to as DhtId]))
   const nodes = nodeMarks(scene, selected, inFocus, new Set([...onRoute, ...ends(frame)]), table, hovered)
   const radiusOf = new Map(nodes.map((node) => [node.id, node.radius]))
-  const seen = (curve: Curve) => (scene.box === undefined ? curve : clipped(curve, scene.box))
+  const seen = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const fingers =
     layers.fingers === true && selected !== undefined
       ? fingerMarks(world, focus, layout, selected, nodes, radiusOf)
@@ -107,8 +107,8 @@ function ends(frame: Frame<unknown>): DhtId[] {
   return [...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from as DhtId, to as DhtId])
 }
 
-function hopsOf(frame: Frame<unknown>): Hop[] {
-  return routeOf(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
+function hopsOf(frame: Frame<unknown>): RouteHop[] {
+  return findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
 }
 
 /** The maximum distance of a click from a node's center, in pixels. */
@@ -120,5 +120,5 @@ const REACH = 14
  */
 export function nodeAt({ nodes, scene }: RingMarks, at: Point): DhtId | undefined {
   const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
-  return hit?.id ?? nodeNear(scene.layout, scene.snapshot.ids, at, REACH)
+  return hit?.id ?? findNearestRingNode(scene.layout, scene.snapshot.ids, at, REACH)
 }

@@ -2,12 +2,12 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { CAPSULE, type CapsulePlace, placeCapsules } from '../../../scene/capsules.ts'
-import type { Curve } from '../../../scene/geometry.ts'
-import { byImportance, shownMessages } from '../../../scene/messages.ts'
-import { BAND, type RingLayout, spanOf } from '../../../scene/ring.ts'
-import { messageCurve } from '../../../scene/ringPointers.ts'
-import type { Hop } from '../../../scene/route.ts'
+import { type CapsulePlacement, MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/capsules.ts'
+import type { BezierCurve } from '../../../scene/geometry.ts'
+import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
+import { clockwiseAngle, RING_BAND_WIDTH, type RingLayout } from '../../../scene/ring.ts'
+import { ringMessageCurve } from '../../../scene/ringPointers.ts'
+import type { RouteHop } from '../../../scene/route.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import { FINGER_LABEL, type FingerMark } from './fingerMarks.ts'
 import type { NodeMark } from './nodeMarks.ts'
@@ -22,7 +22,7 @@ export interface MessageMark extends DrawnMessage {
 /** A hop that a lookup or join has already taken. */
 export interface RouteMark {
   readonly name: string
-  readonly curve: Curve
+  readonly curve: BezierCurve
 }
 
 /** The route is drawn between the predecessor pointers and the messages. */
@@ -30,7 +30,7 @@ const ROUTE_DEPTH = 0.4
 
 /** Lays out the hops of a route. A longer hop curves deeper into the ring. */
 export function routeMarks(
-  hops: readonly Hop[],
+  hops: readonly RouteHop[],
   layout: RingLayout,
   radiusOf: ReadonlyMap<DhtId, number>,
   seen: Seen,
@@ -40,11 +40,11 @@ export function routeMarks(
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
     const short = Math.min(
       1,
-      (spanOf(layout, from as DhtId, to as DhtId) * layout.radius) /
+      (clockwiseAngle(layout, from as DhtId, to as DhtId) * layout.radius) /
         ((layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)),
     )
     const depth = ROUTE_DEPTH * short
-    const curve = seen(messageCurve(layout, from as DhtId, to as DhtId, radius(from), radius(to), depth))
+    const curve = seen(ringMessageCurve(layout, from as DhtId, to as DhtId, radius(from), radius(to), depth))
     return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve }]
   })
 }
@@ -60,8 +60,8 @@ const WIDEST = { betweenCircles: 1.1, betweenDots: 1.5 } as const
  * label.
  */
 function fitting(message: ChordMessage, { unzoomedRadius, radius, zoom }: RingLayout, widest: number): string {
-  const room = (widest * (unzoomedRadius ?? radius)) / zoom - CAPSULE.padding
-  const most = Math.max(4, Math.floor(room / CAPSULE.character))
+  const room = (widest * (unzoomedRadius ?? radius)) / zoom - MESSAGE_CAPSULE_SIZE.padding
+  const most = Math.max(4, Math.floor(room / MESSAGE_CAPSULE_SIZE.character))
   const full = chordMessageLabel(message)
   const words = full.length <= most ? full : shortChordMessageLabel(message)
   return words.length <= most ? words : `${words.slice(0, most - 1).trimEnd()}…`
@@ -76,35 +76,39 @@ export function messageMarks(
   seen: Seen,
 ): MessageMark[] {
   const radii = new Map(nodes.map((node) => [node.id, node.radius]))
-  const shown = shownMessages(frame).sort((a, b) => byImportance(a.look, b.look))
+  const shown = visibleMessages(frame).sort((a, b) => byMessageImportance(a.look, b.look))
   const labelRadius = (FINGER_LABEL.height / 2) * layout.zoom
   const widest = nodes.some((node) => node.hasLabelInside) ? WIDEST.betweenCircles : WIDEST.betweenDots
   const words = shown.map(({ record }) => fitting(record.message as ChordMessage, layout, widest))
-  const widths = words.map((text) => (text.length * CAPSULE.character + CAPSULE.padding) * layout.zoom)
+  const widths = words.map(
+    (text) => (text.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * layout.zoom,
+  )
   const places = placeCapsules(
     shown.map(({ record }, i) => {
       const [from, to] = [record.from as DhtId, record.to as DhtId]
       const [rFrom, rTo] = [radii.get(from) ?? 18, radii.get(to) ?? 18]
       return {
         curveAt: (depth) => {
-          const curve = messageCurve(layout, from, to, rFrom, rTo, depth)
+          const curve = ringMessageCurve(layout, from, to, rFrom, rTo, depth)
           return seen(curve) ?? curve
         },
         width: widths[i] as number,
       }
     }),
     {
-      height: CAPSULE.height * layout.zoom,
+      height: MESSAGE_CAPSULE_SIZE.height * layout.zoom,
       nodes: [...nodes, ...fingers.map(({ labelAt }) => ({ at: labelAt, radius: labelRadius }))],
       area,
       // Keep capsules inside the ring only if it is not zoomed. A zoomed ring is only partly visible.
       ring:
-        area === undefined ? { centre: layout.centre, radius: layout.radius - (BAND / 2) * layout.zoom } : undefined,
+        area === undefined
+          ? { centre: layout.centre, radius: layout.radius - (RING_BAND_WIDTH / 2) * layout.zoom }
+          : undefined,
     },
   )
   const marks = shown.map(({ record, look }, i) => ({
     ...look,
-    ...(places[i] as CapsulePlace),
+    ...(places[i] as CapsulePlacement),
     id: record.id,
     label: words[i] as string,
     from: record.from as DhtId,

@@ -1,8 +1,8 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { pointOf, type RingLayout } from '../../../scene/ring.ts'
-import { collide, labelPoint } from '../../../scene/ringLabels.ts'
-import { holdsName, isDense, nodeRadius } from '../../../scene/ringNodes.ts'
+import { type RingLayout, ringPointOf } from '../../../scene/ring.ts'
+import { ringLabelPosition, ringLabelsOverlap } from '../../../scene/ringLabels.ts'
+import { idFitsInsideNode, isRingDense, ringNodeRadius } from '../../../scene/ringNodes.ts'
 import { indexOf, type Standing } from '../picture/ground.ts'
 import type { RingScene } from './ringScene.ts'
 
@@ -43,7 +43,7 @@ export function nodeMarks(
   hovered: DhtId | undefined,
 ): NodeMark[] {
   const count = snapshot.ids.length
-  const dense = isDense(count)
+  const dense = isRingDense(count)
   const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
   const special = [...new Set([selected, hovered, ...inFocus, ...passed, ...fingers])].filter(
     (id): id is DhtId => id !== undefined,
@@ -56,18 +56,18 @@ export function nodeMarks(
       const index = indexOf(snapshot, id)
       if (index === undefined) return []
       const grown = inFocus.has(id) || id === selected
-      const plain = nodeRadius(layout, snapshot.ids, index)
+      const plain = ringNodeRadius(layout, snapshot.ids, index)
       const radius = grown ? grownRadius(plain, dense, layout.zoom) : plain
       // Labels grow with the zoom, but do not shrink below their readable size on a small page.
       const zoom = Math.max(1, layout.zoom)
-      const holds = holdsName({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
+      const holds = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
       const named = grown || id === hovered || (usesCanvas && passed.has(id))
       const labelAt =
         !holds && named ? freePlace(layout, id, grownRadius(plain, dense, layout.zoom), labels) : undefined
       return [
         {
           id,
-          at: pointOf(layout, id),
+          at: ringPointOf(layout, id),
           radius,
           status: snapshot.statuses[index] as Standing,
           labelAt,
@@ -96,8 +96,8 @@ function grownRadius(radius: number, dense: boolean, zoom: number): number {
  * another label is there.
  */
 function freePlace(layout: RingLayout, id: DhtId, radius: number, taken: NameMark[]): Point | undefined {
-  const label = { id, at: labelPoint(layout, id, radius) }
-  if (taken.some((other) => collide(label, other, layout.zoom))) return undefined
+  const label = { id, at: ringLabelPosition(layout, id, radius) }
+  if (taken.some((other) => ringLabelsOverlap(label, other, layout.zoom))) return undefined
   taken.push(label)
   return label.at
 }
@@ -108,10 +108,10 @@ export type NewcomerMark = Pick<NodeMark, 'id' | 'at' | 'radius'> & { readonly n
 /** The node gets the size that it will have after joining. */
 export function newcomerMark({ snapshot, layout }: RingScene, id: DhtId): NewcomerMark {
   const ids = [...snapshot.ids, id].sort((a, b) => a - b)
-  const radius = nodeRadius(layout, ids, ids.indexOf(id))
-  const at = pointOf(layout, id)
-  const holds = holdsName(layout, radius, ids.length)
-  return { id, at, radius, nameAt: holds ? at : labelPoint(layout, id, radius) }
+  const radius = ringNodeRadius(layout, ids, ids.indexOf(id))
+  const at = ringPointOf(layout, id)
+  const holds = idFitsInsideNode(layout, radius, ids.length)
+  return { id, at, radius, nameAt: holds ? at : ringLabelPosition(layout, id, radius) }
 }
 
 /** Returns all labels that are drawn beside their nodes. */
@@ -129,11 +129,11 @@ export function namesBeside({
 /** Places the labels of the remaining nodes where there is space. */
 export function nameMarks({ snapshot, layout, labeled }: RingScene, nodes: readonly NodeMark[]): NameMark[] {
   const labels = namesBeside({ nodes, names: [] })
-  const dense = isDense(snapshot.ids.length)
+  const dense = isRingDense(snapshot.ids.length)
   return labeled.flatMap((index) => {
     const id = snapshot.ids[index] as DhtId
-    const radius = grownRadius(nodeRadius(layout, snapshot.ids, index), dense, layout.zoom)
-    const mark = { id, at: labelPoint(layout, id, radius) }
-    return labels.some((label) => collide(label, mark, layout.zoom)) ? [] : [mark]
+    const radius = grownRadius(ringNodeRadius(layout, snapshot.ids, index), dense, layout.zoom)
+    const mark = { id, at: ringLabelPosition(layout, id, radius) }
+    return labels.some((label) => ringLabelsOverlap(label, mark, layout.zoom)) ? [] : [mark]
   })
 }

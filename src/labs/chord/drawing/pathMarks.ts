@@ -1,10 +1,10 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordRouting } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { curvePath, type Point, pointAt } from '../../../scene/geometry.ts'
-import { type RingLayout, spanOf } from '../../../scene/ring.ts'
-import { outerHop } from '../../../scene/ringPaths.ts'
-import { fingerCurve, messageCurve } from '../../../scene/ringPointers.ts'
+import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/geometry.ts'
+import { clockwiseAngle, type RingLayout } from '../../../scene/ring.ts'
+import { layOutOuterHop } from '../../../scene/ringPaths.ts'
+import { fingerCurve, ringMessageCurve } from '../../../scene/ringPointers.ts'
 import type { ShownPaths } from '../pathLayers.ts'
 import type { Comparison } from '../picture/lookups.ts'
 
@@ -49,17 +49,17 @@ export function pathMarks(
       }
       const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
       if (!isInside) {
-        const { path: way, crest } = outerHop(layout, start, to, rFrom, rTo)
+        const { path: way, crest } = layOutOuterHop(layout, start, to, rFrom, rTo)
         return { ...rest, side: 'outside', path: way, numberAt: crest }
       }
       const curve =
         side === 'inside'
           ? fingerCurve(layout, start, to, rFrom, rTo)
-          : messageCurve(layout, start, to, rFrom, rTo, SECOND_DEPTH)
-      const span = spanOf(layout, start, to)
+          : ringMessageCurve(layout, start, to, rFrom, rTo, SECOND_DEPTH)
+      const span = clockwiseAngle(layout, start, to)
       const isShort = Math.min(span, 2 * Math.PI - span) < Math.PI / 3
-      const numberAt = pointAt(curve, isShort ? 0.5 : OFF_MIDDLE)
-      return { ...rest, side: 'inside', path: curvePath(curve), numberAt }
+      const numberAt = pointOnCurve(curve, isShort ? 0.5 : OFF_MIDDLE)
+      return { ...rest, side: 'inside', path: curveToSvgPath(curve), numberAt }
     })
   })
 }

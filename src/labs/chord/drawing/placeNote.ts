@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
-import { CAPSULE } from '../../../scene/capsules.ts'
-import { pointAt } from '../../../scene/geometry.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/capsules.ts'
+import { pointOnCurve } from '../../../scene/geometry.ts'
 import type { RingMarks } from './marks.ts'
 
 /** Half of the note's size, in pixels before zoom. */
@@ -15,12 +15,12 @@ export function placeNote({ scene, pointers, route, fingers, messages }: RingMar
   if (radius < 1.4 * HALF.width * scale) return undefined
   const obstacles = [
     ...[...pointers, ...route, ...fingers, ...messages].flatMap(({ curve }) =>
-      curve === undefined ? [] : range(0, 1, 0.05).map((t) => ({ ...pointAt(curve, t), dx: 0, dy: 0 })),
+      curve === undefined ? [] : range(0, 1, 0.05).map((t) => ({ ...pointOnCurve(curve, t), dx: 0, dy: 0 })),
     ),
     ...messages.map(({ curve, rest, width }) => ({
-      ...pointAt(curve, rest),
+      ...pointOnCurve(curve, rest),
       dx: width / 2,
-      dy: (CAPSULE.height / 2) * zoom,
+      dy: (MESSAGE_CAPSULE_SIZE.height / 2) * zoom,
     })),
   ]
   return PLACES.map((place) => centre.y + place * radius).find((middle) =>

@@ -1,11 +1,11 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
-import { type Curve, curvePath, distance } from '../../../scene/geometry.ts'
-import { pointOf } from '../../../scene/ring.ts'
-import { isDense } from '../../../scene/ringNodes.ts'
-import { predecessorCurve, successorPath } from '../../../scene/ringPointers.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
+import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/geometry.ts'
+import { ringPointOf } from '../../../scene/ring.ts'
+import { isRingDense } from '../../../scene/ringNodes.ts'
+import { predecessorCurve, successorPointerPath } from '../../../scene/ringPointers.ts'
 import type { Layers } from '../layers.ts'
 import { swung } from './changeMarks.ts'
 import type { NodeMark } from './nodeMarks.ts'
@@ -23,7 +23,7 @@ export interface PointerMark {
   readonly from: DhtId
   readonly to: DhtId
   readonly path: string | undefined
-  readonly curve: Curve | undefined
+  readonly curve: BezierCurve | undefined
   /** For a pointer that the last step changed, returns its SVG path at time `t` (0 to 1) of the animation. */
   readonly swing?: (t: number) => string
 }
@@ -37,7 +37,7 @@ const SHORTEST_POINTER = 12
  */
 export function pointerMarks(
   world: World<ChordState>,
-  focus: Focus,
+  focus: FrameFocus,
   { layout, usesCanvas, snapshot }: RingScene,
   nodes: readonly NodeMark[],
   layers: Layers,
@@ -45,20 +45,20 @@ export function pointerMarks(
   seen: Seen,
 ): PointerMark[] {
   const pointers: PointerMark[] = []
-  const dense = isDense(snapshot.ids.length)
+  const dense = isRingDense(snapshot.ids.length)
   const radius = (id: DhtId) => radiusOf.get(id) ?? 18
   const add = (kind: PointerMark['kind'], tone: PointerMark['tone'], from: DhtId, to: unknown) => {
     if (typeof to !== 'number' || (to === from && kind === 'predecessor')) return
-    const length = distance(pointOf(layout, from), pointOf(layout, to))
+    const length = distance(ringPointOf(layout, from), ringPointOf(layout, to))
     if (dense && tone === 'plain' && to !== from && length < SHORTEST_POINTER * layout.zoom) return
     const curve =
       kind === 'predecessor' ? seen(predecessorCurve(layout, from, to, radius(from), radius(to))) : undefined
     if (kind === 'predecessor' && curve === undefined) return
     const swing = (t: number) => {
-      const old = changeOf(focus, from, kind)?.before as DhtId | null
+      const old = findFocusedChange(focus, from, kind)?.before as DhtId | null
       const at = swung(layout, from, old ?? undefined, to, kind === 'successor', t)
       const ends = [layout, from, at, radius(from), radius(to)] as const
-      return kind === 'successor' ? successorPath(...ends) : curvePath(predecessorCurve(...ends))
+      return kind === 'successor' ? successorPointerPath(...ends) : curveToSvgPath(predecessorCurve(...ends))
     }
     pointers.push({
       name: `${kind} ${from} ${tone === 'old' ? 'old' : ''}`,
@@ -66,7 +66,7 @@ export function pointerMarks(
       tone,
       from,
       to,
-      path: kind === 'successor' ? successorPath(layout, from, to, radius(from), radius(to)) : undefined,
+      path: kind === 'successor' ? successorPointerPath(layout, from, to, radius(from), radius(to)) : undefined,
       curve,
       ...(tone === 'new' && { swing }),
     })
@@ -77,7 +77,7 @@ export function pointerMarks(
     const state = world.state(id) as ChordState
     if (!(shown || (!usesCanvas && (layers.pointers || state.successor === id)))) continue
     for (const kind of ['successor', 'predecessor'] as const) {
-      const change = changeOf(focus, id, kind)
+      const change = findFocusedChange(focus, id, kind)
       if (change !== undefined) {
         add(kind, 'old', id, change.before)
         add(kind, 'new', id, change.after)

@@ -1,9 +1,15 @@
-import { type Box, boxOf, type Camera, HOME } from '../../../scene/camera.ts'
-import type { Curve } from '../../../scene/geometry.ts'
+import { type Camera, DEFAULT_CAMERA, type PixelBounds, viewportBounds } from '../../../scene/camera.ts'
+import type { BezierCurve } from '../../../scene/geometry.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
-import { roomForLabels } from '../../../scene/ringLabels.ts'
-import { holdsName, isDense, meanGap, nodeRadius, SPREAD } from '../../../scene/ringNodes.ts'
-import { indicesOn, type Piece, piecesIn, zoomedLayout } from '../../../scene/ringView.ts'
+import { selectRingLabels } from '../../../scene/ringLabels.ts'
+import {
+  idFitsInsideNode,
+  isRingDense,
+  MIN_LABELED_NODE_SPACING,
+  meanNodeSpacing,
+  ringNodeRadius,
+} from '../../../scene/ringNodes.ts'
+import { nodeIndicesOnArcs, type RingArc, visibleRingArcs, zoomRingLayout } from '../../../scene/ringView.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import type { RingGround } from '../picture/ground.ts'
 
@@ -31,10 +37,10 @@ export interface RingScene {
    * The area in which message capsules can be placed without covering other parts of the stage. Undefined means
    * anywhere.
    */
-  readonly area: Box | undefined
+  readonly area: PixelBounds | undefined
   /** The visible area, or undefined if the whole ring is visible. */
-  readonly box: Box | undefined
-  readonly pieces: readonly Piece[]
+  readonly box: PixelBounds | undefined
+  readonly pieces: readonly RingArc[]
   /** The indexes of the visible nodes. */
   readonly visible: readonly number[]
   /** The indexes of the nodes that have space for a label beside them. */
@@ -44,21 +50,21 @@ export interface RingScene {
 }
 
 /** Returns the visible part of a curve, or undefined if none of it is visible. */
-export type Seen = (curve: Curve) => Curve | undefined
+export type Seen = (curve: BezierCurve) => BezierCurve | undefined
 
 /** Computes the visible part of the ring on a stage of this `size`. Without a size, the whole ring is visible. */
 export function ringScene(
   ground: RingGround,
   layout: RingLayout,
-  camera: Camera = HOME,
+  camera: Camera = DEFAULT_CAMERA,
   size?: Size,
   painted = false,
 ): RingScene {
   const { ids } = ground
-  const zoomed = zoomedLayout(layout, camera)
-  const box = size === undefined || zoomed === layout ? undefined : boxOf(size, MARGIN)
-  const pieces = box === undefined ? [{ from: 0, to: layout.size }] : piecesIn(zoomed, box)
-  const visible = box === undefined ? ids.map((_, i) => i) : indicesOn(pieces, ids, layout.size)
+  const zoomed = zoomRingLayout(layout, camera)
+  const box = size === undefined || zoomed === layout ? undefined : viewportBounds(size, MARGIN)
+  const pieces = box === undefined ? [{ from: 0, to: layout.size }] : visibleRingArcs(zoomed, box)
+  const visible = box === undefined ? ids.map((_, i) => i) : nodeIndicesOnArcs(pieces, ids, layout.size)
   const named = namedOf(zoomed, ids, visible)
   return {
     snapshot: ground,
@@ -73,17 +79,17 @@ export function ringScene(
 }
 
 function namedOf(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
-  const isDotted = layout.lettered || isDense(ids.length)
-  if (!isDotted || meanGap(layout, ids.length) < SPREAD * layout.zoom) return []
-  const hasRoom = roomForLabels(layout, ids)
-  const holds = (i: number) => holdsName(layout, nodeRadius(layout, ids, i), ids.length)
+  const isDotted = layout.lettered || isRingDense(ids.length)
+  if (!isDotted || meanNodeSpacing(layout, ids.length) < MIN_LABELED_NODE_SPACING * layout.zoom) return []
+  const hasRoom = selectRingLabels(layout, ids)
+  const holds = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
   return visible.filter((i) => hasRoom(i) && !holds(i))
 }
 
 /** The width of the empty margin around the unzoomed ring, in pixels before zoom. */
 const BESIDE = 40
 
-function areaOf({ centre, radius, zoom }: RingLayout): Box {
+function areaOf({ centre, radius, zoom }: RingLayout): PixelBounds {
   const reach = radius + BESIDE * zoom
   return { left: centre.x - reach, top: 20, right: centre.x + reach, bottom: centre.y + reach }
 }

@@ -1,6 +1,6 @@
-import type { Box } from '../../../scene/camera.ts'
+import type { PixelBounds } from '../../../scene/camera.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
-import { tickReach } from '../../../scene/ringDial.ts'
+import { tickLabelExtent } from '../../../scene/ringDial.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { ACTIONS_HEIGHT, MEDIUM } from './stageLayout.ts'
 
@@ -37,13 +37,13 @@ export function sidePanelLayout(
   size: number,
   zoom: number,
   presenting: boolean,
-): { readonly ring: RingLayout; readonly panel: SidePanel; readonly bounds: Box } {
+): { readonly ring: RingLayout; readonly panel: SidePanel; readonly bounds: PixelBounds } {
   const panel = panelIn(stage, size, zoom, presenting)
   const bounds = panel.isBelowRing
     ? { left: 0, top: 0, right: stage.width, bottom: stage.height - panel.height }
     : { left: 8, top: 0, right: stage.width - panel.right - panel.width - 8, bottom: panel.height }
   const halfWidth = (bounds.right - bounds.left) / 2
-  const beside = Math.max(AROUND_RING.x, tickReach(size)) * zoom
+  const beside = Math.max(AROUND_RING.x, tickLabelExtent(size)) * zoom
   const radius = Math.max(44, Math.min(halfWidth - beside, bounds.bottom / 2 - AROUND_RING.y * zoom))
   const centre = { x: bounds.left + halfWidth, y: bounds.bottom / 2 }
   return { ring: { centre, radius, size, zoom, height: bounds.bottom }, panel, bounds }

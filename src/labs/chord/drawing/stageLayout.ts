@@ -1,5 +1,5 @@
 import type { RingLayout } from '../../../scene/ring.ts'
-import { tickReach } from '../../../scene/ringDial.ts'
+import { tickLabelExtent } from '../../../scene/ringDial.ts'
 import type { Size } from '../../../ui/useSize.ts'
 
 /**
@@ -72,7 +72,7 @@ export function stageLayout(
     return { centre: { x, y: height / 2 }, radius: height / 2 - AROUND * zoom, size, zoom, height }
   }
   const narrow = width < MEDIUM
-  const ticks = tickReach(size) * zoom
+  const ticks = tickLabelExtent(size) * zoom
   const cards = narrow ? 0 : (hasFullPanel(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
   const margin = narrow ? 0 : summary === undefined ? 24 : summary + SUMMARY.margin
   const left = cards + Math.max(ticks, narrow ? 56 : (width >= WIDE ? BESIDE_RING.left : 60) * zoom)

@@ -2,8 +2,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
-import { isDense } from '../../../scene/ringNodes.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
+import { isRingDense } from '../../../scene/ringNodes.ts'
 import type { Layers } from '../layers.ts'
 import type { ShownPaths } from '../pathLayers.ts'
 import type { Comparison } from '../picture/lookups.ts'
@@ -16,7 +16,7 @@ import { withWrong } from './wrongPointers.ts'
 export interface StageContent {
   readonly frame: Frame<unknown>
   readonly scenario: Scenario
-  readonly focus: Focus
+  readonly focus: FrameFocus
   readonly layers: Layers
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
@@ -55,5 +55,5 @@ export function stageMarks(scene: RingScene, content: StageContent): RingMarks {
 
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
 export function hasFreeOutside({ scene: { snapshot, layout }, paths = [] }: RingMarks): boolean {
-  return !isDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
+  return !isRingDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
 }

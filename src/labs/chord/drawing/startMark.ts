@@ -3,9 +3,9 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
 import { fingerStart } from '../../../protocols/chord/fingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { CAPSULE } from '../../../scene/capsules.ts'
-import { distance, type Point, pointAt } from '../../../scene/geometry.ts'
-import { BAND, pointOf, type RingLayout } from '../../../scene/ring.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/capsules.ts'
+import { distance, type Point, pointOnCurve } from '../../../scene/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout, ringPointOf } from '../../../scene/ring.ts'
 import { FINGER_LABEL, labelWidth } from './fingerMarks.ts'
 import type { RingMarks } from './marks.ts'
 
@@ -56,7 +56,7 @@ export function startMarkAt(
   const node = last.node as DhtId
   const start = fingerStart(node, i, layout.size)
   const label = placeLabel(layout, node, i, start, marks === undefined ? [] : takenBy(marks, layout.zoom))
-  return { node, i, start, at: pointOf(layout, start), label }
+  return { node, i, start, at: ringPointOf(layout, start), label }
 }
 
 function placeLabel(
@@ -70,12 +70,12 @@ function placeLabel(
   for (const text of [sum, `${start}`]) {
     const width = text.length * CHARACTER * layout.zoom
     for (const inside of INSIDE) {
-      const at = pointOf(layout, start, -inside * layout.zoom)
+      const at = ringPointOf(layout, start, -inside * layout.zoom)
       const anchor = at.x < layout.centre.x ? 'start' : 'end'
       const middle = { x: at.x + (anchor === 'start' ? width / 2 : -width / 2), y: at.y }
       const height = FINGER_LABEL.height * layout.zoom
       const end = { x: 2 * middle.x - at.x, y: at.y }
-      const isInside = distance(end, layout.centre) < layout.radius - (BAND / 2) * layout.zoom
+      const isInside = distance(end, layout.centre) < layout.radius - (RING_BAND_WIDTH / 2) * layout.zoom
       const isFree = taken.every(
         (o) =>
           Math.abs(o.at.x - middle.x) > (o.width + width) / 2 || Math.abs(o.at.y - middle.y) > (o.height + height) / 2,
@@ -100,8 +100,8 @@ function takenBy(
         height: FINGER_LABEL.height * zoom,
       })),
     ...messages.flatMap(({ curve, rest, width }) => [
-      { at: pointAt(curve, rest), width, height: CAPSULE.height * zoom },
-      ...range(0, 1, 1 / PARTS).map((t) => ({ at: pointAt(curve, t), width: 2 * zoom, height: 2 * zoom })),
+      { at: pointOnCurve(curve, rest), width, height: MESSAGE_CAPSULE_SIZE.height * zoom },
+      ...range(0, 1, 1 / PARTS).map((t) => ({ at: pointOnCurve(curve, t), width: 2 * zoom, height: 2 * zoom })),
     ]),
   ]
 }

@@ -3,7 +3,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { surveyRing } from '../../../protocols/chord/survey.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { successorPath } from '../../../scene/ringPointers.ts'
+import { successorPointerPath } from '../../../scene/ringPointers.ts'
 import type { RingMarks } from './marks.ts'
 import type { PointerMark } from './pointerMarks.ts'
 
@@ -22,7 +22,7 @@ export function withWrong(marks: RingMarks, frame: Frame<unknown>): RingMarks {
     tone,
     from,
     to,
-    path: successorPath(layout, from, to, radiusOf(from), radiusOf(to)),
+    path: successorPointerPath(layout, from, to, radiusOf(from), radiusOf(to)),
     curve: undefined,
   })
   const wrong = live.flatMap((id, i) => {

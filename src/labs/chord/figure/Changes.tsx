@@ -1,5 +1,5 @@
 import { type SVGProps, useRef } from 'react'
-import { pointOf, type RingLayout } from '../../../scene/ring.ts'
+import { type RingLayout, ringPointOf } from '../../../scene/ring.ts'
 import { useChanging } from '../../../ui/useChanging.ts'
 import { type Handover, partWay } from '../drawing/changeMarks.ts'
 import styles from './RingFigure.module.css'
@@ -27,7 +27,7 @@ export function SlidingKeys({ handover: { to, keys }, layout }: { handover: Hand
   useChanging((t) => {
     const diamonds = keys.map((key, i) => {
       const own = Math.min(1, Math.max(0, (t - (LAG * i) / keys.length) / (1 - LAG)))
-      const { x, y } = pointOf(layout, partWay(layout, to, Number(key), own))
+      const { x, y } = ringPointOf(layout, partWay(layout, to, Number(key), own))
       return `M${x} ${y - reach}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`
     })
     element.current?.setAttribute('d', t < 1 ? diamonds.join('') : '')

@@ -1,7 +1,7 @@
 import type { PointerEvent } from 'react'
-import type { Box } from '../../../scene/camera.ts'
-import { curvePath } from '../../../scene/geometry.ts'
-import { pointOf } from '../../../scene/ring.ts'
+import type { PixelBounds } from '../../../scene/camera.ts'
+import { curveToSvgPath } from '../../../scene/geometry.ts'
+import { ringPointOf } from '../../../scene/ring.ts'
 import { INTERVAL_OFFSET, intervalLabels, intervalPath } from '../drawing/intervalMarks.ts'
 import type { RingMarks } from '../drawing/marks.ts'
 import { fingerGroups } from '../picture/fingers.ts'
@@ -21,7 +21,7 @@ export function FingerIntervals({
 }: {
   view: FingerTableView
   marks: RingMarks
-  bounds: Box
+  bounds: PixelBounds
   /**
    * Whether all intervals are drawn around the ring. Otherwise only the highlighted interval is drawn, inside the ring.
    */
@@ -47,7 +47,7 @@ export function FingerIntervals({
       {isOutside &&
         rows.map(({ i, start, end }) => {
           const d = intervalPath(layout, start, end, offset)
-          const { x, y } = pointOf(layout, start, offset)
+          const { x, y } = ringPointOf(layout, start, offset)
           return (
             <g key={i} data-finger-interval={i}>
               <path className={styles.interval} d={d} />
@@ -60,7 +60,7 @@ export function FingerIntervals({
         <g data-lit-interval={`${first.start} ${last.end}`}>
           <LitLine d={intervalPath(layout, first.start, last.end, offset)} zoom={zoom} />
           {litRows.map(({ i, start }) => {
-            const { x, y } = pointOf(layout, start, offset)
+            const { x, y } = ringPointOf(layout, start, offset)
             const r = (litRows.length === 1 ? 6 : 4) * zoom
             return <circle key={i} className={styles.litStart} cx={x} cy={y} r={r} />
           })}
@@ -69,11 +69,11 @@ export function FingerIntervals({
       {highlight &&
         litArrows.map(({ from, to, label, curve }) => (
           <g key={`${to} ${label}`} data-lit-finger={`${from} ${to}`}>
-            <LitLine d={curvePath(curve)} zoom={zoom} arrowhead={ARROWHEADS[highlight.tone]} />
+            <LitLine d={curveToSvgPath(curve)} zoom={zoom} arrowhead={ARROWHEADS[highlight.tone]} />
           </g>
         ))}
       {arrows.map(({ to, label, curve }) => (
-        <path key={`${to} ${label}`} d={curvePath(curve)} {...target(groups.find((group) => group.to === to))} />
+        <path key={`${to} ${label}`} d={curveToSvgPath(curve)} {...target(groups.find((group) => group.to === to))} />
       ))}
       {isOutside &&
         intervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (

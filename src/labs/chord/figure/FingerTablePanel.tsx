@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { usePlayer } from '../../../store/player.ts'
-import { OnSide } from '../../../store/versus/side.ts'
+import { CompareSideContext } from '../../../store/versus/side.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { InLayer } from '../../../ui/inLayer.ts'
@@ -34,7 +34,7 @@ export function FingerTablePanel({
 }) {
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
-  const isOwnPage = use(OnSide) === undefined && use(InLayer) === undefined
+  const isOwnPage = use(CompareSideContext) === undefined && use(InLayer) === undefined
   const completion =
     isOwnPage && !presenting && frame.revealsFuture ? tableCompletionStep(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }

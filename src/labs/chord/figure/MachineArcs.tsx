@@ -4,8 +4,8 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { machinesOfVirtualNodes } from '../../../protocols/chord/machines.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { pair } from '../../../scene/geometry.ts'
-import { arcPath } from '../../../scene/ring.ts'
+import { formatSvgPoint } from '../../../scene/geometry.ts'
+import { ringBandPath } from '../../../scene/ring.ts'
 import { identityOf, letterMarks, letterOf } from '../drawing/machineMarks.ts'
 import type { RingMarks } from '../drawing/marks.ts'
 import styles from './MachineArcs.module.css'
@@ -44,14 +44,14 @@ export function MachineArcs({
               key={id}
               className={styles.machineArc}
               fill={fill}
-              d={arcPath(layout, predecessor, id)}
+              d={ringBandPath(layout, predecessor, id)}
               data-machine-arc={`${letterOf(machine)} ${id}`}
             />
           )
         })}
       </g>
       {letters.map(({ id, leaderLine: [from, to] }) => (
-        <path key={id} className={styles.lead} d={`M${pair(from)}L${pair(to)}`} />
+        <path key={id} className={styles.lead} d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`} />
       ))}
       {letters.map(({ id, machine, at }) => (
         <text

@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { NodeId } from '../../../ui/NodeId.tsx'
 import { StoredKeys } from '../../dht/StoredKeys.tsx'
@@ -33,7 +33,7 @@ export function NodeCards({
 }: {
   slots: CardPlaces
   world: World<ChordState>
-  focus: Focus
+  focus: FrameFocus
   statuses: ReadonlyMap<DhtId, Standing>
   selected: DhtId | undefined
   size: number
@@ -108,9 +108,9 @@ function Pointer({
   name: string
   id: DhtId
   state: ChordState
-  focus: Focus
+  focus: FrameFocus
 }) {
-  const change = changeOf(focus, id, kind)
+  const change = findFocusedChange(focus, id, kind)
   return (
     <span className={styles.pointer} data-field={kind}>
       <svg width="34" height="12" viewBox="0 0 34 12" aria-hidden="true">
@@ -132,12 +132,12 @@ function Pointer({
 }
 
 /** The successor list after its first entry. It is highlighted if the event changes it. */
-function Backups({ id, state, focus }: { id: DhtId; state: ChordState; focus: Focus }) {
+function Backups({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
   const { before, after } = successorLists(id, state, focus)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
   // An old and a new successor leave space for only two more digits.
-  if (changeOf(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
+  if (findFocusedChange(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
   const changed = rest.length !== old.length || rest.some((one, i) => one !== old[i])
   const room = ROOM - String(after[0]).length
   return <small className={`${styles.rest} ${changed ? styles.changed : ''}`}>{listText(rest, room)}</small>

@@ -1,8 +1,8 @@
 import { memo, type ReactNode } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { curvePath, type Point } from '../../../scene/geometry.ts'
-import { BAND, idAt, pointOf, type RingLayout } from '../../../scene/ring.ts'
-import { dial } from '../../../scene/ringDial.ts'
+import { curveToSvgPath, type Point } from '../../../scene/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../scene/ring.ts'
+import { layOutRingTicks } from '../../../scene/ringDial.ts'
 import { FINGER_LABEL, type FingerMark, labelWidth } from '../drawing/fingerMarks.ts'
 import type { ArcMark, KeyMark } from '../drawing/groundMarks.ts'
 import type { RingMarks } from '../drawing/marks.ts'
@@ -45,7 +45,7 @@ export const RingFigure = memo(function RingFigure({
           ...(marks.newcomer ? [marks.newcomer.id] : []),
           ...(marks.paths ?? [])
             .filter(({ side }) => side === 'outside')
-            .map(({ numberAt }) => Math.round(idAt(layout, numberAt))),
+            .map(({ numberAt }) => Math.round(ringIdAtPoint(layout, numberAt))),
         ].join(' ')}
         pointers={marks.pointers.filter(isOutside).map(spanText).join(' ')}
       />
@@ -91,15 +91,15 @@ const Dial = memo(function Dial({
     .split(' ')
     .filter(Boolean)
     .map((span) => span.split('-').map(Number) as [number, number])
-  const { path, labels } = dial(layout, taken, crossed, pieces)
+  const { path, labels } = layOutRingTicks(layout, taken, crossed, pieces)
   const { centre, radius, zoom } = layout
   const shown = isInner
-    ? labels.filter(({ id }) => id === 0).map(({ id }) => ({ id, at: pointOf(layout, id, -22 * zoom) }))
+    ? labels.filter(({ id }) => id === 0).map(({ id }) => ({ id, at: ringPointOf(layout, id, -22 * zoom) }))
     : labels
   return (
     <g>
       {!usesCanvas && (
-        <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={BAND * zoom} />
+        <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={RING_BAND_WIDTH * zoom} />
       )}
       <path className={styles.ticks} d={path} />
       {shown.map(({ id, at }) => (
@@ -182,7 +182,7 @@ const Pointers = memo(function Pointers({ pointers, zoom }: { pointers: readonly
           data-pointer={`${pointer.kind} ${pointer.from} ${pointer.to}`}
           data-tone={pointer.tone}
           className={`${styles.pointer} ${styles[pointer.kind]} ${POINTER_TONE[pointer.tone]}`}
-          d={pointer.path ?? (pointer.curve && curvePath(pointer.curve))}
+          d={pointer.path ?? (pointer.curve && curveToSvgPath(pointer.curve))}
           markerEnd={`url(#${headOf(pointer)})`}
         />
       ))}
@@ -208,7 +208,7 @@ const Fingers = memo(function Fingers({ fingers, zoom }: { fingers: readonly Fin
         <path
           key={`${tone === 'old' ? 'old' : ''} ${to} ${label}`}
           className={`${styles.finger} ${FINGER_TONE[tone]}`}
-          d={curvePath(curve)}
+          d={curveToSvgPath(curve)}
           markerEnd={`url(#${FINGER_HEAD[tone]})`}
           data-finger={`${from} ${to}`}
           data-tone={tone}
@@ -247,7 +247,7 @@ const Route = memo(function Route({ route, zoom }: { route: readonly RouteMark[]
           key={name}
           className={styles.route}
           strokeWidth={1.5 * zoom}
-          d={curvePath(curve)}
+          d={curveToSvgPath(curve)}
           markerEnd="url(#head-route)"
           data-hop={name}
         />

@@ -2,7 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 import { type CopyMark, copyMarks } from '../drawing/copyMarks.ts'
 import type { RingMarks } from '../drawing/marks.ts'
@@ -22,7 +22,7 @@ export function RingOverlay({
   hasFingerStart,
 }: {
   frame: Frame<unknown>
-  focus: Focus
+  focus: FrameFocus
   marks: RingMarks
   config: ChordConfig
   /** Whether keys are shown. */

@@ -3,7 +3,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import { useView } from '../../../store/view.ts'
 import { aroundRing, cardPlaces, IN_COLUMN } from '../picture/cards.ts'
 import { standingsOf } from '../picture/ground.ts'
@@ -19,7 +19,7 @@ export function StageCards({
   showsKeys,
 }: {
   frame: Frame<unknown>
-  focus: Focus
+  focus: FrameFocus
   /** The number of identifiers in the ring. */
   size: number
   hasTwoColumns: boolean

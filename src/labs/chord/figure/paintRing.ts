@@ -1,6 +1,6 @@
-import { BAND, pointOf, polarOf, type RingLayout } from '../../../scene/ring.ts'
-import { meanGap, nodeRadius } from '../../../scene/ringNodes.ts'
-import { successorPath } from '../../../scene/ringPointers.ts'
+import { RING_BAND_WIDTH, type RingLayout, ringDirectionOf, ringPointOf } from '../../../scene/ring.ts'
+import { meanNodeSpacing, ringNodeRadius } from '../../../scene/ringNodes.ts'
+import { successorPointerPath } from '../../../scene/ringPointers.ts'
 import type { RingScene } from '../drawing/ringScene.ts'
 import type { Layers } from '../layers.ts'
 import { keysOf, ownedFrom, type Standing } from '../picture/ground.ts'
@@ -39,7 +39,7 @@ export function paintRing(
   colours: Colours,
 ): void {
   const { layout, snapshot } = scene
-  const apart = meanGap(layout, snapshot.ids.length)
+  const apart = meanNodeSpacing(layout, snapshot.ids.length)
   track(context, layout, colours)
   if (layers.ownership && apart >= FINEST_ARCS) arcs(context, scene, colours)
   if (layers.pointers) pointers(context, scene, colours)
@@ -51,7 +51,7 @@ export function paintRing(
 function track(context: CanvasRenderingContext2D, { centre, radius, zoom }: RingLayout, colours: Colours) {
   context.beginPath()
   context.arc(centre.x, centre.y, radius, 0, 2 * Math.PI)
-  context.lineWidth = BAND * zoom
+  context.lineWidth = RING_BAND_WIDTH * zoom
   context.strokeStyle = colours['--sunken']
   context.stroke()
 }
@@ -76,7 +76,7 @@ function arcs(context: CanvasRenderingContext2D, { snapshot, layout, visible }: 
     path.moveTo(x + layout.radius * Math.cos(start), y + layout.radius * Math.sin(start))
     path.arc(x, y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
   })
-  context.lineWidth = BAND * layout.zoom
+  context.lineWidth = RING_BAND_WIDTH * layout.zoom
   for (const [i, colour] of [colours['--band-a'], colours['--band-b']].entries()) {
     context.strokeStyle = colour
     context.stroke(paths[i] as Path2D)
@@ -88,7 +88,7 @@ function keys(context: CanvasRenderingContext2D, { snapshot, layout, box }: Ring
   const reach = (all.length > 80 ? 3 : 6.4) * layout.zoom
   const path = new Path2D()
   for (const key of all) {
-    const { x, y } = pointOf(layout, key)
+    const { x, y } = ringPointOf(layout, key)
     if (box !== undefined && (x < box.left || x > box.right || y < box.top || y > box.bottom)) continue
     path.moveTo(x, y - reach)
     path.lineTo(x + reach, y)
@@ -112,8 +112,8 @@ function pointers(context: CanvasRenderingContext2D, { snapshot, layout, visible
     if (to == null || ownedFrom(snapshot, index) === undefined) continue
     const steps = (to - from + layout.size) % layout.size || layout.size
     if ((steps / layout.size) * 2 * Math.PI * layout.radius < SHORTEST_POINTER) continue
-    const r = nodeRadius(layout, ids, index)
-    context.stroke(new Path2D(successorPath(layout, from, to, r, r)))
+    const r = ringNodeRadius(layout, ids, index)
+    context.stroke(new Path2D(successorPointerPath(layout, from, to, r, r)))
   }
 }
 
@@ -145,7 +145,7 @@ function strokes(context: CanvasRenderingContext2D, scene: RingScene, colours: C
     const path = new Path2D()
     const [from, to] = SPANS[standing]
     for (const index of indices) {
-      const { x, y } = polarOf(layout, snapshot.ids[index] as number)
+      const { x, y } = ringDirectionOf(layout, snapshot.ids[index] as number)
       const [near, far] = [layout.radius + from * layout.zoom, layout.radius + to * layout.zoom]
       path.moveTo(layout.centre.x + near * x, layout.centre.y + near * y)
       path.lineTo(layout.centre.x + far * x, layout.centre.y + far * y)
@@ -166,8 +166,8 @@ function dots(context: CanvasRenderingContext2D, scene: RingScene, colours: Colo
     const discs = new Path2D()
     const crosses = new Path2D()
     for (const index of indices) {
-      const { x, y } = pointOf(layout, snapshot.ids[index] as number)
-      const r = nodeRadius(layout, snapshot.ids, index)
+      const { x, y } = ringPointOf(layout, snapshot.ids[index] as number)
+      const r = ringNodeRadius(layout, snapshot.ids, index)
       discs.moveTo(x + r, y)
       discs.arc(x, y, r, 0, 2 * Math.PI)
       if (standing !== 'down') continue

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import { frameFocus } from '../../../scene/focus.ts'
 import { type FingerHighlight, type FingerRange, type FingerTableModel, fingerTableAt } from '../picture/fingerTable.ts'
 import { fingerTableOwner } from '../picture/fingerTableOwner.ts'
 
@@ -20,7 +20,7 @@ export function useFingerTable(
   bits: number,
 ): FingerTableView | undefined {
   const table = useMemo(() => {
-    const focus = focusOf(frame)
+    const focus = frameFocus(frame)
     const owner = fingerTableOwner(frame, focus, clicked)
     return owner === undefined ? undefined : fingerTableAt(frame, focus, owner, bits)
   }, [frame, clicked, bits])

@@ -2,10 +2,10 @@ import { type RefObject, useCallback, useLayoutEffect, useMemo, useState } from 
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
-import { pointOf, type RingLayout } from '../../../scene/ring.ts'
-import { isDense } from '../../../scene/ringNodes.ts'
-import { carriedOver, closest, withRingInSight } from '../../../scene/ringView.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
+import { type RingLayout, ringPointOf } from '../../../scene/ring.ts'
+import { isRingDense } from '../../../scene/ringNodes.ts'
+import { keepRingVisible, maxRingZoom, transferRingCamera } from '../../../scene/ringView.ts'
 import { useCamera } from '../../../store/camera.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -19,7 +19,7 @@ const EMPTY: RingGround = { ids: [], statuses: [], successors: [], predecessors:
 
 interface Stage {
   readonly frame: Frame<unknown> | undefined
-  readonly focus: Focus | undefined
+  readonly focus: FrameFocus | undefined
   readonly selected: DhtId | undefined
   readonly layout: RingLayout | undefined
   readonly size: Size | undefined
@@ -44,17 +44,17 @@ export function useRingScene(
   const now = useMemo(() => (frame && focus ? groundOf(frame, focus) : EMPTY), [frame, focus])
   const ground = useKept(now, isSameGround)
   const marks = useMemo(() => ground.ids.length + (keys ? keysOf(ground).length : 0), [ground, keys])
-  const movable = isDense(ground.ids.length) && !table
+  const movable = isRingDense(ground.ids.length) && !table
   const painted = marks > MOST_SVG
   const camera = useStageCamera(box, {
     subject,
     size,
     layout,
-    maxZoom: movable && layout ? closest(layout, ground.ids.length) : 1,
+    maxZoom: movable && layout ? maxRingZoom(layout, ground.ids.length) : 1,
     mapToLayout: carry,
     constrain: keepRing,
     anchor: () =>
-      layout && selected !== undefined ? { point: pointOf(layout, selected), place: layout.centre } : undefined,
+      layout && selected !== undefined ? { point: ringPointOf(layout, selected), place: layout.centre } : undefined,
     handlesDoubleClick: useCallback((event) => (event.target as Element).closest('[data-node]') !== null, []),
   })
   const scene = useMemo(
@@ -66,12 +66,12 @@ export function useRingScene(
   return { scene, movable, hovered: painted ? hovered : undefined, hover: painted ? hover : undefined }
 }
 
-function carry(camera: Parameters<typeof carriedOver>[0], before: Sized<RingLayout>, after: Sized<RingLayout>) {
-  return carriedOver(camera, framed(before), framed(after))
+function carry(camera: Parameters<typeof transferRingCamera>[0], before: Sized<RingLayout>, after: Sized<RingLayout>) {
+  return transferRingCamera(camera, framed(before), framed(after))
 }
 
-function keepRing(camera: Parameters<typeof carriedOver>[0], layout: RingLayout) {
-  return withRingInSight(layout, camera)
+function keepRing(camera: Parameters<typeof transferRingCamera>[0], layout: RingLayout) {
+  return keepRingVisible(layout, camera)
 }
 
 function framed({ layout, size }: Sized<RingLayout>) {
@@ -89,9 +89,9 @@ export function useInSight(inEvent: DhtId | undefined, layout: RingLayout | unde
   // biome-ignore lint/correctness/useExhaustiveDependencies: each frame anew, wherever the user has looked since
   useLayoutEffect(() => {
     if (following && inEvent !== undefined && layout !== undefined)
-      controls?.reveal(pointOf(layout, inEvent), layout.centre)
+      controls?.reveal(ringPointOf(layout, inEvent), layout.centre)
   }, [controls, following, inEvent, layout, frame])
   useLayoutEffect(() => {
-    if (typeof chosen === 'number' && layout !== undefined) controls?.reveal(pointOf(layout, chosen), layout.centre)
+    if (typeof chosen === 'number' && layout !== undefined) controls?.reveal(ringPointOf(layout, chosen), layout.centre)
   }, [controls, chosen, layout])
 }

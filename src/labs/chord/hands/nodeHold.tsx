@@ -1,8 +1,8 @@
 import { nodeSegment, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { distance } from '../../../scene/geometry.ts'
-import { idAt, pointOf } from '../../../scene/ring.ts'
-import { takeHold } from '../../../store/hand.ts'
+import { ringIdAtPoint, ringPointOf } from '../../../scene/ring.ts'
+import { startDrag } from '../../../store/hand.ts'
 import { GhostRing, GhostTag } from '../../../ui/hands/Ghost.tsx'
 import type { Hold } from '../../../ui/hands/hold.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
@@ -26,10 +26,10 @@ export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: D
     title: `Move node ${id} along the ring`,
     start: id,
     targetAt: ({ to }) =>
-      Math.abs(distance(to, centre) - radius) > OFF_RING * zoom ? id : Math.round(idAt(layout, to)) % size,
+      Math.abs(distance(to, centre) - radius) > OFF_RING * zoom ? id : Math.round(ringIdAtPoint(layout, to)) % size,
     adjacentTarget: (place, side) => (place + side * step + size) % size,
     preview(place) {
-      const tag = <GhostTag at={pointOf(layout, place)} text={String(place)} height={38} zoom={zoom} />
+      const tag = <GhostTag at={ringPointOf(layout, place)} text={String(place)} height={38} zoom={zoom} />
       if (indexOf(snapshot, place) !== undefined) {
         const says =
           place === id
@@ -46,7 +46,7 @@ export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: D
             {moves.slice(0, MOST_MARKED).map(({ key }) => (
               <GhostRing
                 key={key}
-                at={keys.find((mark) => mark.key === key)?.at ?? pointOf(layout, key)}
+                at={keys.find((mark) => mark.key === key)?.at ?? ringPointOf(layout, key)}
                 width={24 * zoom}
                 zoom={zoom}
               />
@@ -66,7 +66,7 @@ export function moveItems(marks: RingMarks | undefined, id: DhtId): MenuItem[] {
     {
       label: 'Move along the ring',
       hint: 'Change the node’s identifier to see which keys would move. You can also drag the node.',
-      run: () => takeHold({ node: id }),
+      run: () => startDrag({ node: id }),
     },
   ]
 }

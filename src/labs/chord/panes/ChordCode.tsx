@@ -1,6 +1,6 @@
 import { findListingLine } from '../../../engine/record/narrate.ts'
 import { runningLine } from '../../../engine/record/step.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { CodePane } from '../../../ui/CodePane.tsx'
 
@@ -11,7 +11,7 @@ export function ChordCode() {
 }
 
 /** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */
-function firstProcedure({ frame, listing }: Opened): string {
+function firstProcedure({ frame, listing }: OpenRun): string {
   const line = frame.revealsFuture && frame.next ? runningLine(frame.next) : undefined
   return findListingLine(listing, line ?? '')?.procedure.name ?? 'lookup'
 }

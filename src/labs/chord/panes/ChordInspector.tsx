@@ -2,7 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { changeOf, type Focus, focusOf } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { EmptyInspector, Field, Inspector } from '../../../ui/Inspector.tsx'
@@ -56,7 +56,7 @@ function NodePane() {
       />
     )
   }
-  const focus = focusOf(opened.frame)
+  const focus = frameFocus(opened.frame)
   const standing = standingsOf(opened.frame, [id]).get(id) ?? 'down'
   return (
     <Inspector
@@ -99,9 +99,9 @@ function Pointer({
   name: 'successor' | 'predecessor'
   id: DhtId
   state: ChordState
-  focus: Focus
+  focus: FrameFocus
 }) {
-  const change = changeOf(focus, id, name)
+  const change = findFocusedChange(focus, id, name)
   const shown = (value: unknown) => (typeof value === 'number' ? <NodeId address={value} /> : 'nil')
   return (
     <Field title={name === 'successor' ? 'Successor' : 'Predecessor'} name={name}>

@@ -1,6 +1,6 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
 import { Field } from '../../../ui/Inspector.tsx'
@@ -16,7 +16,7 @@ const ROOM_OF_TEXT = 12
 const MORE = 80
 
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordState; focus: Focus }) {
+export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
   const { before, after, changed } = successorLists(id, state, focus)
   const pieces = concatenationAt(focus, id, after)
   const shown = countThatFits(after.map(widthOf), ROOM, MORE)

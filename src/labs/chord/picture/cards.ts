@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type Focus, focusOf } from '../../../scene/focus.ts'
+import { type FrameFocus, frameFocus } from '../../../scene/focus.ts'
 
 const MOST = 3
 
@@ -45,7 +45,7 @@ export function cardPlaces(
   frame: Frame<unknown>,
   chosen: DhtId | undefined,
   placesFor: PlacesFor = IN_COLUMN,
-  focus: Focus = focusOf(frame),
+  focus: FrameFocus = frameFocus(frame),
 ): CardPlaces {
   const recording = frame.recording as Recording<unknown>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
@@ -61,7 +61,7 @@ export function cardPlaces(
   return placed(owners, ids, placesFor, lastPlace).map((id) => (id !== undefined && ids.includes(id) ? id : undefined))
 }
 
-function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = focusOf(frame)): DhtId[] {
+function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = frameFocus(frame)): DhtId[] {
   const inEvent = focus.nodes as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
   return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MOST)

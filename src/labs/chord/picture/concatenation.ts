@@ -1,7 +1,7 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 
 /**
  * The parts from which a node builds its new successor list: nodes that it already has pointers to, and the list in a
@@ -19,7 +19,7 @@ export interface Concatenation {
  *
  * @param after the node's successor list after the step.
  */
-export function concatenationAt(focus: Focus, id: DhtId, after: readonly DhtId[]): Concatenation | undefined {
+export function concatenationAt(focus: FrameFocus, id: DhtId, after: readonly DhtId[]): Concatenation | undefined {
   const step = focus.lastStep
   const list = step && listIn(step)
   if (step === undefined || list === undefined || step.node !== id) return undefined

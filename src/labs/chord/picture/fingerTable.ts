@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { FingerNote } from '../../../protocols/chord/fingerNote.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import { joinedNodes } from './contacts.ts'
 import { decisionAt, type Tried, triedOf } from './decision.ts'
 import { type FingerRow, fingerRows, isChanged } from './fingers.ts'
@@ -34,7 +34,7 @@ export interface FingerTableModel {
   readonly highlight: FingerHighlight | undefined
 }
 
-export function fingerTableAt(frame: Frame<unknown>, focus: Focus, owner: DhtId, bits: number): FingerTableModel {
+export function fingerTableAt(frame: Frame<unknown>, focus: FrameFocus, owner: DhtId, bits: number): FingerTableModel {
   const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
   const rows = fingerRows(owner, { fingers }, focus, bits)
   // A step that fills the table also searches it, to look up the next finger. The new entries matter more.

@@ -1,7 +1,7 @@
 import { fingerStart } from '../../../protocols/chord/fingers.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 
 /** One entry of a node's finger table. */
 export interface FingerRow {
@@ -18,8 +18,13 @@ export interface FingerRow {
 }
 
 /** Returns a node's finger table at a frame, finger 0 first (slide 29; Stoica et al. 2003, table I). */
-export function fingerRows(id: DhtId, state: Pick<ChordState, 'fingers'>, focus: Focus, bits: number): FingerRow[] {
-  const change = changeOf(focus, id, 'fingers')
+export function fingerRows(
+  id: DhtId,
+  state: Pick<ChordState, 'fingers'>,
+  focus: FrameFocus,
+  bits: number,
+): FingerRow[] {
+  const change = findFocusedChange(focus, id, 'fingers')
   const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly DhtId[]
   const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly DhtId[]
   const size = 2 ** bits

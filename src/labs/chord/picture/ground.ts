@@ -4,7 +4,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import { isMember } from './membership.ts'
 
 export type Standing = 'member' | 'joining' | 'down' | 'left'
@@ -26,7 +26,7 @@ export interface RingGround {
  * Builds the snapshot of a frame. A node that has left is included while it is in the current event or has a message in
  * flight.
  */
-export function groundOf(frame: Frame<unknown>, focus: Focus): RingGround {
+export function groundOf(frame: Frame<unknown>, focus: FrameFocus): RingGround {
   const world = frame as World<ChordState>
   const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
   const ids = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))

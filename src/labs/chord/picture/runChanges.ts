@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { StateFieldChange } from '../../../engine/record/step.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { isDense } from '../../../scene/ringNodes.ts'
+import { isRingDense } from '../../../scene/ringNodes.ts'
 
 const POINTERS = ['successor', 'predecessor'] as const
 
@@ -18,7 +18,7 @@ export interface RunChanges {
 
 /** Returns undefined if no pointer of a live node has changed, or if the ring is too dense to draw all changes. */
 export function runChangesAt(frame: Frame<unknown>): RunChanges | undefined {
-  if (isDense(frame.addresses.length)) return undefined
+  if (isRingDense(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor
   while (baseline > 0 && recording.step(baseline)?.kind !== 'crash') baseline--

@@ -1,7 +1,7 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 
 /**
  * Returns a node's successor list before and after the event, nearest first. The two lists are equal if the event does
@@ -10,10 +10,10 @@ import { changeOf, type Focus } from '../../../scene/focus.ts'
 export function successorLists(
   id: DhtId,
   state: ChordState,
-  focus: Focus,
+  focus: FrameFocus,
 ): { readonly before: readonly DhtId[]; readonly after: readonly DhtId[]; readonly changed: boolean } {
-  const head = changeOf(focus, id, 'successor')
-  const rest = changeOf(focus, id, 'backups')
+  const head = findFocusedChange(focus, id, 'successor')
+  const rest = findFocusedChange(focus, id, 'backups')
   const at = (end: 'before' | 'after') =>
     successorListOf({
       ...state,

@@ -4,8 +4,8 @@ import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols
 import { parsePairs } from '../../../protocols/mapreduce/pairs.ts'
 import { decodeUtf8, displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 import { formatKeyValuePair, formatNounCount } from '../../../protocols/mapreduce/words.ts'
-import { type Curve, pointAt } from '../../../scene/geometry.ts'
-import { byImportance, type MessageLook, shownMessages } from '../../../scene/messages.ts'
+import { type BezierCurve, pointOnCurve } from '../../../scene/geometry.ts'
+import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { JobPicture } from '../picture/picture.ts'
 import { valuesIn } from '../picture/trail.ts'
@@ -32,9 +32,9 @@ export function capsulesOf(
   followed?: FollowedWord,
 ): DrawnMessage[] {
   // Sort by importance, because capsules that are placed earlier get better positions.
-  const order = shownMessages(frame)
+  const order = visibleMessages(frame)
     .filter(({ record }) => around.layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece')
-    .sort((a, b) => byImportance(a.look, b.look))
+    .sort((a, b) => byMessageImportance(a.look, b.look))
   const crowded = order.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MOST_WORDS
   const drawn = order.map(({ record, look: usual }, i): Unplaced => {
     const message = record.message as MapReduceMessage
@@ -70,8 +70,8 @@ export function capsulesOf(
 
 interface Unplaced {
   readonly id: MessageId
-  readonly look: MessageLook
-  readonly curve: Curve
+  readonly look: MessageAppearance
+  readonly curve: BezierCurve
   readonly words: string
   readonly keys: readonly string[]
   readonly small: boolean
@@ -158,7 +158,7 @@ function placeCapsules(
   return drawn.map(({ curve, small, width }) => {
     const [w, h] = [width * layout.zoom, (small ? 11 : CAPSULE.height) * layout.zoom]
     const boxAt = (t: number): Box => {
-      const { x, y } = pointAt(curve, t)
+      const { x, y } = pointOnCurve(curve, t)
       return { x: x - w / 2, y: y - h / 2, width: w, height: h }
     }
     let best = { rest: 0.5, cost: Number.POSITIVE_INFINITY }

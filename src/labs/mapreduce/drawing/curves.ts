@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { Curve, Point } from '../../../scene/geometry.ts'
+import type { BezierCurve, Point } from '../../../scene/geometry.ts'
 import { type Box, boxIn, type JobLayout } from './layout.ts'
 import type { Place, Way } from './places.ts'
 import type { ChipPlace } from './strip.ts'
@@ -26,7 +26,7 @@ const BESIDE = 64
 const BETWEEN = 6
 
 /** Returns the curve of a message between its two endpoints. */
-export function curveOf({ from, to }: Way, around: Surroundings): Curve {
+export function curveOf({ from, to }: Way, around: Surroundings): BezierCurve {
   if (from.at === 'node' && to.at === 'node') return overStrip(from.address, to.address, around)
   if (from.at === 'node') return fromStrip(from.address, to, around)
   if (to.at === 'node') return reversed(fromStrip(to.address, from, around))
@@ -36,7 +36,7 @@ export function curveOf({ from, to }: Way, around: Surroundings): Curve {
   return acrossGap(a, b, around.layout)
 }
 
-function reversed({ from, control, control2, to }: Curve): Curve {
+function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
   return control2 === undefined
     ? { from: to, control, to: from }
     : { from: to, control: control2, control2: control, to: from }
@@ -70,7 +70,7 @@ export function boxOf(place: Place, around: Surroundings): Box {
  * Returns the curve between two nodes. It is straight between neighbors, and otherwise passes under the nodes in
  * between.
  */
-function overStrip(from: Address, to: Address, { chips, layout }: Surroundings): Curve {
+function overStrip(from: Address, to: Address, { chips, layout }: Surroundings): BezierCurve {
   const [a, b] = [chips.get(from), chips.get(to)]
   if (a === undefined || b === undefined) return straight({ x: 0, y: 0 }, { x: 0, y: 0 })
   const right = b.x > a.x
@@ -96,7 +96,7 @@ function overStrip(from: Address, to: Address, { chips, layout }: Surroundings):
   }
 }
 
-function straight(from: Point, to: Point): Curve {
+function straight(from: Point, to: Point): BezierCurve {
   return { from, control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, to }
 }
 
@@ -104,7 +104,7 @@ function straight(from: Point, to: Point): Curve {
  * Returns a curve from a node, down a gap between the columns, to the side of a box near its top. It enters a reducer
  * from the left.
  */
-function fromStrip(address: Address, place: Place, around: Surroundings): Curve {
+function fromStrip(address: Address, place: Place, around: Surroundings): BezierCurve {
   const { layout, chips } = around
   const chip = chips.get(address)
   const box = boxOf(place, around)
@@ -164,7 +164,7 @@ function cubic(t: number, a: number, b: number, c: number, d: number): number {
 }
 
 /** Returns a straight line across the gap between two neighboring boxes in a row. */
-function acrossGap(a: Box, b: Box, layout: JobLayout): Curve {
+function acrossGap(a: Box, b: Box, layout: JobLayout): BezierCurve {
   const right = b.x > a.x
   const low = Math.min(a.y + a.height, b.y + b.height) - Math.min(20 * layout.zoom, a.height / 2)
   const sameRow = Math.abs(middle(a).y - middle(b).y) < 2
@@ -176,7 +176,7 @@ function acrossGap(a: Box, b: Box, layout: JobLayout): Curve {
 }
 
 /** Returns the curve from a partition to its reducer. The curve is horizontal at both ends. */
-export function shuffleCurve(from: Box, to: Point, zoom: number): Curve {
+export function shuffleCurve(from: Box, to: Point, zoom: number): BezierCurve {
   const start = { x: from.x + from.width, y: middle(from).y }
   const reach = (to.x - start.x) * 0.5
   return {

@@ -6,7 +6,7 @@ import {
   type MapReduceState,
   NAMENODE,
 } from '../../../protocols/mapreduce/state.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import { phaseOf } from '../picture/phase.ts'
 import { type JobPicture, workersIn } from '../picture/picture.ts'
@@ -55,7 +55,7 @@ export interface JobDrawing {
 /** Positions the contents of one frame within the job's column layout. */
 export function drawJob(
   frame: Frame<unknown>,
-  focus: Focus,
+  focus: FrameFocus,
   picture: JobPicture,
   layout: JobLayout,
   selected: Address | undefined,
@@ -146,7 +146,7 @@ export function placeName(place: Place): string {
 /**
  * Returns the keys of the elements to highlight: the endpoints of the delivered message, or the task whose timer fired.
  */
-function activePlaces(focus: Focus, picture: JobPicture): Set<string> {
+function activePlaces(focus: FrameFocus, picture: JobPicture): Set<string> {
   const step = focus.lastStep
   const active = new Set<string>()
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {

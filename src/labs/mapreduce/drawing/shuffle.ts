@@ -1,4 +1,4 @@
-import type { Curve, Point } from '../../../scene/geometry.ts'
+import type { BezierCurve, Point } from '../../../scene/geometry.ts'
 import type { JobPicture } from '../picture/picture.ts'
 import type { PieceStanding, ReducePicture } from '../picture/reduces.ts'
 import { hookOf, shuffleCurve } from './curves.ts'
@@ -10,7 +10,7 @@ export interface ShuffleMark {
   readonly map: number
   readonly reducer: number
   readonly status: Exclude<PieceStanding, 'none'>
-  readonly curve: Curve
+  readonly curve: BezierCurve
   /** The point where the line ends at the reducer. */
   readonly entryPoint: Point
   /** The stroke width in pixels. It grows with the number of pairs. */

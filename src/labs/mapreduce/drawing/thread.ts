@@ -1,6 +1,6 @@
 import { reducerForKey } from '../../../protocols/mapreduce/partition.ts'
 import { encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
-import { curvePath, type Point } from '../../../scene/geometry.ts'
+import { curveToSvgPath, type Point } from '../../../scene/geometry.ts'
 import { countOf } from '../picture/counts.ts'
 import type { JobPicture } from '../picture/picture.ts'
 import { valuesIn } from '../picture/trail.ts'
@@ -72,7 +72,7 @@ export function threadOf(picture: JobPicture, layout: JobLayout, word: string): 
         ? hookOf(box, i, maps.length, layout.zoom)
         : { x: rowOf.x - mono * 0.5 + 5 * layout.zoom, y: y + width / 2 }
     if (y !== undefined) y += width
-    const line = curvePath(shuffleCurve(row, end, layout.zoom))
+    const line = curveToSvgPath(shuffleCurve(row, end, layout.zoom))
     marks.push({ name: `shuffle ${i}`, line, width, isTraveled: own.pieces[i] === 'here' })
   })
   const file = outputs[reducer]

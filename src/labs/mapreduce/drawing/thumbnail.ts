@@ -1,6 +1,6 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import type { Curve } from '../../../scene/geometry.ts'
+import type { BezierCurve } from '../../../scene/geometry.ts'
 import { parseAttempt } from '../picture/attempts.ts'
 import type { JobPicture } from '../picture/picture.ts'
 import type { PieceStanding } from '../picture/reduces.ts'
@@ -14,7 +14,7 @@ export interface SmallPiece {
   readonly status: Exclude<PieceStanding, 'none'>
   /** Whether this partition is the next message to arrive. */
   readonly isNext: boolean
-  readonly curve: Curve
+  readonly curve: BezierCurve
 }
 
 /** The positions of a job's boxes in the thumbnail, which has no text. */

@@ -1,4 +1,4 @@
-import type { Tense } from '../../../scene/spaceTime.ts'
+import type { CursorTense } from '../../../scene/spaceTime.ts'
 import { PHASES, type Phase } from '../picture/phase.ts'
 import type { Box, JobLayout, Span } from './layout.ts'
 
@@ -7,7 +7,7 @@ export interface Title extends Box {
   readonly name: string
   /** The extent of the arrow-shaped band behind the text. */
   readonly band: Span
-  readonly tense: Tense
+  readonly tense: CursorTense
 }
 
 /** Returns the font size in pixels. */

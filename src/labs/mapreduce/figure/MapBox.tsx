@@ -1,4 +1,4 @@
-import { textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
 import { cutUi, uiFits } from '../drawing/fit.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
 import { headOf, padOf, wordsOfMap } from '../drawing/words.ts'
@@ -95,7 +95,7 @@ function WideBox({
   const [first, second] = lines
   const isPale = status === 'planned' || status === 'waiting'
   const fits = (...texts: readonly (string | undefined)[]) =>
-    textWidth([`Map task ${index}`, ...texts].join(' '), fontSizes.text) * 0.95 <= box.width - 2 * pad
+    estimateTextWidth([`Map task ${index}`, ...texts].join(' '), fontSizes.text) * 0.95 <= box.width - 2 * pad
   const canAddOn = first?.text === worker && fits(`on ${worker}`, second?.text)
   return (
     <g className={`${styles.task} ${look}`} data-task={`m${index}`} data-standing={status} data-node={worker}>

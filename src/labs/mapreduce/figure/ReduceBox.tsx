@@ -1,4 +1,4 @@
-import { textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
 import type { Box, JobLayout } from '../drawing/layout.ts'
 import { headOf, padOf } from '../drawing/words.ts'
 import type { ReducePicture } from '../picture/reduces.ts'
@@ -35,7 +35,7 @@ export function ReduceBox({
   const right = box.x + box.width - pad
   const title = `Reducer ${reduce.index}`
   const status = isLost ? `${worker} ✕` : statusOf(reduce, layout.hasNodes)
-  const spare = right - titleX - textWidth(`${title} ${status}`.trim(), fontSizes.text)
+  const spare = right - titleX - estimateTextWidth(`${title} ${status}`.trim(), fontSizes.text)
   return (
     <g
       className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
@@ -58,7 +58,7 @@ export function ReduceBox({
           {status}
         </tspan>
       </text>
-      {textWidth(reduce.keys, fontSizes.text) * 0.9 <= spare && (
+      {estimateTextWidth(reduce.keys, fontSizes.text) * 0.9 <= spare && (
         <text className={ink.faint} x={right} y={head} textAnchor="end" fontSize={fontSizes.text}>
           {reduce.keys}
         </text>

@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import { curvePath } from '../../../scene/geometry.ts'
-import { lookOf } from '../../../scene/identity.ts'
+import { curveToSvgPath } from '../../../scene/geometry.ts'
+import { categoryStyleOf } from '../../../scene/identity.ts'
 import type { ShuffleMark } from '../drawing/shuffle.ts'
 import styles from './Shuffle.module.css'
 
@@ -13,12 +13,12 @@ export const Shuffle = memo(function Shuffle({ marks, zoom }: { marks: readonly 
       {marks.map(({ map, reducer, status, curve, entryPoint, width }) => (
         <g
           key={`${map} ${reducer}`}
-          className={`${TONES[status]} ${styles[`identity${lookOf(reducer)}`]}`}
+          className={`${TONES[status]} ${styles[`identity${categoryStyleOf(reducer)}`]}`}
           data-piece={`${map} ${reducer}`}
           data-standing={status}
         >
           <path
-            d={curvePath({ ...curve, to: { x: entryPoint.x - 4 * zoom, y: entryPoint.y } })}
+            d={curveToSvgPath({ ...curve, to: { x: entryPoint.x - 4 * zoom, y: entryPoint.y } })}
             strokeWidth={status === 'here' ? width : 1.5 * Math.min(1, zoom)}
           />
           <circle cx={entryPoint.x - 4 * zoom} cy={entryPoint.y} r={3.5 * zoom} />

@@ -1,4 +1,4 @@
-import { fillOfLook, lookOf } from '../../../scene/identity.ts'
+import { categoryFill, categoryStyleOf } from '../../../scene/identity.ts'
 import type { Box } from '../drawing/layout.ts'
 import styles from './boxes.module.css'
 
@@ -16,7 +16,7 @@ export function CutCorner({ box, zoom, className = '' }: { box: Box; zoom: numbe
 
 /** Returns the fill color or pattern that identifies a reducer. */
 export function identityFill(reducer: number): string {
-  return fillOfLook(lookOf(reducer))
+  return categoryFill(categoryStyleOf(reducer))
 }
 
 /**

@@ -14,7 +14,7 @@ import {
 import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
 import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
 import { createStreamingBundle } from '../../../protocols/mapreduce/streaming/bundle.ts'
-import { editedRun, editScenario } from '../../../store/editScenario.ts'
+import { editScenario, getRunBeingEdited } from '../../../store/editScenario.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { download } from '../../../ui/download.ts'
@@ -127,7 +127,7 @@ export function FunctionsForm({ onDone }: { onDone(): void }) {
 
 /** Downloads the current job as one ZIP file. */
 function takeAway(): void {
-  const scenario = editedRun()?.scenario
+  const scenario = getRunBeingEdited()?.scenario
   if (scenario === undefined) return
   const { texts, input } = createStreamingBundle(scenario)
   const files = {

@@ -4,7 +4,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { allHdfsFileNames } from '../../../protocols/mapreduce/hdfs/writeLeases.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/objections.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { perform } from '../../../store/perform.ts'
+import { performAction } from '../../../store/perform.ts'
 import { ActionForm } from '../../../ui/ActionForm.tsx'
 import { Button } from '../../../ui/Button.tsx'
 import { InLayer } from '../../../ui/inLayer.ts'
@@ -52,7 +52,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
           { name: 'file', label: 'New file', kind: 'text', initial: newName(files) },
           { name: 'bytes', label: 'Bytes', kind: 'integer', min: 1, max: 8_000_000, initial: '128' },
         ]}
-        onSubmit={({ client, file, bytes }) => perform({ do: 'write', client, file, bytes: Number(bytes) })}
+        onSubmit={({ client, file, bytes }) => performAction({ do: 'write', client, file, bytes: Number(bytes) })}
       />
       {files.length > 0 && (
         <ActionForm
@@ -65,7 +65,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
             { name: 'length', label: 'Bytes', kind: 'integer', min: 1, max: 80_000_000, initial: '32' },
           ]}
           onSubmit={({ client, file, offset, length }) =>
-            perform({ do: 'read', client, file, offset: Number(offset), length: Number(length) })
+            performAction({ do: 'read', client, file, offset: Number(offset), length: Number(length) })
           }
         />
       )}
@@ -74,7 +74,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
           {...control('crash')}
           label="Crash a datanode"
           fields={[{ name: 'node', label: 'Datanode', kind: 'choice', options: up, initial: initial(up) }]}
-          onSubmit={({ node }) => perform({ do: 'crash', node: node as string })}
+          onSubmit={({ node }) => performAction({ do: 'crash', node: node as string })}
         />
       )}
       {(files.length > 0 || down.length > 0) && (
@@ -89,15 +89,17 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
                   file,
                   { name: 'bytes', label: 'Bytes', kind: 'integer', min: 1, max: 8_000_000, initial: '16' },
                 ]}
-                onSubmit={({ client, file, bytes }) => perform({ do: 'append', client, file, bytes: Number(bytes) })}
+                onSubmit={({ client, file, bytes }) =>
+                  performAction({ do: 'append', client, file, bytes: Number(bytes) })
+                }
               />
               <ActionForm
                 {...control('delete')}
                 label="Delete a file"
                 fields={[who, file]}
-                onSubmit={({ client, file }) => perform({ do: 'delete', client, file })}
+                onSubmit={({ client, file }) => performAction({ do: 'delete', client, file })}
               />
-              {canRebalance && <Button onClick={() => perform({ do: 'rebalance' })}>Rebalance</Button>}
+              {canRebalance && <Button onClick={() => performAction({ do: 'rebalance' })}>Rebalance</Button>}
             </>
           )}
           {down.length > 0 && (
@@ -105,7 +107,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
               {...control('recover')}
               label="Recover a datanode"
               fields={[{ name: 'node', label: 'Datanode', kind: 'choice', options: down, initial: initial(down) }]}
-              onSubmit={({ node }) => perform({ do: 'recover', node: node as string })}
+              onSubmit={({ node }) => performAction({ do: 'recover', node: node as string })}
             />
           )}
         </MoreActions>

@@ -2,7 +2,7 @@ import { useMemo, useRef } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { useView } from '../../../store/view.ts'
 import { Figure } from '../../../ui/Figure.tsx'
 import { useFigureZoom } from '../../../ui/figureZoom.ts'
@@ -20,7 +20,7 @@ import { hdfsPictureOf } from './picture/picture.ts'
 import { seatingOf } from './picture/seating.ts'
 
 /** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
-export function HdfsStage({ opened }: { opened: Opened }) {
+export function HdfsStage({ opened }: { opened: OpenRun }) {
   const { frame, scenario, recording, isRecording } = opened
   const config = scenario.config as MapReduceConfig
   const presenting = useView((view) => view.presenting)

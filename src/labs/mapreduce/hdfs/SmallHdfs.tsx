@@ -4,8 +4,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { Box, Point } from '../../../scene/geometry.ts'
-import { shownMessages } from '../../../scene/messages.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
+import { visibleMessages } from '../../../scene/messages.ts'
 import small from '../JobThumbnail.module.css'
 import styles from './figure/figure.module.css'
 import { Sheet } from './figure/Sheet.tsx'
@@ -36,7 +36,7 @@ export function SmallHdfs({
   const picture = useMemo(() => hdfsPictureOf(frame, config), [frame, config])
   const head = { y: 2, height: 0.2 * height }
   const namenode = { ...head, x: 0.24 * width, width: 0.76 * width - 2 }
-  const boxes = new Map<Address, Box>([
+  const boxes = new Map<Address, PixelRect>([
     [MAPREDUCE_CLIENT, { ...head, x: 2, width: 0.2 * width }],
     [NAMENODE, namenode],
   ])
@@ -50,7 +50,7 @@ export function SmallHdfs({
     height: height - top - 2,
   }))
   picture.racks.forEach(({ datanodes }, i) => {
-    const rack = racks[i] as Box
+    const rack = racks[i] as PixelRect
     const each = (rack.height - GAP) / datanodes.length
     datanodes.forEach(({ name }, k) => {
       boxes.set(name, {
@@ -62,7 +62,7 @@ export function SmallHdfs({
     })
   })
   const datanodes = picture.racks.flatMap((rack) => rack.datanodes)
-  const ways = shownMessages(frame).flatMap(({ record, look }) => {
+  const ways = visibleMessages(frame).flatMap(({ record, look }) => {
     const [from, to] = [boxes.get(record.from), boxes.get(record.to)]
     const isRoutine = (record.message as MapReduceMessage).kind === 'heartbeat'
     if (from === undefined || to === undefined || isRoutine || look.tone === 'waiting') return []
@@ -85,7 +85,7 @@ export function SmallHdfs({
         </g>
       ))}
       {datanodes.map(({ name, blocks }) => {
-        const box = boxes.get(name) as Box
+        const box = boxes.get(name) as PixelRect
         const step = Math.min(BLOCK.width + BLOCK.gap, (box.width - GAP) / blocks.length)
         const side = Math.min(BLOCK.most, box.height - GAP)
         return blocks.map(({ id, status }, i) => (
@@ -117,8 +117,8 @@ export function SmallHdfs({
 /**
  * Returns the line between the edges of two boxes. It starts at the upper box, or at the left box if they are level.
  */
-function between(a: Box, b: Box): { readonly start: Point; readonly end: Point } {
-  const middle = ({ x, width }: Box) => x + width / 2
+function between(a: PixelRect, b: PixelRect): { readonly start: Point; readonly end: Point } {
+  const middle = ({ x, width }: PixelRect) => x + width / 2
   if (a.y === b.y) {
     const [left, right] = a.x < b.x ? [a, b] : [b, a]
     const y = a.y + a.height / 2

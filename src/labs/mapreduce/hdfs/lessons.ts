@@ -1,5 +1,5 @@
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { builtInNameOf, type Opened } from '../../../store/opened.ts'
+import { builtInNameOf, type OpenRun } from '../../../store/opened.ts'
 import type { Destination, Lessons } from '../../lesson.ts'
 import { topicOf } from '../../topics.ts'
 import { changeConfig, scenarioLink, tryScenario } from '../lessonLinks.ts'
@@ -13,7 +13,7 @@ const LOSE_A_BLOCK = tryScenario(
 )
 
 /** The fallback for a run that has no job or is based on an HDFS lesson. */
-export function hdfsFallback(opened: Opened): Lessons['fallback'] | undefined {
+export function hdfsFallback(opened: OpenRun): Lessons['fallback'] | undefined {
   const { lab, config } = opened.scenario
   const isHdfs = (config as MapReduceConfig).input === undefined || topicOf(lab, builtInNameOf(opened))?.id === 'hdfs'
   return isHdfs ? { suggestion: LOSE_A_BLOCK, next: OTHER_DHTS } : undefined

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { perform } from '../../../store/perform.ts'
+import { performAction } from '../../../store/perform.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
 import { nodeActions } from '../nodeActions.ts'
 import type { HdfsPicture } from './picture/picture.ts'
@@ -18,12 +18,12 @@ export function menuOf(id: string, world: World<MapReduceState>, { files }: Hdfs
     {
       label: 'Read',
       hint: `The client reads this block of ${name}`,
-      run: () => perform({ do: 'read', client: MAPREDUCE_CLIENT, file: name, offset, length }),
+      run: () => performAction({ do: 'read', client: MAPREDUCE_CLIENT, file: name, offset, length }),
     },
     {
       label: `Delete ${name}`,
       hint: 'Removes the file name now. Garbage collection deletes the blocks later.',
-      run: () => perform({ do: 'delete', client: MAPREDUCE_CLIENT, file: name }),
+      run: () => performAction({ do: 'delete', client: MAPREDUCE_CLIENT, file: name }),
     },
   ]
 }

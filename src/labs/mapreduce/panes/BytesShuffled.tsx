@@ -5,7 +5,7 @@ import { findCombinerMismatch } from '../../../protocols/mapreduce/functions/com
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/world.ts'
 import { editScenario } from '../../../store/editScenario.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { InLayer } from '../../../ui/inLayer.ts'
 import { jobOf } from '../picture/picture.ts'
 import { type Amount, type ShuffledBytes, shuffledBytes } from '../picture/shuffledBytes.ts'
@@ -16,7 +16,7 @@ import { Counters } from './Counters.tsx'
  * Compares the bytes that the shuffle sends with and without the combiner. It also has the button for Hadoop's
  * counters.
  */
-export function BytesShuffled({ opened }: { opened: Opened }) {
+export function BytesShuffled({ opened }: { opened: OpenRun }) {
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
   const job = jobOf(world)

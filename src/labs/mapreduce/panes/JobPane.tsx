@@ -2,8 +2,8 @@ import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { focusOf } from '../../../scene/focus.ts'
-import type { Opened } from '../../../store/opened.ts'
+import { frameFocus } from '../../../scene/focus.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
 import shared from '../../../ui/Inspector.module.css'
@@ -30,7 +30,7 @@ export function JobPane() {
   return opened && <Sections key={opened.scenario.title} opened={opened} />
 }
 
-function Sections({ opened }: { opened: Opened }) {
+function Sections({ opened }: { opened: OpenRun }) {
   const selected = useView((view) => view.selected)
   const isFollowing = useView((view) => view.followedWord !== undefined)
   const [chosen, setChosen] = useState<Section>()
@@ -40,7 +40,7 @@ function Sections({ opened }: { opened: Opened }) {
   const { details, suggested } = useMemo(() => {
     const state = frame as World<MapReduceState>
     const { maps, reducers } = shapeOf(state, config)
-    const picture = pictureOf(frame, focusOf(frame), config, maps + reducers <= MAX_DETAILED_TASKS)
+    const picture = pictureOf(frame, frameFocus(frame), config, maps + reducers <= MAX_DETAILED_TASKS)
     const phase = phaseOf(picture, frame.last)
     return { details: detailsOf(picture, phase, frame.last), suggested: sectionFor(phase, picture, state) }
   }, [frame, config])

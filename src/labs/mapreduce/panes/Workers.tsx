@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { useView } from '../../../store/view.ts'
 import { workersIn } from '../picture/picture.ts'
 import { beatLine, heartbeatsOf } from '../timeline/heartbeats.ts'
@@ -14,7 +14,7 @@ const BEATS = 5
 const LINE_WIDTH = 84
 
 /** The task of each worker, and the heartbeats that the master has received from it. */
-export function Workers({ opened }: { opened: Opened }) {
+export function Workers({ opened }: { opened: OpenRun }) {
   const world = opened.frame as World<MapReduceState>
   const { heartbeat_s } = opened.scenario.config as MapReduceConfig
   const selected = useView((view) => view.selected)

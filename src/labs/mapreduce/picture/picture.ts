@@ -10,7 +10,7 @@ import {
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
 import type { JobPipeline } from '../../../protocols/mapreduce/wordCount.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import { type MapPicture, mapPictures } from './maps.ts'
 import { type OutputPicture, outputPictures } from './outputs.ts'
 import { type Pipeline, pipelinesOf } from './pipelines.ts'
@@ -35,7 +35,12 @@ export interface JobPicture {
  *
  * @param detailed whether to include texts and pairs, or only the status of each task.
  */
-export function pictureOf(frame: Frame<unknown>, focus: Focus, config: MapReduceConfig, detailed: boolean): JobPicture {
+export function pictureOf(
+  frame: Frame<unknown>,
+  focus: FrameFocus,
+  config: MapReduceConfig,
+  detailed: boolean,
+): JobPicture {
   const world = frame as World<MapReduceState>
   const job = jobOf(world)
   const client = clientOf(world)

@@ -18,7 +18,7 @@ import {
   type TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
 import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/text.ts'
-import type { Focus } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
 import { reduceAttempt, standingOf } from './attempts.ts'
 import type { MapPicture } from './maps.ts'
 
@@ -71,7 +71,7 @@ export function reducePictures(
   job: MapReduceJob | null,
   maps: readonly MapPicture[],
   config: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
-  focus: Focus,
+  focus: FrameFocus,
   withRows: boolean,
 ): ReducePicture[] {
   const tasks: readonly (ReduceTask | undefined)[] =
@@ -136,7 +136,7 @@ function reducePicture(
   index: number,
   keys: string,
   maps: readonly MapPicture[],
-  focus: Focus,
+  focus: FrameFocus,
   withRows: boolean,
 ): ReducePicture {
   const { main, backup, lost, again } = standingOf(task.attempts, task.winner?.attempt)
@@ -184,7 +184,7 @@ function piecesOf(attempt: ReduceAttempt | undefined, maps: readonly MapPicture[
 }
 
 /** Returns the partitions that the last step added to an attempt. */
-function freshPieces(focus: Focus, id: TaskAttemptId): readonly FetchedPartition[] {
+function freshPieces(focus: FrameFocus, id: TaskAttemptId): readonly FetchedPartition[] {
   const step = focus.lastStep
   const before = piecesIn(step?.before, id)
   const after = piecesIn(step?.after, id)

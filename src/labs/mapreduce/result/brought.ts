@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { type MapReduceConfig, mapReduceConfigSchema } from '../../../protocols/mapreduce/config.ts'
-import { pack, unpack } from '../../../store/pack.ts'
+import { compressForUrl, decompressFromUrl } from '../../../store/pack.ts'
 import { useSession } from '../../../store/session.ts'
 import { BUILT_IN_TEXTS } from '../ownText.ts'
 
@@ -79,7 +79,7 @@ export function addressOfWritten(name: string, pairs: readonly WrittenPair[]): s
 
 /** Compresses the content for a URL. Returns an empty string if the result is too long. */
 function packedOrNot(content: object): string {
-  const packed = `~${pack(content)}`
+  const packed = `~${compressForUrl(content)}`
   return packed.length <= MOST_ADDRESS ? packed : ''
 }
 
@@ -98,7 +98,7 @@ export function broughtAt(place: string): Brought | Written | string {
   if (packed === undefined) {
     return kept.get(place) ?? 'The link does not contain the text itself. Open the text file again.'
   }
-  const unpacked = unpack(packed, 4 * MOST_PACKED)
+  const unpacked = decompressFromUrl(packed, 4 * MOST_PACKED)
   const { v: version, name, job, pairs } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
   const written = v.safeParse(writtenPairs, pairs)
   if (version === 1 && typeof name === 'string' && written.success) {

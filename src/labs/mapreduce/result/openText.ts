@@ -3,7 +3,7 @@ import type { TextSource } from '../../../protocols/mapreduce/countPieces.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/input.ts'
 import { inputSplitRanges } from '../../../protocols/mapreduce/splits.ts'
 import type { ByteString } from '../../../protocols/mapreduce/state.ts'
-import { loadText } from '../../../store/scenarioFiles.ts'
+import { fetchTextFile } from '../../../store/scenarioFiles.ts'
 import { splitBytesFor } from '../sizes.ts'
 import { type Brought, type CountedJob, jobOf } from './brought.ts'
 
@@ -90,7 +90,7 @@ const splitBytesIn = (data: ByteString) => splitBytesFor([data], SPLITS, 'fewer'
 async function openJob({ name, job, files }: Extract<Brought, { kind: 'job' }>): Promise<OpenedText> {
   const { input, split_bytes, block_bytes } = job
   const path = input !== undefined && 'file' in input ? input.file : undefined
-  const texts = files ?? (path === undefined ? {} : { [path]: await loadText(path) })
+  const texts = files ?? (path === undefined ? {} : { [path]: await fetchTextFile(path) })
   const splits: TextSplit[] = []
   let all: ByteString = ''
   for (const { data } of jobInputFiles(job, texts)) {

@@ -9,7 +9,7 @@ import type {
   TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { lookOf } from '../../../scene/identity.ts'
+import { categoryStyleOf } from '../../../scene/identity.ts'
 import type { TaskBar } from '../../../scene/spaceTime.ts'
 import { hasEnded, parseAttempt } from '../picture/attempts.ts'
 
@@ -93,7 +93,7 @@ function begin(
     to: Number.POSITIVE_INFINITY,
     label: `${title}${backup ? ' backup' : again ? ' rerun' : ''}${slow}`,
     shortLabels: [title, task],
-    tone: again ? 'again' : name.kind === 'map' ? 'plain' : `cat-${lookOf(name.task)}`,
+    tone: again ? 'again' : name.kind === 'map' ? 'plain' : `cat-${categoryStyleOf(name.task)}`,
   }
   reading.bars.push(bar)
   reading.open.set(`${node} ${id}`, bar)

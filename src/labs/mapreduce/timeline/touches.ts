@@ -1,7 +1,7 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
-import type { LaneTouch } from '../../../scene/spaceTime.ts'
+import type { FollowedWordStep } from '../../../scene/spaceTime.ts'
 import { countOf } from '../picture/counts.ts'
 import { trailOf } from '../picture/trail.ts'
 
@@ -14,7 +14,7 @@ export function touches(
   length: number,
   config: unknown,
   word: string,
-): readonly LaneTouch[] {
+): readonly FollowedWordStep[] {
   const trail = trailOf(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
   return trail.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }

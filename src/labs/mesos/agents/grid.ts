@@ -1,8 +1,8 @@
-import type { Box, Point } from '../../../scene/geometry.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
 
 /** A grid of equal squares, filled row by row from the top left. */
 export interface AgentGrid {
-  readonly area: Box
+  readonly area: PixelRect
   readonly count: number
   readonly columns: number
   /** The distance from one square to the next, in pixels. */
@@ -13,7 +13,7 @@ export interface AgentGrid {
 const LARGEST = 40
 
 /** Returns the grid with the largest squares that fits `count` squares into an area. */
-export function gridOf(count: number, area: Box, zoom = 1): AgentGrid {
+export function gridOf(count: number, area: PixelRect, zoom = 1): AgentGrid {
   const [width, height] = [Math.max(1, area.width), Math.max(1, area.height)]
   // Either the rows or the columns fill the area exactly.
   const across = Math.max(1, Math.ceil(Math.sqrt((count * width) / height)))
@@ -26,7 +26,7 @@ export function gridOf(count: number, area: Box, zoom = 1): AgentGrid {
 }
 
 /** Returns the square of an agent, without the gap to the next square. */
-export function cellBox({ area, columns, pitch }: AgentGrid, index: number): Box {
+export function cellBox({ area, columns, pitch }: AgentGrid, index: number): PixelRect {
   const size = pitch - gapOf(pitch)
   return {
     x: area.x + (index % columns) * pitch,

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import type { Box, Point } from '../../../scene/geometry.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import type { AgentSquares, StageLayout } from '../drawing/layout.ts'
 import { allIdentities } from '../identity.ts'
@@ -83,7 +83,7 @@ export function AgentFrames({
   })
 }
 
-const holds = (box: Box, { x, y }: Point) =>
+const holds = (box: PixelRect, { x, y }: Point) =>
   x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height
 
 /** Returns the node at a point of a stage on which agents are drawn as squares. */

@@ -1,5 +1,5 @@
 import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
-import { perform } from '../../../store/perform.ts'
+import { performAction } from '../../../store/perform.ts'
 import { Button } from '../../../ui/Button.tsx'
 import type { OpenAnswer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
@@ -64,7 +64,7 @@ export function Stub({ answer, draft, labelOf }: { answer: OpenAnswer; draft: Dr
         weight="solid"
         data-send=""
         onClick={() => {
-          if (perform(actionOf(answer, draft))) leaveAnswer()
+          if (performAction(actionOf(answer, draft))) leaveAnswer()
         }}
       >
         {launches.length === 0 ? 'Decline the offer' : 'Launch tasks'}

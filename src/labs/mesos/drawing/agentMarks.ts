@@ -18,8 +18,8 @@ import {
   type MesosMasterState,
   type MesosState,
 } from '../../../protocols/mesos/state.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import { allIdentities, fillOf, type Identity, taskLabel } from '../identity.ts'
 import { type ExecutorMark, executorMarks } from './executors.ts'
 import type { AgentPlace, StageLayout } from './layout.ts'
@@ -28,7 +28,7 @@ import type { AgentPlace, StageLayout } from './layout.ts'
 export interface Segment {
   readonly id: string
   readonly kind: 'task' | 'offered'
-  readonly box: Box
+  readonly box: PixelRect
   readonly fill: string
   /** The task's label or the offered amount. Empty if it does not fit. */
   readonly label: string
@@ -40,7 +40,7 @@ export interface Segment {
 
 export interface BarMark {
   readonly kind: ResourceKind
-  readonly box: Box
+  readonly box: PixelRect
   readonly segments: readonly Segment[]
   /** The label for the free amount. Undefined if it does not fit. */
   readonly free: { readonly text: string; readonly y: number } | undefined
@@ -70,7 +70,7 @@ export interface AgentMark {
  */
 export function agentMarks(
   frame: Frame<unknown>,
-  focus: Focus,
+  focus: FrameFocus,
   layout: StageLayout,
   identities: ReadonlyMap<string, Identity>,
   selected: Address | undefined,
@@ -78,7 +78,7 @@ export function agentMarks(
 ): AgentMark[] {
   const world = frame as World<MesosState>
   const master = leadingMasterState(world)
-  const change = changeOf(focus, mesosLeaderOf(world), 'agents')
+  const change = findFocusedChange(focus, mesosLeaderOf(world), 'agents')
   const before = (change?.before ?? master.agents) as MesosMasterState['agents']
   const files = withFiles ? filesOf(world) : new Map<string, string>()
   const inFocus = new Set(focus.nodes)
@@ -90,7 +90,7 @@ export function agentMarks(
     const isFresh = (task: AllocatedTask) =>
       before[name]?.tasks.some((one) => isSameAttempt(one, task) && one.state === task.state) !== true
     const isUp = world.status(name) === 'up'
-    const earlierExecutors = changeOf(focus, name, 'executors')?.before ?? state.executors
+    const earlierExecutors = findFocusedChange(focus, name, 'executors')?.before ?? state.executors
     const executors = isUp ? executorMarks(state, earlierExecutors as AgentState['executors'], identities) : []
     return {
       name,
@@ -109,7 +109,7 @@ export function agentMarks(
 /** Builds the bar of one resource from the master's entry for an agent. */
 export function barOf(
   kind: ResourceKind,
-  box: Box,
+  box: PixelRect,
   total: Resources,
   entry: AgentEntry | undefined,
   identities: ReadonlyMap<string, Identity>,
@@ -120,7 +120,7 @@ export function barOf(
   const perUnit = box.height / resourceAmount(total, kind)
   const roomy = (height: number) => layout.large && height >= 17 * layout.zoom
   let floor = box.y + box.height
-  const stack = (amount: number): Box => {
+  const stack = (amount: number): PixelRect => {
     const height = amount * perUnit
     floor -= height
     return { ...box, y: floor, height }

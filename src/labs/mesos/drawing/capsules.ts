@@ -4,8 +4,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import { type Box, type Curve, lerp, type Point } from '../../../scene/geometry.ts'
-import { byImportance, type MessageLook, shownMessages } from '../../../scene/messages.ts'
+import { type BezierCurve, lerp, type PixelRect, type Point } from '../../../scene/geometry.ts'
+import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import { cellBox } from '../agents/grid.ts'
 import { cut, shortLabel } from '../words.ts'
@@ -32,8 +32,8 @@ const QUIET = new Set<MesosMessage['kind']>([
 
 interface OnLeg {
   readonly record: MessageRecord
-  readonly look: MessageLook
-  readonly leg: Curve
+  readonly look: MessageAppearance
+  readonly leg: BezierCurve
   readonly label: string
   readonly width: number
 }
@@ -65,7 +65,7 @@ export function capsules(
   layout: StageLayout,
   tickets: ReadonlySet<MessageId | undefined>,
 ): DrawnMessage[] {
-  const shown = shownMessages(frame)
+  const shown = visibleMessages(frame)
   const isBurst =
     !layout.large &&
     shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
@@ -81,7 +81,7 @@ export function capsules(
     const label = cut(shortLabel(record.message as MesosMessage), LONGEST[layout.narrow ? 'narrow' : 'wide'])
     return [{ record, look, leg, label, width: (label.length * CAPSULE.character + CAPSULE.padding) * layout.zoom }]
   })
-  const taken: Box[] = []
+  const taken: PixelRect[] = []
   const places = new Map<MessageId, Place>()
   const small = new Set<MessageId>()
   const walls = [...layout.frameworks.values(), layout.master]
@@ -110,7 +110,7 @@ export function capsules(
   }
   // Draw capsules above the paths of dots, and the narrated message on top.
   const isLarge = ({ record }: OnLeg) => Number(!small.has(record.id))
-  const ordered = all.toSorted((a, b) => isLarge(a) - isLarge(b) || byImportance(b.look, a.look))
+  const ordered = all.toSorted((a, b) => isLarge(a) - isLarge(b) || byMessageImportance(b.look, a.look))
   return ordered.map(({ record, look, label, width }) => ({
     ...look,
     id: record.id,
@@ -129,12 +129,12 @@ function isQuiet(record: MessageRecord): boolean {
 
 /** Where a message waits between steps: its path, its position along that path, and the box that it covers. */
 interface Place {
-  readonly curve: Curve
+  readonly curve: BezierCurve
   readonly rest: number
-  readonly box: Box
+  readonly box: PixelRect
 }
 
-function placeAt(curve: Curve, { width, height }: Pick<Box, 'width' | 'height'>, rest: number): Place {
+function placeAt(curve: BezierCurve, { width, height }: Pick<PixelRect, 'width' | 'height'>, rest: number): Place {
   const at = lerp(curve.from, curve.to, rest)
   const box = { x: at.x - width / 2 - 2, y: at.y - height / 2 - 1, width: width + 4, height: height + 2 }
   return { curve, rest, box }
@@ -142,10 +142,10 @@ function placeAt(curve: Curve, { width, height }: Pick<Box, 'width' | 'height'>,
 
 /** Returns the first position, trying the paths in order, that overlaps nothing. Returns undefined if there is none. */
 function freePlace(
-  ways: readonly Curve[],
-  size: Pick<Box, 'width' | 'height'>,
+  ways: readonly BezierCurve[],
+  size: Pick<PixelRect, 'width' | 'height'>,
   rests: readonly number[],
-  taken: readonly Box[],
+  taken: readonly PixelRect[],
 ): Place | undefined {
   for (const way of ways) {
     for (const rest of rests) {
@@ -157,7 +157,7 @@ function freePlace(
 }
 
 /** Returns a message's own path, followed by offset paths between the same two nodes. */
-function waysAside({ from, to }: MessageRecord, leg: Curve, layout: StageLayout): Curve[] {
+function waysAside({ from, to }: MessageRecord, leg: BezierCurve, layout: StageLayout): BezierCurve[] {
   const ways = [leg]
   for (let i = 1; i <= ASIDE.most; i++) {
     for (const side of [1, -1]) {
@@ -168,11 +168,11 @@ function waysAside({ from, to }: MessageRecord, leg: Curve, layout: StageLayout)
   return ways
 }
 
-const overlaps = (a: Box, b: Box) =>
+const overlaps = (a: PixelRect, b: PixelRect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 /** Returns the straight path between the master and a framework or an agent, shifted sideways by `offset` pixels. */
-function legOf(from: Address, to: Address, layout: StageLayout, aside = 0): Curve | undefined {
+function legOf(from: Address, to: Address, layout: StageLayout, aside = 0): BezierCurve | undefined {
   const toMaster = endsOf(String(from), layout, aside)
   const ends = toMaster ?? endsOf(String(to), layout, aside)
   if (ends === undefined) return undefined

@@ -5,7 +5,7 @@ import {
   resourceKindsOf,
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { type AgentGrid, gridOf } from '../agents/grid.ts'
 
@@ -13,13 +13,13 @@ import { type AgentGrid, gridOf } from '../agents/grid.ts'
 export interface AgentPlace {
   readonly name: string
   /** One bar for each resource that the agent has. */
-  readonly bars: readonly { readonly kind: ResourceKind; readonly box: Box }[]
+  readonly bars: readonly { readonly kind: ResourceKind; readonly box: PixelRect }[]
   /** The bounding box of all bars. */
-  readonly frame: Box
+  readonly frame: PixelRect
   /** The point at the top center where messages arrive. */
   readonly port: { readonly x: number; readonly y: number }
   /** The area for the text next to the bars. Undefined if there is space only for the name. */
-  readonly textArea: Omit<Box, 'width'> | undefined
+  readonly textArea: Omit<PixelRect, 'width'> | undefined
   /** The maximum width of the text or the name. */
   readonly maxTextWidth: number
   /** The center of the name below the bars. Undefined if the name is in `textArea` or is not shown. */
@@ -29,19 +29,19 @@ export interface AgentPlace {
 }
 
 export interface StageLayout {
-  readonly frameworks: ReadonlyMap<string, Box>
-  readonly master: Box
+  readonly frameworks: ReadonlyMap<string, PixelRect>
+  readonly master: PixelRect
   /** The number of frameworks that the master's box lists. */
   readonly rows: number
   /** The box of the first offer card. Further cards are stacked on top of it with an offset. */
-  readonly ticket: Box
+  readonly ticket: PixelRect
   /** The number of rows on an offer card. */
   readonly ticketRows: number
   readonly agents: readonly AgentPlace[]
   /** The grid of squares that replaces `agents` when there are too many agents to draw as named bars. */
   readonly map: AgentSquares | undefined
   /** The box of the dominant share table, which fits only next to a single agent. */
-  readonly shareTable: Box | undefined
+  readonly shareTable: PixelRect | undefined
   /** Whether the agents' bars are large and labeled. */
   readonly large: boolean
   /** Whether the frameworks' boxes have space for a line of status text. */
@@ -138,7 +138,12 @@ const SHARE_TABLE = {
   minRow: 26,
 } as const
 
-function shareTableBox({ agents, frameworks }: Cast, kinds: number, area: Box, zoom: number): Box | undefined {
+function shareTableBox(
+  { agents, frameworks }: Cast,
+  kinds: number,
+  area: PixelRect,
+  zoom: number,
+): PixelRect | undefined {
   const { agent, wideAgent, minWidth, maxWidth, header, minRow } = SHARE_TABLE
   const offset = (kinds > 2 ? wideAgent : agent) * zoom
   const width = Math.min(maxWidth * zoom, area.width - offset)
@@ -147,14 +152,14 @@ function shareTableBox({ agents, frameworks }: Cast, kinds: number, area: Box, z
 }
 
 interface Shelf {
-  readonly boxes: ReadonlyMap<string, Box>
+  readonly boxes: ReadonlyMap<string, PixelRect>
   readonly bottom: number
   readonly wordy: boolean
 }
 
 function frameworkBoxes(
   names: readonly string[],
-  { x, y, width }: Omit<Box, 'height'>,
+  { x, y, width }: Omit<PixelRect, 'height'>,
   zoom: number,
   tight: boolean,
 ): Shelf {
@@ -192,7 +197,7 @@ const WORDS_HEIGHT = 156
 /** Lays out agents with bars to scale. For each resource, the agent with the largest amount gets the full height. */
 export function largeAgents(
   agents: Cast['agents'],
-  area: Box,
+  area: PixelRect,
   zoom: number,
   captions: 'wide' | 'narrow' | 'none',
 ): AgentPlace[] {
@@ -238,7 +243,7 @@ export function largeAgents(
   })
 }
 
-function squares(agents: Cast['agents'], area: Box, zoom: number): AgentSquares {
+function squares(agents: Cast['agents'], area: PixelRect, zoom: number): AgentSquares {
   const names = agents.map(({ name }) => name)
   return {
     grid: gridOf(names.length, area, zoom),
@@ -254,7 +259,7 @@ const NAMED = { width: 42, height: 52 } as const
 const SMALL_GAP = 3
 
 /** Lays out many agents as a grid of small, equally tall bars. Returns undefined if their names do not fit. */
-function smallAgents(agents: Cast['agents'], area: Box, zoom: number): AgentPlace[] | undefined {
+function smallAgents(agents: Cast['agents'], area: PixelRect, zoom: number): AgentPlace[] | undefined {
   const count = agents.length
   const named = { width: NAMED.width * zoom, height: NAMED.height * zoom }
   if (count > (area.width * area.height) / (named.width * named.height)) return undefined

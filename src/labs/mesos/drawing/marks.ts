@@ -5,8 +5,8 @@ import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.t
 import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import type { FrameworkState, MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
-import type { Focus } from '../../../scene/focus.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import { WORDS } from '../four/architectures.ts'
 import { type Identity, identitiesOf } from '../identity.ts'
@@ -22,7 +22,7 @@ import { type TicketMark, ticketMarks } from './tickets.ts'
 export interface FrameworkMark {
   readonly name: string
   readonly identity: Identity
-  readonly box: Box
+  readonly box: PixelRect
   readonly words: string
   readonly status: 'member' | 'joining' | 'down'
   readonly active: boolean
@@ -67,7 +67,7 @@ export interface MesosMarks {
 /** Returns everything that the stage draws for a frame. */
 export function mesosMarks(
   frame: Frame<unknown>,
-  focus: Focus,
+  focus: FrameFocus,
   layout: StageLayout,
   selected: Address | undefined,
   layers: { readonly files: boolean },
@@ -125,7 +125,7 @@ function withPicked(rows: readonly ShareRow[], most: number): readonly ShareRow[
  * Returns each framework's current share according to the allocation module. The framework with the latest open offer
  * is marked as picked.
  */
-function shareRows(master: MesosMasterState, focus: Focus, identities: ReadonlyMap<string, Identity>): ShareRow[] {
+function shareRows(master: MesosMasterState, focus: FrameFocus, identities: ReadonlyMap<string, Identity>): ShareRow[] {
   const module = ALLOCATION_MODULES[master.allocator]
   const picked = master.offers.at(-1)?.framework
   const turn = new Map(rankFrameworks(master).map((standing) => [standing.framework, standing]))

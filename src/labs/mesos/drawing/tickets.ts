@@ -4,8 +4,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { AgentResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import type { Box, Point } from '../../../scene/geometry.ts'
-import { type MessageLook, type ShownMessage, shownMessages } from '../../../scene/messages.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
+import { type MessageAppearance, type VisibleMessage, visibleMessages } from '../../../scene/messages.ts'
 import { heldOffers } from '../picture/answers.ts'
 import type { StageLayout } from './layout.ts'
 
@@ -21,11 +21,11 @@ export interface TicketMark {
   readonly rows: readonly AgentResources[]
   /** The number of offered agents that do not fit on the card. */
   readonly more: number
-  readonly box: Box
+  readonly box: PixelRect
   /** The point where the card leaves the master. `end` is where it reaches the framework. */
   readonly start: Point
   readonly end: Point
-  readonly tone: MessageLook['tone'] | 'open'
+  readonly tone: MessageAppearance['tone'] | 'open'
   readonly arrives: boolean
   readonly sentNow: boolean
   /** Whether the card stays visible after it arrives, because the user will answer it. */
@@ -37,7 +37,7 @@ export interface TicketMark {
 /** More cards would cover the figure, so further offers are drawn as capsules. */
 const MOST_TICKETS = 2
 
-const isTicket = ({ record }: ShownMessage) => (record.message as MesosMessage).kind === 'offer'
+const isTicket = ({ record }: VisibleMessage) => (record.message as MesosMessage).kind === 'offer'
 
 const isManual = (state: MesosState | undefined) => state?.role === 'framework' && state.policy === 'manual'
 
@@ -46,7 +46,7 @@ export function ticketMarks(frame: Frame<unknown>, layout: StageLayout): TicketM
   const marks: Omit<TicketMark, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
   const parts: (readonly AgentResources[])[] = []
   const world = frame as World<MesosState>
-  for (const { record, look } of shownMessages(frame).filter(isTicket)) {
+  for (const { record, look } of visibleMessages(frame).filter(isTicket)) {
     const message = record.message as Extract<MesosMessage, { kind: 'offer' }>
     marks.push({
       id: `message ${record.id}`,

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
 import { fitText } from '../../../scene/fitText.ts'
-import type { Box, Point } from '../../../scene/geometry.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
 import type { AgentMark, BarMark, Segment } from '../drawing/agentMarks.ts'
 import type { StageLayout } from '../drawing/layout.ts'
 import { ExecutorBoxes, ExecutorTags } from './Executors.tsx'
@@ -59,7 +59,7 @@ function besideName(name: string, { x, y }: Point, zoom: number): Point {
 }
 
 /** Returns the clickable area: the bars, the gaps between them and the text. */
-function targetOf({ frame, port, textArea, maxTextWidth }: AgentMark['place']): Box {
+function targetOf({ frame, port, textArea, maxTextWidth }: AgentMark['place']): PixelRect {
   const bottom = frame.y + frame.height
   const right = textArea === undefined ? frame.x + frame.width : textArea.x + maxTextWidth
   return {
@@ -149,7 +149,7 @@ export function Part({ segment, zoom, large }: { segment: Segment; zoom: number;
 }
 
 /** The agent's name, capacity and executors, from the top of the area down. */
-function Words({ mark, area, zoom }: { mark: AgentMark; area: Box; zoom: number }) {
+function Words({ mark, area, zoom }: { mark: AgentMark; area: PixelRect; zoom: number }) {
   const { x, width } = area
   const step = 19 * zoom
   const first = area.y + 22 * zoom

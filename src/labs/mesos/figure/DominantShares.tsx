@@ -1,6 +1,6 @@
 import { formatResourceShare, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
 import { fitText } from '../../../scene/fitText.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import type { ResourceShare, ShareTable } from '../drawing/shareTable.ts'
 import { fillOf } from '../identity.ts'
 import styles from './MesosFigure.module.css'
@@ -9,7 +9,7 @@ import styles from './MesosFigure.module.css'
 const SIZE = { header: 22, maxRow: 56, name: 60, dominant: 112, gap: 12 } as const
 
 /** The table that explains DRF. Each row has a bar for each resource and ends with the framework's dominant share. */
-export function DominantShares({ table, box, zoom }: { table: ShareTable; box: Box; zoom: number }) {
+export function DominantShares({ table, box, zoom }: { table: ShareTable; box: PixelRect; zoom: number }) {
   const { kinds, rows, isEqual } = table
   const rowHeight = Math.min(SIZE.maxRow * zoom, (box.height - SIZE.header * zoom) / rows.length)
   const top = box.y + box.height - rows.length * rowHeight
@@ -72,7 +72,7 @@ export function DominantShares({ table, box, zoom }: { table: ShareTable; box: B
   )
 }
 
-function ShareBar({ share, fill, box, zoom }: { share: ResourceShare; fill: string; box: Box; zoom: number }) {
+function ShareBar({ share, fill, box, zoom }: { share: ResourceShare; fill: string; box: PixelRect; zoom: number }) {
   const { held, total, isDominant } = share
   const height = Math.min(14 * zoom, box.height - 22 * zoom)
   const track = { x: box.x, y: box.y + (box.height - height) / 2 + 8 * zoom, width: box.width, height, rx: 2 }

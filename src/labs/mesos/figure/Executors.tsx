@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
-import type { Box, Point } from '../../../scene/geometry.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
 import type { ExecutorMark } from '../drawing/executors.ts'
 import styles from './MesosFigure.module.css'
 
@@ -15,7 +15,7 @@ export function ExecutorBoxes({
   zoom,
 }: {
   executors: readonly ExecutorMark[]
-  area: Box
+  area: PixelRect
   zoom: number
 }) {
   const hasTwoLines = executors.length * PITCH.twoLines * zoom <= area.height + 3 * zoom
@@ -33,7 +33,7 @@ export function ExecutorBoxes({
         return (
           <Executor key={executor.framework} executor={executor} box={box} zoom={zoom}>
             <text className={styles.executorName} x={textX} y={box.y + 14 * zoom}>
-              {textWidth(title, size) <= room ? title : `${executor.letters} executor`}
+              {estimateTextWidth(title, size) <= room ? title : `${executor.letters} executor`}
             </text>
             {hasTwoLines && (
               <text className={styles.words} x={textX} y={box.y + 29.5 * zoom}>
@@ -74,7 +74,7 @@ export function ExecutorTags({
     return (
       <Executor key={executor.framework} executor={executor} box={box} zoom={zoom}>
         <text className={styles.executorName} x={x + 9 * zoom} y={box.y + 14 * zoom} fontSize={size}>
-          {textWidth(label, size) <= box.width - 8 * zoom ? label : executor.letters}
+          {estimateTextWidth(label, size) <= box.width - 8 * zoom ? label : executor.letters}
         </text>
       </Executor>
     )
@@ -88,7 +88,7 @@ function Executor({
   children,
 }: {
   executor: ExecutorMark
-  box: Box
+  box: PixelRect
   zoom: number
   children: ReactNode
 }) {

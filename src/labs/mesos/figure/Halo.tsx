@@ -1,8 +1,8 @@
-import type { Box } from '../../../scene/geometry.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import styles from './MesosFigure.module.css'
 
 /** The second outline around the selected node, as in every lab. */
-export function Halo({ box: { x, y, width, height }, zoom }: { box: Box; zoom: number }) {
+export function Halo({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
   const gap = 5 * zoom
   return (
     <rect

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import type { StageLayout } from '../drawing/layout.ts'
 import type { MesosMarks, ShareRow } from '../drawing/marks.ts'
 import { fillOf } from '../identity.ts'
@@ -15,8 +15,9 @@ export const MasterBox = memo(function MasterBox({ shapes, layout }: { shapes: M
   const head = box.y + (narrow ? 17 : 24) * zoom
   const step = (box.height - (narrow ? 32 : 46) * zoom) / Math.max(1, layout.rows)
   const title = `M${name.slice(1)}`
-  const captionRoom = box.width - 2 * pad - textWidth(title, 14.5 * zoom)
-  const isShortCaptionShown = shapes.moreRows === 0 && textWidth(shapes.shortScheduling, 13.5 * zoom) < captionRoom
+  const captionRoom = box.width - 2 * pad - estimateTextWidth(title, 14.5 * zoom)
+  const isShortCaptionShown =
+    shapes.moreRows === 0 && estimateTextWidth(shapes.shortScheduling, 13.5 * zoom) < captionRoom
   const caption = box.width > 330 * zoom ? shapes.scheduling : isShortCaptionShown && shapes.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import type { StageLayout } from '../drawing/layout.ts'
 import type { FrameworkMark, MesosMarks } from '../drawing/marks.ts'
 import { fillOf } from '../identity.ts'
@@ -63,7 +63,7 @@ const Framework = memo(function Framework({ mark, layout }: { mark: FrameworkMar
   const last = box.x + box.width - pad
   const title = fitText(name, last - first, size)
   // The width that remains next to the title.
-  const beside = last - first - textWidth(title, size) - 16 * zoom
+  const beside = last - first - estimateTextWidth(title, size) - 16 * zoom
   return (
     <g className={styles.box} data-node={name} data-standing={status}>
       <title>{name}</title>

@@ -10,9 +10,9 @@ import {
   resourceKindsOf,
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
-import { easeTravel, lerp, type Point } from '../../../scene/geometry.ts'
-import { currentMotion, type Motion, onMotion } from '../../../store/motion.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
+import { easeInOut, lerp, type Point } from '../../../scene/geometry.ts'
+import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../../store/motion.ts'
 import { useView } from '../../../store/view.ts'
 import { ticketOutline } from '../drawing/ticketOutline.ts'
 import type { TicketMark } from '../drawing/tickets.ts'
@@ -65,13 +65,13 @@ function Ticket({
   const hoverMessage = useView((view) => view.hoverMessage)
 
   useLayoutEffect(() => {
-    const place = (motion: Motion) => {
+    const place = (motion: StepAnimation) => {
       const { at, scale } = placeOf(mark, motion)
       sheet.current?.setAttribute('transform', `translate(${at.x} ${at.y}) scale(${scale})`)
       ways.current?.setAttribute('opacity', scale === 1 ? '1' : '0')
     }
-    place(currentMotion())
-    return onMotion(place)
+    place(currentStepAnimation())
+    return onStepAnimation(place)
   }, [mark])
 
   const open = (event: MouseEvent) => {
@@ -195,7 +195,7 @@ function Sheet({ mark, zoom, title, at: { x, y } }: { mark: TicketMark; zoom: nu
 /** Returns the right edge of each amount column, from 0 to 1. Column widths are proportional to their longest text. */
 function columnEnds(kinds: readonly ResourceKind[], rows: readonly Resources[]): number[] {
   const widths = kinds.map((kind) =>
-    Math.max(...rows.map((part) => textWidth(formatResourceAmount(kind, resourceAmount(part, kind)), 15))),
+    Math.max(...rows.map((part) => estimateTextWidth(formatResourceAmount(kind, resourceAmount(part, kind)), 15))),
   )
   const all = widths.reduce((sum, width) => sum + width, 0)
   return widths.map((_, i) => widths.slice(0, i + 1).reduce((sum, width) => sum + width, 0) / all)
@@ -203,10 +203,10 @@ function columnEnds(kinds: readonly ResourceKind[], rows: readonly Resources[]):
 
 function placeOf(
   { box, start, end, arrives, sentNow, stays }: TicketMark,
-  { phase, progress }: Motion,
+  { phase, progress }: StepAnimation,
 ): { at: Point; scale: number } {
   const rest = { x: box.x + box.width / 2, y: box.y + box.height / 2 }
-  const t = easeTravel(progress)
+  const t = easeInOut(progress)
   if (phase === 'landing' && arrives && !stays) return { at: lerp(rest, end, t), scale: 1 + (SMALL - 1) * t }
   if (phase === 'changing' && sentNow) return { at: start, scale: SMALL }
   if (phase === 'settingOut' && sentNow) return { at: lerp(start, rest, t), scale: SMALL + (1 - SMALL) * t }

@@ -1,8 +1,8 @@
 import { schedulerWorkloadScenario } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
-import { linkToRun } from '../../../store/linkToRun.ts'
+import { linkToScenario } from '../../../store/linkToRun.ts'
 
 /** Returns the URL that opens a run in the lab, where the user can step through it. */
 export function stepThroughLink({ load, scheduler }: SchedulerRunResult): string | undefined {
-  return linkToRun(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 }))
+  return linkToScenario(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 }))
 }

@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { inputKindOf } from '../../../engine/run/eventNames.ts'
 import type { FrameworkState, MesosState } from '../../../protocols/mesos/state.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -65,7 +65,7 @@ export function GoalPane() {
   )
 }
 
-function lastAnswerStep({ recording, cursor }: Opened, framework: string): number | undefined {
+function lastAnswerStep({ recording, cursor }: OpenRun, framework: string): number | undefined {
   return recording.steps.findLast(
     ({ index, kind, node, input }) =>
       index <= cursor && kind === 'command' && node === framework && ['accept', 'decline'].includes(inputKindOf(input)),

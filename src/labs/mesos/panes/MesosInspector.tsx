@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import { frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { EmptyInspector, Inspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
@@ -24,7 +24,7 @@ export function MesosInspector() {
       />
     )
   }
-  const focus = focusOf(opened.frame)
+  const focus = frameFocus(opened.frame)
   return (
     <Inspector
       address={name}

@@ -13,7 +13,7 @@ import {
   resourceKindsOf,
 } from '../../../protocols/mesos/resources.ts'
 import type { MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
-import { type Focus, focusOf } from '../../../scene/focus.ts'
+import { type FrameFocus, frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Diff } from '../../../ui/Diff.tsx'
@@ -46,7 +46,7 @@ export function SharesPane() {
       <Shares
         master={master}
         total={total}
-        focus={focusOf(frame)}
+        focus={frameFocus(frame)}
         identities={identitiesOf(frame as World<MesosState>)}
       />
       <Button
@@ -79,7 +79,7 @@ function Shares({
 }: {
   master: MesosMasterState
   total: Resources
-  focus: Focus
+  focus: FrameFocus
   identities: ReadonlyMap<string, Identity>
 }) {
   const byName = (all: readonly FrameworkShare[]) => new Map(all.map((one) => [one.framework, one]))

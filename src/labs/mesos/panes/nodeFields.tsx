@@ -7,7 +7,7 @@ import type {
   FrameworkState,
   MesosMasterState,
 } from '../../../protocols/mesos/state.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { Field } from '../../../ui/Inspector.tsx'
 import { InLayer } from '../../../ui/inLayer.ts'
@@ -18,8 +18,8 @@ import { Ledger } from './Ledger.tsx'
 import styles from './nodeFields.module.css'
 
 /** The inspector fields for an agent's executors and running tasks. */
-export function AgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: Focus }) {
-  const change = changeOf(focus, name, 'tasks')
+export function AgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: FrameFocus }) {
+  const change = findFocusedChange(focus, name, 'tasks')
   const [before, after] = [change?.before ?? state.tasks, change?.after ?? state.tasks].map((tasks) =>
     runningWords(tasks as AgentState['tasks']),
   )
@@ -44,8 +44,8 @@ const POLICIES = {
 } as const
 
 /** The inspector fields for a framework's tasks and its scheduling policy. */
-export function FrameworkFields({ name, state, focus }: { name: Address; state: FrameworkState; focus: Focus }) {
-  const change = changeOf(focus, name, 'tasks')
+export function FrameworkFields({ name, state, focus }: { name: Address; state: FrameworkState; focus: FrameFocus }) {
+  const change = findFocusedChange(focus, name, 'tasks')
   const words = (tasks: unknown) => taskCounts(tasks as FrameworkState['tasks'])
   return (
     <>

@@ -1,6 +1,6 @@
 import type { SVGProps } from 'react'
 import type { ComparedDhtName } from '../../../experiments/overlays/contenders.ts'
-import { type Curve, curvePath, distance, pointAt, section } from '../../../scene/geometry.ts'
+import { type BezierCurve, curveSection, curveToSvgPath, distance, pointOnCurve } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import type { Trip } from './race.ts'
 import { prefixSketch } from './sketch/prefix.ts'
@@ -81,8 +81,8 @@ export function Picture({
 }
 
 function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number }) {
-  const d = curves.map(curvePath).join('')
-  const length = curves.reduce((sum, curve) => sum + 2 * distance(curve.from, pointAt(curve, 0.5)), 0)
+  const d = curves.map(curveToSvgPath).join('')
+  const length = curves.reduce((sum, curve) => sum + 2 * distance(curve.from, pointOnCurve(curve, 0.5)), 0)
   const head = (name: string) => (length > 24 && !leg.isUnanswered ? `url(#head-${name})` : undefined)
   if (leg.step > step)
     return leg.isUnanswered ? null : <path d={d} stroke="var(--line-2)" strokeWidth={1.25} markerEnd={head('pale')} />
@@ -92,7 +92,7 @@ function LegMark({ arrow: { leg, curves }, step }: { arrow: Arrow; step: number 
     ) : (
       <path d={d} stroke="var(--ink-3)" strokeWidth={1.75} markerEnd={head('route')} />
     )
-  const behind = curvePath(section(curves[0] as Curve, 0, curves.length > 1 ? 1 : 0.45))
+  const behind = curveToSvgPath(curveSection(curves[0] as BezierCurve, 0, curves.length > 1 ? 1 : 0.45))
   return (
     <g
       stroke={leg.isUnanswered ? 'var(--fail)' : 'var(--msg)'}

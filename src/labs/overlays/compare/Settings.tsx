@@ -3,7 +3,7 @@ import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
 import { findIdentifierLookalike } from '../../../protocols/dht/identifierLookalikes.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isNumeral } from '../../../protocols/dht/naming.ts'
-import { linkToRun } from '../../../store/linkToRun.ts'
+import { linkToScenario } from '../../../store/linkToRun.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
 import { MoreActions } from '../../../ui/MoreActions.tsx'
@@ -64,7 +64,7 @@ export function Settings({
           <Button
             key={trip.name}
             data-open-run={trip.name}
-            onClick={() => location.assign(linkToRun(scenarioOf(trip, race.networks.fail)) ?? location.hash)}
+            onClick={() => location.assign(linkToScenario(scenarioOf(trip, race.networks.fail)) ?? location.hash)}
           >
             Step through this lookup in {comparedDhtTitle(trip.name)}
           </Button>

@@ -3,8 +3,8 @@ import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { CAN_SIDE_LENGTH, getCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import type { Box, Point } from '../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
 import type { Picture } from '../picture/picture.ts'
 import type { Patch } from './plan.ts'
 import { isInBox, LINE, SMALL } from './plan.ts'
@@ -20,7 +20,7 @@ const MOST_NAMED = 12
 /** Returns the positions of the request's target and then of the stored keys. Omits keys outside the drawn slice. */
 export function keySpots(
   { frame, rules, request }: Picture,
-  square: Box,
+  square: PixelRect,
   tiles: readonly { id: DhtId; zone: CanZone; isDead: boolean }[],
 ): KeySpot[] {
   const held = tiles.flatMap(({ id, isDead }) => (isDead ? [] : getPeerKeys(frame.state(id) as OverlayPeer)))
@@ -35,10 +35,10 @@ export function keySpots(
 }
 
 /** Returns the positions of the key labels. A key gets no label if there is no free space in its zone. */
-export function keyNames(spots: readonly KeySpot[], zones: readonly Box[], covered: readonly Patch[]): KeySpot[] {
+export function keyNames(spots: readonly KeySpot[], zones: readonly PixelRect[], covered: readonly Patch[]): KeySpot[] {
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MOST_NAMED ? [] : spots).flatMap(({ key, at: { x, y } }) => {
-    const width = textWidth(String(key), SMALL)
+    const width = estimateTextWidth(String(key), SMALL)
     const zone = zones.findLast((box) => isInBox(box, { x, y }))
     if (zone === undefined) return []
     const isFree = (one: Point) =>

@@ -4,10 +4,10 @@ import type { CanState } from '../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { anyZonesTouch, getCanPoint, zoneFromCode } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
-import type { Box, Curve, Point } from '../../../scene/geometry.ts'
+import type { BezierCurve, PixelRect, Point } from '../../../scene/geometry.ts'
 import { distance } from '../../../scene/geometry.ts'
-import type { Way, Wrapped } from '../../../scene/way.ts'
-import { wayPoint } from '../../../scene/way.ts'
+import type { TravelPath, WrappedCurve } from '../../../scene/way.ts'
+import { pointOnTravelPath } from '../../../scene/way.ts'
 import type { Picture } from '../picture/picture.ts'
 import type { KeySpot } from './canKeys.ts'
 import { keySpots } from './canKeys.ts'
@@ -19,12 +19,12 @@ import { centreOf, roundTorus, zoneBox } from './torus.ts'
 export interface Tile {
   readonly id: DhtId
   readonly zone: CanZone
-  readonly box: Box
+  readonly box: PixelRect
   readonly isDead: boolean
 }
 
 export interface CanPlan extends Plan {
-  readonly square: Box
+  readonly square: PixelRect
   readonly spots: readonly KeySpot[]
   /** The third and fourth coordinates of the 2-D slice that is drawn. */
   readonly slice: readonly number[]
@@ -50,7 +50,7 @@ export const isInSlice = ({ low, high }: CanZone, slice: readonly number[]): boo
   slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
 
 /** @param margin The area beside the square, for nodes that have no zone in it. */
-export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
+export function canPlan(picture: Picture, square: PixelRect, margin: PixelRect): CanPlan {
   const { frame, ids, allIds, featured, request, rules } = picture
   const slice = sliceOf(picture)
   const tiles = ids
@@ -102,14 +102,14 @@ export function canPlan(picture: Picture, square: Box, margin: Box): CanPlan {
       })
       const others = marks.filter(({ id, isNamed }) => isNamed && id !== from.id && id !== to.id)
       const clear = ways.filter((way) => !crosses(way, others))
-      return [...clear, ...ways][bend] as Curve | Wrapped
+      return [...clear, ...ways][bend] as BezierCurve | WrappedCurve
     },
     nodeAt: (point) => tiles.findLast(({ box }) => isInBox(box, point))?.id,
   }
 }
 
-function crosses(way: Way, marks: readonly PeerMark[]): boolean {
-  return Array.from({ length: SAMPLES }, (_, i) => wayPoint(way, i / SAMPLES)).some((point) =>
+function crosses(way: TravelPath, marks: readonly PeerMark[]): boolean {
+  return Array.from({ length: SAMPLES }, (_, i) => pointOnTravelPath(way, i / SAMPLES)).some((point) =>
     marks.some(({ at, height }) => distance(at, point) < height / 2 + 2),
   )
 }
@@ -145,7 +145,7 @@ function seatOf(frame: Frame<OverlayPeer>, id: DhtId, slice: readonly number[]):
 }
 
 /** Lines up as many nodes as fit below the margin's heading, along the margin's longer side. */
-function linedUp(ids: readonly DhtId[], margin: Box): PeerMark[] {
+function linedUp(ids: readonly DhtId[], margin: PixelRect): PeerMark[] {
   const { width } = peerMark(Math.max(0, ...ids), margin, 24)
   const step = margin.height < 80 ? { x: width + 16, y: 0 } : { x: 0, y: 52 }
   return ids
@@ -160,7 +160,10 @@ function linedUp(ids: readonly DhtId[], margin: Box): PeerMark[] {
 export const RIM = 21
 
 /** Divides the available space into the square, the distance panel and the margin. */
-export function canRooms(room: Box, dimensions: number): { square: Box; panel: Box | undefined; margin: Box } {
+export function canRooms(
+  room: PixelRect,
+  dimensions: number,
+): { square: PixelRect; panel: PixelRect | undefined; margin: PixelRect } {
   const { x, y, width, height } = room
   const around = RIM + 22
   const top = y + RIM + (dimensions > 2 ? LINE + 4 : 2)

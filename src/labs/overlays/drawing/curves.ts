@@ -1,14 +1,14 @@
-import type { Box, Curve, Point } from '../../../scene/geometry.ts'
-import { distance, lerp, pair, pointAt, round, section } from '../../../scene/geometry.ts'
+import type { BezierCurve, PixelRect, Point } from '../../../scene/geometry.ts'
+import { curveSection, distance, formatSvgPoint, lerp, pointOnCurve, roundToTenth } from '../../../scene/geometry.ts'
 
 /** Returns a curve whose midpoint is `bow` pixels to the left of the straight line. */
-export function bowed(from: Point, to: Point, bow: number): Curve {
+export function bowed(from: Point, to: Point, bow: number): BezierCurve {
   const middle = lerp(from, to, 0.5)
   const part = (2 * bow) / (distance(from, to) || 1)
   return { from, control: { x: middle.x + (to.y - from.y) * part, y: middle.y - (to.x - from.x) * part }, to }
 }
 
-export function mapCurve({ from, control, control2, to }: Curve, move: (point: Point) => Point): Curve {
+export function mapCurve({ from, control, control2, to }: BezierCurve, move: (point: Point) => Point): BezierCurve {
   return {
     from: move(from),
     control: move(control),
@@ -24,20 +24,20 @@ export function firstWhere(isSo: (t: number) => boolean): number {
   return t
 }
 
-type Extent = Pick<Box, 'width' | 'height'>
+type Extent = Pick<PixelRect, 'width' | 'height'>
 
 /** Returns the curve without the parts that are covered by the round or pill-shaped nodes at its ends. */
-export function trimmed(curve: Curve, first: Extent, last: Extent): Curve {
+export function trimmed(curve: BezierCurve, first: Extent, last: Extent): BezierCurve {
   const isClear = (t: number, centre: Point, { width, height }: Extent) => {
-    const { x, y } = pointAt(curve, t)
+    const { x, y } = pointOnCurve(curve, t)
     return Math.hypot(Math.max(0, Math.abs(x - centre.x) - (width - height) / 2), y - centre.y) > height / 2 + 3
   }
   const start = 0.45 * firstWhere((t) => isClear(0.45 * t, curve.from, first))
-  return section(curve, start, 1 - 0.45 * firstWhere((t) => isClear(1 - 0.45 * t, curve.to, last)))
+  return curveSection(curve, start, 1 - 0.45 * firstWhere((t) => isClear(1 - 0.45 * t, curve.to, last)))
 }
 
-export const boxPath = ({ x, y, width, height }: Box): string =>
-  `M${pair({ x, y })}H${round(x + width)}V${round(y + height)}H${round(x)}z`
+export const boxPath = ({ x, y, width, height }: PixelRect): string =>
+  `M${formatSvgPoint({ x, y })}H${roundToTenth(x + width)}V${roundToTenth(y + height)}H${roundToTenth(x)}z`
 
 export const diamondPath = ({ x, y }: Point, reach: number): string =>
-  `M${pair({ x, y: y - reach })}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`
+  `M${formatSvgPoint({ x, y: y - reach })}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`

@@ -3,7 +3,7 @@ import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { getBucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/ranges.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import type { Picture } from '../picture/picture.ts'
 import type { PeerMark, Plan } from './plan.ts'
 import { NARROW, peerMark } from './plan.ts'
@@ -13,7 +13,7 @@ import { treeOf } from './tree.ts'
 /** The part of the tree that one k-bucket of the focused node covers. */
 export interface Band {
   readonly bucket: number
-  readonly box: Box
+  readonly box: PixelRect
   /** The number of live contacts in the bucket. `live` counts all live nodes in the bucket's range. */
   readonly known: number
   readonly live: number
@@ -31,7 +31,7 @@ export interface KademliaPlan extends Plan {
  */
 export function kademliaPlan(
   picture: Picture,
-  room: Box,
+  room: PixelRect,
   [root, leaf, end]: readonly [number, number, number],
   pitch = 18,
 ): KademliaPlan {
@@ -104,7 +104,7 @@ function rowsOf({ allIds, featured, after, frame }: Picture, most: number): read
 /**
  * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
  */
-export function kademliaColumns({ x, width }: Box): readonly [root: number, leaf: number, end: number] {
+export function kademliaColumns({ x, width }: PixelRect): readonly [root: number, leaf: number, end: number] {
   if (width < NARROW) return [x + 78, x + width * 0.46, x + width - 48]
   return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
 }

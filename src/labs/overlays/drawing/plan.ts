@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import type { Box, Curve, Point } from '../../../scene/geometry.ts'
-import type { Wrapped } from '../../../scene/way.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import type { BezierCurve, PixelRect, Point } from '../../../scene/geometry.ts'
+import type { WrappedCurve } from '../../../scene/way.ts'
 import type { Size } from '../../../ui/useSize.ts'
 
 /** A rectangle, given by its center and its size. */
@@ -23,9 +23,9 @@ export interface Plan {
   /** Points that message capsules must not cover, the most important first. */
   readonly spots?: readonly { readonly at: Point }[]
   /** The area in which message capsules may be placed. */
-  readonly area: Box
+  readonly area: PixelRect
   /** @param variant 0 for the most direct path, or 1 to 3 for detours that make space for a message capsule. */
-  pathBetween(from: PeerMark, to: PeerMark, bend: number): Curve | Wrapped
+  pathBetween(from: PeerMark, to: PeerMark, bend: number): BezierCurve | WrappedCurve
   /** Returns the node to select when the user points outside all node shapes. */
   nodeAt?(point: Point): DhtId | undefined
 }
@@ -42,7 +42,7 @@ export function peerMark(id: DhtId, at: Point, height: number): PeerMark {
     id,
     at,
     height,
-    width: Math.max(height, textWidth(String(id), nameSize(height)) + (id > 99 ? 14 : 8)),
+    width: Math.max(height, estimateTextWidth(String(id), nameSize(height)) + (id > 99 ? 14 : 8)),
     isNamed: true,
   }
 }
@@ -74,7 +74,7 @@ export function pointedAt(plan: Plan, point: Point): DhtId | undefined {
   return hit?.id ?? plan.nodeAt?.(point)
 }
 
-export const isInBox = ({ x, y, width, height }: Box, point: Point): boolean =>
+export const isInBox = ({ x, y, width, height }: PixelRect, point: Point): boolean =>
   point.x >= x && point.x < x + width && point.y >= y && point.y < y + height
 
 /**

@@ -1,9 +1,9 @@
 import { least } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import { distance, lerp } from '../../../scene/geometry.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
-import { angleOf, polar } from '../../../scene/ring.ts'
+import { ringAngleOf, ringPointAtAngle } from '../../../scene/ring.ts'
 import type { Picture } from '../picture/picture.ts'
 import { trimmed } from './curves.ts'
 import type { PeerMark, Plan } from './plan.ts'
@@ -24,7 +24,7 @@ export interface PrefixPlan extends Plan {
 /** @param inset The margin around the ring, in pixels. */
 export function prefixPlan(
   { allIds, ids, featured, rules, frame, focusedNode, request }: Picture,
-  room: Box,
+  room: PixelRect,
   inset = 36,
 ): PrefixPlan {
   const size = 2 ** rules.bits
@@ -35,7 +35,7 @@ export function prefixPlan(
   const gap = ((peerMark(allIds.at(-1) as DhtId, ring.centre, height).width + 4) / (2 * Math.PI * radius)) * size
   const hasRoom = gap * allIds.length <= size
   const spread = hasRoom ? spreading(allIds, gap, size) : (id: number) => id
-  const spotOf = (id: DhtId) => polar(ring, angleOf(ring, spread(id)))
+  const spotOf = (id: DhtId) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)))
   const talking = frame.inFlight.flatMap(({ from, to }) => [from, to] as DhtId[])
   // On a crowded ring, long labels would hide the short final hops. The table shows these IDs instead.
   const named = new Set(hasRoom ? allIds : isLong ? [request?.origin ?? focusedNode] : featured)
@@ -96,7 +96,7 @@ function spreading(sorted: readonly DhtId[], gap: number, size: number): (id: nu
  * Divides the available space into the ring, the routing table and the query path. If space is short, the table and the
  * path share one box.
  */
-export function prefixRooms(room: Box): { ring: Box; table: Box; way: Box } {
+export function prefixRooms(room: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
   const { x, y, width, height } = room
   if (width < NARROW && height > width * 0.7) {
     const under = { x, y: y + height - 136, width, height: 136 }

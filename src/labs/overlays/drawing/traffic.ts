@@ -1,14 +1,14 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import { formatOverlayMessage, formatShortOverlayMessage } from '../../../protocols/overlays/messages.ts'
-import type { CapsulePlace } from '../../../scene/capsules.ts'
-import { CAPSULE, placeCapsules } from '../../../scene/capsules.ts'
-import type { Curve, Point } from '../../../scene/geometry.ts'
+import type { CapsulePlacement } from '../../../scene/capsules.ts'
+import { MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/capsules.ts'
+import type { BezierCurve, Point } from '../../../scene/geometry.ts'
 import { distance } from '../../../scene/geometry.ts'
-import { byImportance, shownMessages } from '../../../scene/messages.ts'
-import { DEPTHS } from '../../../scene/ringPointers.ts'
-import type { Way, Wrapped } from '../../../scene/way.ts'
-import { wayPath, wayPoint } from '../../../scene/way.ts'
+import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
+import { MESSAGE_CURVE_DEPTHS } from '../../../scene/ringPointers.ts'
+import type { TravelPath, WrappedCurve } from '../../../scene/way.ts'
+import { pointOnTravelPath, travelPathToSvg } from '../../../scene/way.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { Picture } from '../picture/picture.ts'
 import { mapCurve } from './curves.ts'
@@ -40,14 +40,14 @@ export function hopMarks({ request }: Picture, plan: Plan): HopMark[] {
     if (from === undefined || to === undefined || number < ends.length - MOST) return []
     const way = plan.pathBetween(from, to, 0)
     const at = [0.42, 0.3, 0.6]
-      .map((t) => wayPoint(way, t))
+      .map((t) => pointOnTravelPath(way, t))
       .find(
         (point) =>
-          distance(point, wayPoint(way, 1)) > HOP_RADIUS + 6 &&
+          distance(point, pointOnTravelPath(way, 1)) > HOP_RADIUS + 6 &&
           taken.every((one) => distance(one.at, point) > one.radius + HOP_RADIUS),
       )
     if (at) taken.push({ at, radius: HOP_RADIUS })
-    return { number, path: wayPath(way), at }
+    return { number, path: travelPathToSvg(way), at }
   })
 }
 
@@ -67,9 +67,9 @@ export function capsuleMarks(
   plan: Plan,
   hops: readonly HopMark[],
   zoom: number,
-): DrawnMessage<Way>[] {
-  const shown = shownMessages(frame)
-    .sort((a, b) => byImportance(a.look, b.look))
+): DrawnMessage<TravelPath>[] {
+  const shown = visibleMessages(frame)
+    .sort((a, b) => byMessageImportance(a.look, b.look))
     .slice(0, MOST)
     .flatMap(({ record, look }) => {
       const [from, to] = [plan.marks.get(record.from as DhtId), plan.marks.get(record.to as DhtId)]
@@ -80,9 +80,9 @@ export function capsuleMarks(
       return {
         mark: { ...look, id: record.id, label: words },
         isAside: message.kind === 'ack' && look.tone !== 'lost',
-        width: words.length * CAPSULE.character + CAPSULE.padding,
+        width: words.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding,
         way,
-        curveAt: (depth: number) => way((DEPTHS as readonly number[]).indexOf(depth)),
+        curveAt: (depth: number) => way((MESSAGE_CURVE_DEPTHS as readonly number[]).indexOf(depth)),
       }
     })
   const worded = shown.filter(({ isAside }) => !isAside)
@@ -95,7 +95,7 @@ export function capsuleMarks(
   const half = Math.max(0, ...labelled.map(({ width }) => width / 2))
   const { x, y, width, height } = plan.area
   const places = placeCapsules(labelled, {
-    height: CAPSULE.height,
+    height: MESSAGE_CAPSULE_SIZE.height,
     nodes: [
       ...obstacles(plan),
       ...(plan.spots ?? []).slice(0, MOST_SPOTS).map(({ at }) => ({ at, radius: 4 })),
@@ -104,8 +104,8 @@ export function capsuleMarks(
     area: {
       left: x + half,
       right: x + width - half,
-      top: y + CAPSULE.height / 2,
-      bottom: y + height - CAPSULE.height / 2,
+      top: y + MESSAGE_CAPSULE_SIZE.height / 2,
+      bottom: y + height - MESSAGE_CAPSULE_SIZE.height / 2,
     },
     neverCovers: true,
   })
@@ -119,23 +119,27 @@ export function capsuleMarks(
 }
 
 /** Places an unlabeled message on its curve, away from hop numbers and from any edge where the curve wraps around. */
-function dotOn<W extends Way>(curve: W, hops: readonly HopMark[]): CapsulePlace<W> {
+function dotOn<W extends TravelPath>(curve: W, hops: readonly HopMark[]): CapsulePlacement<W> {
   const rests = 'pieces' in curve && curve.pieces.length > 1 ? [0.3, 0.7] : [0.5, 0.7, 0.3]
   const isClear = (t: number) =>
-    hops.every(({ at }) => at === undefined || distance(at, wayPoint(curve, t)) > HOP_RADIUS + 6)
+    hops.every(({ at }) => at === undefined || distance(at, pointOnTravelPath(curve, t)) > HOP_RADIUS + 6)
   return { curve, rest: rests.find(isClear) ?? 0.8, small: true }
 }
 
 /** Returns the boxes that hop numbers and message capsules cover, in pixels before zoom. */
-export function coveredBy(hops: readonly HopMark[], messages: readonly DrawnMessage<Way>[], zoom: number): Patch[] {
+export function coveredBy(
+  hops: readonly HopMark[],
+  messages: readonly DrawnMessage<TravelPath>[],
+  zoom: number,
+): Patch[] {
   const disc = { width: 2 * HOP_RADIUS, height: 2 * HOP_RADIUS }
   return [
     ...hops.flatMap(({ at }) => (at ? { at, ...disc } : [])),
     ...messages.map(({ curve, rest, small, width }) => {
-      const { x, y } = wayPoint(curve, rest)
+      const { x, y } = pointOnTravelPath(curve, rest)
       return {
         at: { x: x / zoom, y: y / zoom },
-        ...(small ? disc : { width: width / zoom, height: CAPSULE.height }),
+        ...(small ? disc : { width: width / zoom, height: MESSAGE_CAPSULE_SIZE.height }),
       }
     }),
   ]
@@ -147,10 +151,12 @@ export function coveredBy(hops: readonly HopMark[], messages: readonly DrawnMess
  */
 function shortened(message: OverlayMessage, room: number): string {
   const words = formatOverlayMessage(message)
-  return words.length * CAPSULE.character < Math.min(150, room / 5) ? words : formatShortOverlayMessage(message)
+  return words.length * MESSAGE_CAPSULE_SIZE.character < Math.min(150, room / 5)
+    ? words
+    : formatShortOverlayMessage(message)
 }
 
-function loopAt({ at: { x, y }, height }: PeerMark): Curve {
+function loopAt({ at: { x, y }, height }: PeerMark): BezierCurve {
   const top = y - height / 2
   return {
     from: { x: x - 8, y: top },
@@ -160,8 +166,8 @@ function loopAt({ at: { x, y }, height }: PeerMark): Curve {
   }
 }
 
-function enlarged(way: Curve | Wrapped, zoom: number): Way {
-  const larger = (curve: Curve) => mapCurve(curve, ({ x, y }) => ({ x: x * zoom, y: y * zoom }))
+function enlarged(way: BezierCurve | WrappedCurve, zoom: number): TravelPath {
+  const larger = (curve: BezierCurve) => mapCurve(curve, ({ x, y }) => ({ x: x * zoom, y: y * zoom }))
   return 'pieces' in way
     ? { pieces: way.pieces.map((piece) => ({ ...piece, curve: larger(piece.curve) })) }
     : larger(way)

@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
-import type { Box, Point } from '../../../scene/geometry.ts'
-import { pair, round } from '../../../scene/geometry.ts'
+import type { PixelRect, Point } from '../../../scene/geometry.ts'
+import { formatSvgPoint, roundToTenth } from '../../../scene/geometry.ts'
 
 /** An edge of the tree. It runs up or down from a branch point, then to the right. */
 export interface TreeEdge {
@@ -30,7 +30,7 @@ export interface Tree {
  * @param ids At least one ID, in ascending order.
  * @param gutter The width to the left of the leaves that is kept free of branch points.
  */
-export function treeOf(ids: readonly DhtId[], bits: number, box: Box, key?: DhtId, gutter = 0): Tree {
+export function treeOf(ids: readonly DhtId[], bits: number, box: PixelRect, key?: DhtId, gutter = 0): Tree {
   const shared = (a: DhtId, b: DhtId) => sharedPrefixLength(a, b, { bits, digitBits: 1 })
   const levels = ids.slice(1).reduce((most, id, i) => Math.max(most, shared(id, ids[i] as DhtId) + 1), 1)
   const pitch = box.height / ids.length
@@ -58,15 +58,18 @@ export function treeOf(ids: readonly DhtId[], bits: number, box: Box, key?: DhtI
       for (const bit of [0, 1] as const) {
         const { x, y } = ends[bit]
         const leadsToKey = common >= parting && common > parting === (bit === 0)
-        const fork = `M${pair(at)}V${round(y)}`
-        edges.push({ path: `${fork}H${round(x)}`, bit, bitAt: { x: at.x + level / 2, y }, leadsToKey })
+        const fork = `M${formatSvgPoint(at)}V${roundToTenth(y)}`
+        edges.push({ path: `${fork}H${roundToTenth(x)}`, bit, bitAt: { x: at.x + level / 2, y }, leadsToKey })
         if (leadsToKey && way) way = { ...way, path: `${fork}L${way.path.slice(1)}` }
       }
     }
-    if (key === low && first === last) way = { path: `M${pair(at)}`, at }
+    if (key === low && first === last) way = { path: `M${formatSvgPoint(at)}`, at }
     else if (key !== undefined && common >= depth && common < parting) {
       const end = { x: xOf(common) + level / 3, y: yOf(key < low ? first - 0.5 : last + 0.5) }
-      way = { path: `M${pair({ x: xOf(common), y: at.y })}V${round(end.y)}H${round(end.x)}`, at: end }
+      way = {
+        path: `M${formatSvgPoint({ x: xOf(common), y: at.y })}V${roundToTenth(end.y)}H${roundToTenth(end.x)}`,
+        at: end,
+      }
     }
     return at
   }

@@ -1,7 +1,7 @@
 import { CAN_SIDE_LENGTH, formatCanPoint, getCanPoint } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import { LINE, lastThatFit, SMALL } from '../drawing/plan.ts'
 import { distanceLeft, distanceText } from '../picture/progress.ts'
 import type { Quest } from '../picture/quest.ts'
@@ -19,12 +19,12 @@ export function CanDistances({
 }: {
   request: Quest
   rules: OverlaySettings
-  box: Box
+  box: PixelRect
 }) {
   const { task, hops } = request
   const top = y + 3 * LINE + 22
   const { shown, earlier } = lastThatFit(hops, (y + height - top + 16) / PITCH)
-  const names = textWidth(String(2 ** rules.bits - 1), SMALL) + 12
+  const names = estimateTextWidth(String(2 ** rules.bits - 1), SMALL) + 12
   const scale = Math.max(0, width - names - 36) / ((CAN_SIDE_LENGTH / 2) * Math.sqrt(rules.dimensions))
   const point = getCanPoint(task.key, rules)
   return (

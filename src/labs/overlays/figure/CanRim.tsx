@@ -1,6 +1,6 @@
 import { CAN_AXES, CAN_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import type { CanPlan } from '../drawing/canPlan.ts'
 import { RIM } from '../drawing/canPlan.ts'
 import { boxPath } from '../drawing/curves.ts'
@@ -29,7 +29,7 @@ export function CanRim({ plan: { square, tiles, slice }, dimensions }: { plan: C
       <path className={styles.rim} d={beyond.map(({ cell }) => boxPath(cell)).join('')} />
       {beyond.map(
         ({ id, cell }, i) =>
-          textWidth(String(id), SMALL) + 3 < cell.width &&
+          estimateTextWidth(String(id), SMALL) + 3 < cell.width &&
           cell.height >= LINE && (
             <Words key={i} {...centreOf(cell)} anchor="middle" tone="faint">
               {id}
@@ -58,7 +58,7 @@ export function CanRim({ plan: { square, tiles, slice }, dimensions }: { plan: C
 }
 
 /** A note beside the square. It explains why some nodes are drawn there or, if there are none, explains the border. */
-export function CanMargin({ plan: { aside, slice }, box }: { plan: CanPlan; box: Box }) {
+export function CanMargin({ plan: { aside, slice }, box }: { plan: CanPlan; box: PixelRect }) {
   const lines = aside
     ? [slice.length > 0 ? 'Not in this slice' : 'No zone yet']
     : box.width > 270

@@ -3,7 +3,7 @@ import type { CanState } from '../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
 import { subtractZone } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../protocols/overlays/messages.ts'
-import { textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
 import type { CanPlan, Tile } from '../drawing/canPlan.ts'
 import { isInSlice, zonesOf } from '../drawing/canPlan.ts'
 import { boxPath } from '../drawing/curves.ts'
@@ -64,7 +64,7 @@ export function FurtherZones({ plan: { tiles, marks } }: { plan: CanPlan }) {
       mark === undefined ||
       isInBox(box, mark.at) ||
       box.height < 56 ||
-      textWidth(`${id}’s`, SMALL) + 8 > box.width
+      estimateTextWidth(`${id}’s`, SMALL) + 8 > box.width
     )
       return null
     return <Words key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong">{`${id}’s`}</Words>

@@ -1,8 +1,8 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import { digitBoxes } from '../drawing/digitBoxes.ts'
 import { SMALL } from '../drawing/plan.ts'
 import type { Tree } from '../drawing/tree.ts'
@@ -26,7 +26,7 @@ export function KademliaDistances({
   request: Quest
   rules: OverlaySettings
   tree: Tree
-  box: Box
+  box: PixelRect
 }) {
   const {
     task: { key },
@@ -35,7 +35,7 @@ export function KademliaDistances({
   } = request
   const right = box.x + box.width - 6
   // For long IDs, the leading bits are more informative than a decimal distance, so the distance column is omitted.
-  const sums = bits <= 16 ? Math.max(32, textWidth(String(2 ** bits), SMALL) + 8) : 0
+  const sums = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), SMALL) + 8) : 0
   const states = box.width > 204 ? 84 : 0
   const room = box.width - 6 - sums - states
   const pitch = Math.max(14, Math.min(25, room / bits))

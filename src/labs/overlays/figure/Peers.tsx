@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
-import { pair } from '../../../scene/geometry.ts'
-import { crossPath } from '../../../scene/spaceTime.ts'
+import { formatSvgPoint } from '../../../scene/geometry.ts'
+import { lossCrossPath } from '../../../scene/spaceTime.ts'
 import { diamondPath } from '../drawing/curves.ts'
 import type { PeerMark, Plan } from '../drawing/plan.ts'
 import { nameSize } from '../drawing/plan.ts'
@@ -59,13 +59,13 @@ function PeerShape({
   return (
     <g
       className={`${styles.peer} ${styles[status] ?? ''} ${isActive ? styles.active : ''} ${isUnknown ? styles.stranger : ''}`}
-      transform={`translate(${pair(at)})`}
+      transform={`translate(${formatSvgPoint(at)})`}
       data-node={status === 'absent' ? undefined : id}
       data-standing={status}
     >
       {isChosen && <rect className={styles.halo} {...pill(4)} />}
       <rect className={styles.disc} {...pill(0)} />
-      {status === 'down' && <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, height / 2)} />}
+      {status === 'down' && <path className={styles.cross} d={lossCrossPath({ x: 0, y: 0 }, height / 2)} />}
       {isNamed && (
         <text dy="0.35em" fontSize={nameSize(height)}>
           {id}

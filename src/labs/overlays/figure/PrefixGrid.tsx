@@ -1,5 +1,5 @@
 import { formatIdDigits, getDigitBase } from '../../../protocols/overlays/prefix/digits.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import { LINE } from '../drawing/plan.ts'
 import { centreOf } from '../drawing/torus.ts'
 import type { GridRow } from '../picture/grid.ts'
@@ -14,7 +14,7 @@ const NAMES = 60
  * Draws the focused node's routing table. If not all rows fit, the visible rows include the row that was used or
  * changed.
  */
-export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture: Picture; box: Box }) {
+export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture: Picture; box: PixelRect }) {
   const { rules, focusedNode } = picture
   const { rows, more } = gridOf(picture)
   const top = y + 2 * LINE + 4
@@ -65,7 +65,7 @@ export function PrefixGrid({ picture, box: { x, y, width, height } }: { picture:
   )
 }
 
-function Row({ row: { id, label, cells, isUsed }, box, columns }: { row: GridRow; box: Box; columns: number }) {
+function Row({ row: { id, label, cells, isUsed }, box, columns }: { row: GridRow; box: PixelRect; columns: number }) {
   const pitch = (box.width - NAMES) / columns
   const { y } = centreOf(box)
   return (

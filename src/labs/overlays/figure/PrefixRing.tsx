@@ -1,8 +1,8 @@
 import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
 import { getLeafSetRange } from '../../../protocols/overlays/pastry/routing.ts'
 import { formatIdDigits, getDigitBase } from '../../../protocols/overlays/prefix/digits.ts'
-import { distance, pair } from '../../../scene/geometry.ts'
-import { angleOf, arcPath, polar } from '../../../scene/ring.ts'
+import { distance, formatSvgPoint } from '../../../scene/geometry.ts'
+import { ringAngleOf, ringBandPath, ringPointAtAngle } from '../../../scene/ring.ts'
 import type { PrefixPlan } from '../drawing/prefixPlan.ts'
 import type { Picture } from '../picture/picture.ts'
 import styles from './figure.module.css'
@@ -21,28 +21,31 @@ export function PrefixRing({
   plan: PrefixPlan
   leaves: boolean
 }) {
-  const spotOf = (id: number, offset = 0) => polar(ring, angleOf(ring, spread(id)), offset)
+  const spotOf = (id: number, offset = 0) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)), offset)
   const part = ring.size / getDigitBase(rules)
   const firsts = Array.from({ length: getDigitBase(rules) }, (_, digit) => digit * part)
   const range = leaves && rules.overlay === 'pastry' ? getLeafSetRange(after as PastryState) : undefined
   const ticks = (isUp: boolean) =>
     crowd
       .filter((id) => (frame.status(id) === 'up') === isUp)
-      .map((id) => `M${pair(spotOf(id, isUp ? -6 : -13))}L${pair(spotOf(id, isUp ? 6 : -6))}`)
+      .map((id) => `M${formatSvgPoint(spotOf(id, isUp ? -6 : -13))}L${formatSvgPoint(spotOf(id, isUp ? 6 : -6))}`)
       .join('')
   const sought = request && spotOf(request.task.key, 25)
   return (
     <>
-      <g transform={`translate(${pair(ring.centre)})`}>
+      <g transform={`translate(${formatSvgPoint(ring.centre)})`}>
         {firsts.map((first, i) => (
           <path
             key={first}
             className={i % 2 ? styles.oddArc : styles.evenArc}
-            d={arcPath(ring, spread(first - 0.5), spread(first + part - 0.5))}
+            d={ringBandPath(ring, spread(first - 0.5), spread(first + part - 0.5))}
           />
         ))}
         {range && (
-          <path className={styles.leafArc} d={arcPath({ ...ring, zoom: 0.3 }, spread(range[0]), spread(range[1]))} />
+          <path
+            className={styles.leafArc}
+            d={ringBandPath({ ...ring, zoom: 0.3 }, spread(range[0]), spread(range[1]))}
+          />
         )}
       </g>
       <path className={styles.crowd} d={ticks(true)} strokeWidth={crowd.length > 200 ? 0.4 : 2} />

@@ -1,8 +1,8 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDigitBase, getIdDigitCount } from '../../../protocols/overlays/prefix/digits.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import { digitBoxes } from '../drawing/digitBoxes.ts'
 import { lastThatFit, SMALL } from '../drawing/plan.ts'
 import type { Quest } from '../picture/quest.ts'
@@ -20,12 +20,12 @@ export function PrefixWay({
 }: {
   request: Quest
   rules: OverlaySettings
-  box: Box
+  box: PixelRect
 }) {
   const { task, hops } = request
   const line = Math.max(24, Math.min(36, height / 5.2))
   const { shown, earlier } = lastThatFit(hops, height / line - 1)
-  const names = textWidth(`key ${2 ** rules.bits - 1}`, SMALL) + 14
+  const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, SMALL) + 14
   const room = Math.max(60, width - names - 116)
   const pitch = Math.max(15, Math.min(line - 4, room / getIdDigitCount(rules)))
   const most = Math.min(getIdDigitCount(rules), Math.floor(room / pitch + 0.01))

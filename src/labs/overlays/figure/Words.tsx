@@ -1,4 +1,4 @@
-import { fitText, textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { SMALL } from '../drawing/plan.ts'
 import styles from './figure.module.css'
@@ -28,4 +28,4 @@ export function Words({
 
 /** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
 export const firstFitting = (room: number, ...wordings: string[]): string =>
-  wordings.find((one) => textWidth(one, SMALL) <= room) ?? (wordings.at(-1) as string)
+  wordings.find((one) => estimateTextWidth(one, SMALL) <= room) ?? (wordings.at(-1) as string)

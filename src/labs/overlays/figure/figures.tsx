@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import type { Box } from '../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import type { PixelRect } from '../../../scene/geometry.ts'
 import { canPlan, canRooms } from '../drawing/canPlan.ts'
 import { kademliaColumns, kademliaPlan } from '../drawing/kademliaPlan.ts'
 import type { Patch, Plan } from '../drawing/plan.ts'
@@ -28,7 +28,7 @@ export interface Composition {
   foreground?(covered: readonly Patch[]): ReactNode
 }
 
-type Composer = (picture: Picture, room: Box, layers: Layers) => Composition
+type Composer = (picture: Picture, room: PixelRect, layers: Layers) => Composition
 
 const square: Composer = (picture, room, layers) => {
   const { rules, request } = picture
@@ -67,7 +67,7 @@ const tree: Composer = (picture, room, layers) => {
     background: (
       <>
         <Words x={room.x} y={y}>
-          {firstFitting(end - room.x - textWidth(`key ${2 ** rules.bits}`, SMALL) - 16, ...wordings)}
+          {firstFitting(end - room.x - estimateTextWidth(`key ${2 ** rules.bits}`, SMALL) - 16, ...wordings)}
         </Words>
         {layers.contacts && <KademliaBands bands={plan.bands} bits={rules.bits} labelWidth={root - room.x - 10} />}
         <KademliaTree tree={plan.tree} request={request} />

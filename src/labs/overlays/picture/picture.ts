@@ -6,8 +6,8 @@ import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/rules.ts'
-import type { Focus } from '../../../scene/focus.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import type { FrameFocus } from '../../../scene/focus.ts'
+import { frameFocus } from '../../../scene/focus.ts'
 import type { Quest } from './quest.ts'
 import { questOf } from './quest.ts'
 
@@ -15,7 +15,7 @@ import { questOf } from './quest.ts'
 export interface Picture {
   readonly frame: Frame<OverlayPeer>
   readonly rules: OverlaySettings
-  readonly focus: Focus
+  readonly focus: FrameFocus
   /** The nodes that exist in this frame, in ascending order. */
   readonly ids: readonly DhtId[]
   /**
@@ -37,7 +37,7 @@ export interface Picture {
 export function pictureOf(frame: Frame<OverlayPeer>, selected?: Address): Picture {
   const ids = sortIdsAscending(frame.addresses as DhtId[])
   const { rules } = frame.state(ids[0] as DhtId) as OverlayPeer
-  const focus = focusOf(frame)
+  const focus = frameFocus(frame)
   const quest = questOf(frame, rules)
   const exists = (id: Address | null | undefined): id is DhtId => id != null && frame.status(id) !== undefined
   const chosen = exists(selected) ? selected : undefined
@@ -66,7 +66,7 @@ export function pictureOf(frame: Frame<OverlayPeer>, selected?: Address): Pictur
  * state changed.
  */
 function actorOf(
-  { lastStep, changes }: Focus,
+  { lastStep, changes }: FrameFocus,
   quest: Quest | undefined,
   { overlay }: OverlaySettings,
 ): Address | null | undefined {

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type Curve, pointAt } from '../../../scene/geometry.ts'
-import { byImportance, shownMessages } from '../../../scene/messages.ts'
+import { type BezierCurve, pointOnCurve } from '../../../scene/geometry.ts'
+import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import { type ReadPolicy, shortLabel } from '../words.ts'
 import type { StageLayout } from './layout.ts'
@@ -33,8 +33,8 @@ export function capsules(
   read: ReadPolicy = 'none',
 ): DrawnMessage[] {
   const onWay = new Map<string, number>()
-  const shown = shownMessages(frame)
-  const first = shown.map(({ look }) => look).sort(byImportance)[0]
+  const shown = visibleMessages(frame)
+  const first = shown.map(({ look }) => look).sort(byMessageImportance)[0]
   const drawn = shown.flatMap(({ record, look }): DrawnMessage[] => {
     const curve = wayBetween(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
     if (curve === undefined) return []
@@ -58,7 +58,7 @@ export function capsules(
     ]
   })
   // The message that the narration describes is drawn on top.
-  return apart(drawn.toSorted(byImportance).reverse(), layout, taken)
+  return apart(drawn.toSorted(byMessageImportance).reverse(), layout, taken)
 }
 
 /** The height of a capsule and the size of a dot, including a small margin, before zoom. */
@@ -95,7 +95,7 @@ function apart(drawn: readonly DrawnMessage[], { zoom }: StageLayout, labels: re
 }
 
 const roomAt = ({ curve, small, width }: DrawnMessage, rest: number, zoom: number): Room => ({
-  ...pointAt(curve, rest),
+  ...pointOnCurve(curve, rest),
   width: small ? DOT * zoom : width,
   height: (small ? DOT : HEIGHT) * zoom,
 })
@@ -112,7 +112,7 @@ function placesAlong(rest: number): number[] {
 }
 
 /** Returns the position at which a path crosses a partition line, as a fraction of the path. */
-function cutPart(curve: Curve, layout: StageLayout): number | undefined {
+function cutPart(curve: BezierCurve, layout: StageLayout): number | undefined {
   const cut = cutOn(curve, layout)
   return cut && (cut - curve.from.x) / (curve.to.x - curve.from.x)
 }
@@ -121,7 +121,7 @@ function cutPart(curve: Curve, layout: StageLayout): number | undefined {
  * Returns a message's resting position: near the replica in both directions, and behind earlier messages on the same
  * path.
  */
-function restOf(layout: StageLayout, record: MessageRecord, curve: Curve, before: number): number {
+function restOf(layout: StageLayout, record: MessageRecord, curve: BezierCurve, before: number): number {
   if (!isAsked(record, layout)) return Math.max(LEAST, 0.5 - ((before * BEHIND) % 0.5))
   const back = (before * BEHIND) % REST
   const isSent = layout.boxes.has(record.from as QuorumNodeName)
@@ -134,6 +134,6 @@ function restOf(layout: StageLayout, record: MessageRecord, curve: Curve, before
 }
 
 /** Returns the fraction of the path that a capsule needs to stay clear of the client's box. */
-function offBox({ from, to }: Curve, zoom: number): number {
+function offBox({ from, to }: BezierCurve, zoom: number): number {
   return Math.min(1, ((HEIGHT / 2 - 1) * zoom) / Math.max(1, Math.abs(to.y - from.y)))
 }

@@ -1,4 +1,4 @@
-import { type Point, pair } from '../../../scene/geometry.ts'
+import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
 import type { Side } from '../picture/sides.ts'
 import type { StageLayout } from './layout.ts'
 
@@ -41,5 +41,5 @@ function tornLine(x: number, height: number, zoom: number): string {
     x: x + (i % 2 === 0 ? -1 : 1) * TOOTH.width * zoom,
     y: (i / teeth) * height,
   }))
-  return `M${points.map(pair).join('L')}`
+  return `M${points.map(formatSvgPoint).join('L')}`
 }

@@ -4,7 +4,7 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { listVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
 import { fitText } from '../../../scene/fitText.ts'
-import { changeOf, type Focus } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import type { Cast } from '../picture/row.ts'
 import type { SchemeNote } from '../picture/schemeNotes.ts'
@@ -59,7 +59,7 @@ const NOTE_LETTER = 7.2
 /** A frame with the derived data that all shapes need. */
 export interface Scene {
   readonly frame: Frame<unknown>
-  readonly focus: Focus
+  readonly focus: FrameFocus
   readonly shown: Shown
   readonly cast: Cast
   readonly layout: StageLayout
@@ -87,7 +87,7 @@ export function replicaMark(
   const standing = isDown || isOther ? undefined : standingOf(frame, shown.get, missed, name, copy)
   const age = ageOf(copy, latest)
   const isMissed = standing?.isMissed ?? false
-  const change = isOther ? undefined : changeOf(focus, name, 'copies')
+  const change = isOther ? undefined : findFocusedChange(focus, name, 'copies')
   const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
   const hint = hintMark(state?.hints ?? [], layout)
   const fitted = (value: string) => fitText(value, VALUE_WIDTH * layout.radius, SMALLEST * Math.max(1, layout.zoom))

@@ -1,4 +1,4 @@
-import { type Point, pair } from '../../../scene/geometry.ts'
+import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
 import type { StageLayout } from './layout.ts'
 import { reachOf } from './setReach.ts'
 
@@ -72,7 +72,7 @@ function rounded(points: readonly Point[], radius: number): string {
     const before = points[(i - 1 + points.length) % points.length] as Point
     const after = points[(i + 1) % points.length] as Point
     const start = towards(point, before, radius)
-    return `${i === 0 ? 'M' : 'L'}${pair(start)}Q${pair(point)} ${pair(towards(point, after, radius))}`
+    return `${i === 0 ? 'M' : 'L'}${formatSvgPoint(start)}Q${formatSvgPoint(point)} ${formatSvgPoint(towards(point, after, radius))}`
   })
   return `${parts.join('')}Z`
 }

@@ -1,12 +1,12 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type Curve, lerp, type Point, shortOf } from '../../../scene/geometry.ts'
+import { type BezierCurve, lerp, type Point, pointBeforeEnd } from '../../../scene/geometry.ts'
 import type { BoxPlace, StageLayout } from './layout.ts'
 
 /**
  * Returns the path of a message from its sender to its receiver: between a client and a replica, or between two
  * replicas.
  */
-export function wayBetween(from: QuorumNodeName, to: QuorumNodeName, layout: StageLayout): Curve | undefined {
+export function wayBetween(from: QuorumNodeName, to: QuorumNodeName, layout: StageLayout): BezierCurve | undefined {
   const { positions, boxes } = layout
   const [start, end] = [positions.get(from), positions.get(to)]
   if (start !== undefined && end !== undefined) return arcBetween(start, end, layout)
@@ -29,7 +29,7 @@ const CAPSULE = 17
 /**
  * Returns an arc over the replicas in between. The right-to-left arc is flatter, so that both directions stay visible.
  */
-function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }: StageLayout): Curve {
+function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }: StageLayout): BezierCurve {
   const [right, apart] = [to.x >= from.x, Math.abs(to.x - from.x)]
   const lean = 0.6 * radius * (right ? 1 : -1)
   const top = 0.86 * radius
@@ -46,9 +46,9 @@ function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }
 
 /** Returns the point at which a path meets a replica. A path from below ends under the replica's name. */
 function shoreOf(replica: Point, door: Point, { radius, below, zoom }: StageLayout): Point {
-  if (door.y < replica.y) return shortOf(door, replica, radius + 4 * zoom)
+  if (door.y < replica.y) return pointBeforeEnd(door, replica, radius + 4 * zoom)
   const under = { x: replica.x, y: replica.y + radius + below }
-  return shortOf(door, under, 2 * zoom)
+  return pointBeforeEnd(door, under, 2 * zoom)
 }
 
 /**

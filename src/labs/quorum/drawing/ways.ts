@@ -3,7 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type Curve, type Point, pointAt } from '../../../scene/geometry.ts'
+import { type BezierCurve, type Point, pointOnCurve } from '../../../scene/geometry.ts'
 import { messagesOf } from '../picture/operationMessages.ts'
 import type { Shown } from '../picture/shown.ts'
 import { type ReadPolicy, shortLabel } from '../words.ts'
@@ -17,7 +17,7 @@ export interface WayMark {
   readonly name: string
   /** The id of the message. */
   readonly message: MessageId
-  readonly curve: Curve
+  readonly curve: BezierCurve
   readonly tone: 'plain' | 'lost'
   /**
    * The label on the arrow: whether a write was acknowledged or refused, the returned value, or the message that was
@@ -144,10 +144,10 @@ const replyName = ({ message }: MessageRecord, replica: Address) => `${(message 
 type Mark = Omit<WayMark, 'name' | 'message' | 'curve'>
 
 /** Returns the x coordinate at which a path crosses a line of the current partition, if any. */
-export const cutOn = ({ from, to }: Curve, { partitionXs }: StageLayout): number | undefined =>
+export const cutOn = ({ from, to }: BezierCurve, { partitionXs }: StageLayout): number | undefined =>
   partitionXs.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
 
-function lostMark(record: MessageRecord, curve: Curve, layout: StageLayout, isWordy: boolean): Mark {
+function lostMark(record: MessageRecord, curve: BezierCurve, layout: StageLayout, isWordy: boolean): Mark {
   const { x } = curve.to
   const cut = cutOn(curve, layout)
   // The zigzag line already explains the loss, so no label is needed.
@@ -155,7 +155,7 @@ function lostMark(record: MessageRecord, curve: Curve, layout: StageLayout, isWo
     return {
       tone: 'lost',
       label: '',
-      labelAt: pointAt(curve, (cut - curve.from.x) / (x - curve.from.x)),
+      labelAt: pointOnCurve(curve, (cut - curve.from.x) / (x - curve.from.x)),
       labelTone: 'lost',
     }
   const message = record.message as QuorumMessage
@@ -166,8 +166,8 @@ function lostMark(record: MessageRecord, curve: Curve, layout: StageLayout, isWo
 }
 
 /** Returns the point on the path at the fraction that `fractionClearOfOutlines` computes. */
-function clearOfOutline(curve: Curve, part: number, replica: QuorumNodeName, layout: StageLayout): Point {
-  return pointAt(curve, clearPart(curve, part, replica, layout))
+function clearOfOutline(curve: BezierCurve, part: number, replica: QuorumNodeName, layout: StageLayout): Point {
+  return pointOnCurve(curve, clearPart(curve, part, replica, layout))
 }
 
 /**
@@ -175,7 +175,7 @@ function clearOfOutline(curve: Curve, part: number, replica: QuorumNodeName, lay
  * is clear of the quorum outlines. `half` is half the item's height.
  */
 export function clearPart(
-  { from, to }: Curve,
+  { from, to }: BezierCurve,
   part: number,
   replica: QuorumNodeName,
   { positions, radius, below, zoom, low }: StageLayout,
@@ -199,7 +199,7 @@ export const replicaOf = ({ from, to }: MessageRecord, { positions }: StageLayou
  */
 function arrivedMark(
   record: MessageRecord,
-  curve: Curve,
+  curve: BezierCurve,
   layout: StageLayout,
   isWordy: boolean,
   reply: 'acked' | 'refused' | undefined,
@@ -222,7 +222,7 @@ function arrivedMark(
     }
   }
   if (message.kind === 'request')
-    return { tone: 'plain', label: '', labelAt: pointAt(curve, ACK_AT), labelTone: 'plain' }
+    return { tone: 'plain', label: '', labelAt: pointOnCurve(curve, ACK_AT), labelTone: 'plain' }
   if (message.kind !== 'answer' && message.kind !== 'reply') return undefined
   const labelAt = clearOfOutline(curve, ANSWER_AT, record.from as QuorumNodeName, layout)
   return { tone: 'plain', label: shortLabel(message), labelAt, labelTone: 'plain' }

@@ -1,7 +1,7 @@
 import { type PointerEvent, useState } from 'react'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type Point, pair } from '../../../scene/geometry.ts'
-import { perform } from '../../../store/perform.ts'
+import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
+import { performAction } from '../../../store/perform.ts'
 import { useSession } from '../../../store/session.ts'
 import { useCutting } from '../cutting.ts'
 import { groupsBeside } from '../drawing/cutLine.ts'
@@ -26,7 +26,7 @@ export function CutGesture({ layout }: { layout: StageLayout }) {
     if (line === undefined || frame === undefined) return
     const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !layout.positions.has(name))
     const groups = groupsBeside(line.from, to, layout, clients)
-    if (groups !== undefined) perform({ do: 'partition', groups })
+    if (groups !== undefined) performAction({ do: 'partition', groups })
     arm(false)
   }
   return (
@@ -48,7 +48,7 @@ export function CutGesture({ layout }: { layout: StageLayout }) {
     >
       {line && (
         <svg className={styles.line} aria-hidden="true">
-          <path d={`M${pair(line.from)}L${pair(line.to)}`} />
+          <path d={`M${formatSvgPoint(line.from)}L${formatSvgPoint(line.to)}`} />
         </svg>
       )}
     </div>

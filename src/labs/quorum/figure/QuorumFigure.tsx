@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { curvePath, pair } from '../../../scene/geometry.ts'
+import { curveToSvgPath, formatSvgPoint } from '../../../scene/geometry.ts'
 import { useView } from '../../../store/view.ts'
 import type { BoxMark } from '../drawing/boxMarks.ts'
 import type { QuorumMarks } from '../drawing/marks.ts'
@@ -112,7 +112,7 @@ function Way({ way, zoom }: { way: WayMark; zoom: number }) {
     return (
       <path
         className={styles.way}
-        d={curvePath(way.curve)}
+        d={curveToSvgPath(way.curve)}
         strokeWidth={1.5 * zoom}
         markerEnd="url(#head-route)"
         data-way={way.name}
@@ -124,7 +124,7 @@ function Way({ way, zoom }: { way: WayMark; zoom: number }) {
   const arm = 5.5 * zoom
   return (
     <g className={styles.lostWay} strokeWidth={1.75 * zoom} data-way={way.name} data-lost="true" data-marked={marked}>
-      <path className={styles.lostLine} d={`M${pair(curve.from)}L${pair(labelAt)}`} />
+      <path className={styles.lostLine} d={`M${formatSvgPoint(curve.from)}L${formatSvgPoint(labelAt)}`} />
       <path
         className={styles.lostCross}
         strokeWidth={2.5 * zoom}

@@ -1,4 +1,4 @@
-import { textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
 import type { HintMark } from '../drawing/hintMarks.ts'
 import { type ReplicaMark, VALUE_WIDTH } from '../drawing/replicaMarks.ts'
 import styles from './QuorumFigure.module.css'
@@ -9,7 +9,10 @@ export function Replica({ replica, zoom }: { replica: ReplicaMark; zoom: number 
   const isLarge = radius >= 26 * zoom
   const least = Math.max(13, 13 * zoom)
   // A long value uses a smaller font, so that it fits in the circle.
-  const size = Math.max(least, Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH * radius) / textWidth(replica.value, 1)))
+  const size = Math.max(
+    least,
+    Math.min(22 * zoom, radius * 0.55, (VALUE_WIDTH * radius) / estimateTextWidth(replica.value, 1)),
+  )
   const labelSize = isLarge ? Math.max(14, 16 * zoom) : least
   const isTiny = radius < 11
   const { note } = replica

@@ -8,7 +8,7 @@ import {
 } from '../../../engine/kernel/role.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { takeHold } from '../../../store/hand.ts'
+import { startDrag } from '../../../store/hand.ts'
 import { GhostLine, GhostRing } from '../../../ui/hands/Ghost.tsx'
 import type { Hold } from '../../../ui/hands/hold.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
@@ -27,7 +27,7 @@ const listed = (names: readonly QuorumNodeName[]) =>
 export const MOVE_READ_SET: MenuItem = {
   label: 'Move the read quorum',
   hint: 'Repeat the read on other replicas. You can also drag the dashed outline',
-  run: () => takeHold({ grip: 'read' }),
+  run: () => startDrag({ grip: 'read' }),
 }
 
 /**

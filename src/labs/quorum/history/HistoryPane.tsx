@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { intervalsWithin } from '../../../scene/intervals.ts'
+import { maxIntervalsInWidth } from '../../../scene/intervals.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
 import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
@@ -28,7 +28,7 @@ export function HistoryPane() {
   return <Histories opened={opened} />
 }
 
-function Histories({ opened }: { opened: Opened }) {
+function Histories({ opened }: { opened: OpenRun }) {
   const { recording, length, frame, cursor } = opened
   const [chosen, setChosen] = useState<string>()
   // Recomputed when the recording grows, not at every step.
@@ -75,7 +75,7 @@ function listed(keys: readonly string[], shown: string, isViolated: (key: string
 const FONT = '600 13px "JetBrains Mono"'
 const AROUND = 10
 
-function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string }) {
+function OfKey({ opened, historyKey: key }: { opened: OpenRun; historyKey: string }) {
   const { recording, length, cursor, scenario } = opened
   const [selection, select] = useState<{ of: Scenario; id: OperationId }>()
   // An operation id stays valid across branches, but not across scenarios.
@@ -86,7 +86,7 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
   const fontsReady = useFonts()
   const all = useMemo(() => (length < 0 ? [] : operationsOf(recording, key)), [recording, length, key])
   const verdict = verdictOf(recording, key, cursor)
-  const fit = intervalsWithin(available)
+  const fit = maxIntervalsInWidth(available)
   const drawn = useMemo(() => drawnOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
   const layout = useMemo(
     () => historyLayout(drawn, available, (words) => textWidth(words, FONT, fontsReady) + AROUND),
@@ -124,7 +124,7 @@ function OfKey({ opened, historyKey: key }: { opened: Opened; historyKey: string
 }
 
 /** Highlights the messages of the hovered operation on the stage and the timeline. */
-function usePointing({ recording }: Opened): (id: OperationId | undefined) => void {
+function usePointing({ recording }: OpenRun): (id: OperationId | undefined) => void {
   const mark = useView((view) => view.markMessages)
   // Clear the highlight when the operations are no longer shown.
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the recording its operations go

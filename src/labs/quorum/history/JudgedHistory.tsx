@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'react'
-import { intervalsWithin } from '../../../scene/intervals.ts'
+import { maxIntervalsInWidth } from '../../../scene/intervals.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
 import { textWidth } from '../../../ui/timeline/measureText.ts'
@@ -110,7 +110,7 @@ function OfKey({ history }: { history: KeyHistory }) {
   const available = Math.max(0, (useSize(box)?.width ?? 0) - NAMES)
   const fontsReady = useFonts()
   const marks = useMemo(() => {
-    const near = drawnOperations(operations, verdict, operations[at]?.call ?? 0, intervalsWithin(available))
+    const near = drawnOperations(operations, verdict, operations[at]?.call ?? 0, maxIntervalsInWidth(available))
     const ids = new Set(near.map(({ id }) => id))
     const drawn = operations.filter(({ id }) => ids.has(id))
     const layout = historyLayout(drawn, available, (words) => textWidth(words, FONT, fontsReady) + AROUND)

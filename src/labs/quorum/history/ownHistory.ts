@@ -1,6 +1,6 @@
 import { looksLikeHistory } from '../../../engine/check/readHistory.ts'
 import { useNotices } from '../../../store/notices.ts'
-import { pack, unpack } from '../../../store/pack.ts'
+import { compressForUrl, decompressFromUrl } from '../../../store/pack.ts'
 
 /** A history that the user pasted or opened from a file. */
 export interface OwnHistory {
@@ -24,7 +24,7 @@ export async function addressOfText(name: string, text: string): Promise<string 
 /** Returns the URL state for a history: the compressed history, or the id of an in-memory entry if it is too large. */
 export function addressOf(history: OwnHistory): string {
   const { name, text, initial } = history
-  const packed = text.length > MOST.characters ? undefined : `~${pack({ v: 1, name, text, initial })}`
+  const packed = text.length > MOST.characters ? undefined : `~${compressForUrl({ v: 1, name, text, initial })}`
   if (packed !== undefined && packed.length <= MOST.address) return packed
   const place = `kept-${kept.size + 1}`
   kept.set(place, history)
@@ -45,7 +45,7 @@ export function historyAt(rest: string): OwnHistory | string | undefined {
   if (!/^(?:~|%7E)/i.test(rest)) {
     return kept.get(rest) ?? 'The history was too large to store in the link. Open its file again.'
   }
-  const unpacked = unpack(rest.replace(/^(?:~|%7E)/i, ''), 4 * MOST.characters)
+  const unpacked = decompressFromUrl(rest.replace(/^(?:~|%7E)/i, ''), 4 * MOST.characters)
   const { v, name, text, initial } = Object(unpacked.ok ? unpacked.value : {}) as Record<string, unknown>
   const isSound = v === 1 && [name, text, initial].every((one) => typeof one === 'string')
   return isSound

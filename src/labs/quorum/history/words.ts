@@ -1,7 +1,7 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
 import { mentionClient } from '../../../protocols/quorum/words.ts'
-import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { cut } from '../words.ts'
 import { type ConflictOperation, conflictOf, type Precedence } from './conflict.ts'
@@ -83,7 +83,7 @@ function firstOf({ done: before, next }: Precedence): string {
 }
 
 /** Describes an operation for screen readers: "bob: get → NIL, called at step 10, returned at step 16". */
-export function intervalText(one: HistoryOperation, standing: Standing, places: StepPlaces): string {
+export function intervalText(one: HistoryOperation, standing: Standing, places: StepPositions): string {
   const call = formatStepNumber(places, one.call)
   const asked = `${one.client}: ${standing === 'ok' || standing === 'unknown' ? one.label : one.asked}`
   if (standing === 'future') return `${asked}, will be called at step ${call}`

@@ -1,4 +1,4 @@
-import { pair } from '../../../scene/geometry.ts'
+import { formatSvgPoint } from '../../../scene/geometry.ts'
 import { NodeId } from '../../../ui/NodeId.tsx'
 import type { ShownComparison } from './comparison.ts'
 import styles from './Trees.module.css'
@@ -35,7 +35,11 @@ export function Trees({
         {trees.map(({ nodes, edges }, side) => (
           <g key={side}>
             {edges.map(({ from, to, seen }) => (
-              <path key={`${pair(to)}`} className={seen ? styles.seen : styles.edge} d={`M${pair(from)}L${pair(to)}`} />
+              <path
+                key={`${formatSvgPoint(to)}`}
+                className={seen ? styles.seen : styles.edge}
+                d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`}
+              />
             ))}
             {nodes.map((node) => (
               <Node key={node.path} node={node} radius={radius} />

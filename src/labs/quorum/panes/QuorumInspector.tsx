@@ -12,7 +12,7 @@ import {
 } from '../../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import { formatQuorumCount, formatReplyProgress } from '../../../protocols/quorum/words.ts'
-import { changeOf, type Focus, focusOf } from '../../../scene/focus.ts'
+import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Diff } from '../../../ui/Diff.tsx'
@@ -40,7 +40,7 @@ export function QuorumInspector() {
   if (name === undefined || state === undefined) {
     return <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<ActionBar />} />
   }
-  const focus = focusOf(frame)
+  const focus = frameFocus(frame)
   const config = opened.scenario.config as QuorumConfig
   return (
     <Inspector
@@ -79,8 +79,8 @@ const BUTTONS = 2
 /** More keys or operations than this would make the pane too tall. */
 const MOST = 2
 
-function Replica({ name, state, focus }: { name: QuorumNodeName; state: QuorumReplicaState; focus: Focus }) {
-  const change = changeOf(focus, name, 'copies')
+function Replica({ name, state, focus }: { name: QuorumNodeName; state: QuorumReplicaState; focus: FrameFocus }) {
+  const change = findFocusedChange(focus, name, 'copies')
   const before = (change?.before ?? state.copies) as Record<string, ReplicaValue>
   const after = (change?.after ?? state.copies) as Record<string, ReplicaValue>
   const keys = Object.keys(after)

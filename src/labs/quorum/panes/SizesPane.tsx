@@ -4,7 +4,7 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useSession } from '../../../store/session.ts'
-import { OnSide } from '../../../store/versus/side.ts'
+import { CompareSideContext } from '../../../store/versus/side.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { Slider } from '../../../ui/Slider.tsx'
 import { useMedia } from '../../../ui/timeline/useMedia.ts'
@@ -26,7 +26,7 @@ import box from './Verdict.module.css'
 export function SizesPane() {
   const opened = useSession((session) => session.opened)
   const isLow = useMedia(LOW_SCREEN)
-  const isCompared = use(OnSide) !== undefined
+  const isCompared = use(CompareSideContext) !== undefined
   if (opened === undefined) return null
   const { scenario, frame } = opened
   const trouble = isLow ? troubleAt(opened, shownOf(frame)) : undefined

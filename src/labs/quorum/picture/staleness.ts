@@ -12,7 +12,7 @@ import {
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
 import { compareVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
-import type { StepPlaces } from '../../../scene/stepAxis.ts'
+import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { messagesOf } from './operationMessages.ts'
 import type { ShownGet } from './shown.ts'
@@ -78,7 +78,7 @@ const isOlder = (version: WriteVersion, than: ReplicaValue | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 
 /** Explains in two sentences why a get is stale. */
-export function staleText(get: ShownGet, missed: MissedPut, places: StepPlaces): string {
+export function staleText(get: ShownGet, missed: MissedPut, places: StepPositions): string {
   const { value, acks, returnedStep, isDropped } = missed
   const step = formatStepNumber(places, returnedStep)
   const answer = formatReplicaValue(get.copy ?? undefined)

@@ -1,4 +1,4 @@
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { operationsOf } from '../history/operations.ts'
 import { verdictOf } from '../history/verdict.ts'
 import { whyText } from '../history/words.ts'
@@ -13,7 +13,7 @@ export interface Trouble {
 }
 
 /** Reports that the displayed get is stale, or else that the history of its key is not linearizable. */
-export function troubleAt({ frame, recording, cursor }: Opened, { key, get }: Shown): Trouble | undefined {
+export function troubleAt({ frame, recording, cursor }: OpenRun, { key, get }: Shown): Trouble | undefined {
   const missed = missedBy(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: staleText(get, missed, recording) }

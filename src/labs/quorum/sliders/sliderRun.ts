@@ -1,22 +1,22 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { withGeneratedKeySteps } from '../../../store/builtIn.ts'
-import { runsAs } from '../../../store/editedWords.ts'
+import { scenariosWithGeneratedKeySteps } from '../../../store/builtIn.ts'
+import { producesSameRun } from '../../../store/editedWords.ts'
 import { editScenario } from '../../../store/editScenario.ts'
-import { builtInNameOf, type Opened } from '../../../store/opened.ts'
+import { builtInNameOf, type OpenRun } from '../../../store/opened.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { whenRecorded } from '../../../store/steppingMode.ts'
 import { formatSizeNames, MAX_SLIDER_N } from '../sizes.ts'
 import { SLIDER_SCENARIO, setupEndStep, sliderScenario } from './scenario.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
-withGeneratedKeySteps.add(SLIDER_SCENARIO)
+scenariosWithGeneratedKeySteps.add(SLIDER_SCENARIO)
 
 /** Whether the open run is the worst case for its sizes. Any other edit or any user action makes this false. */
-export function isSliderRun(opened: Opened): boolean {
+export function isSliderRun(opened: OpenRun): boolean {
   const { scenario, branch } = opened
   if (builtInNameOf(opened) !== SLIDER_SCENARIO || branch !== 0) return false
   const config = scenario.config as QuorumConfig
-  return config.n <= MAX_SLIDER_N && runsAs(scenario, sliderScenario(config))
+  return config.n <= MAX_SLIDER_N && producesSameRun(scenario, sliderScenario(config))
 }
 
 /**

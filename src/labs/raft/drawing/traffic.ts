@@ -2,10 +2,18 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { partitionSeparates } from '../../../engine/network/partition.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
 import { raftMessageLabel } from '../../../protocols/raft/words.ts'
-import { CAPSULE, placeCapsules } from '../../../scene/capsules.ts'
+import { MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/capsules.ts'
 import { fitText } from '../../../scene/fitText.ts'
-import { type Curve, distance, lerp, type Point, pointAt, section, shortOf } from '../../../scene/geometry.ts'
-import { byImportance, shownMessages } from '../../../scene/messages.ts'
+import {
+  type BezierCurve,
+  curveSection,
+  distance,
+  lerp,
+  type Point,
+  pointBeforeEnd,
+  pointOnCurve,
+} from '../../../scene/geometry.ts'
+import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { Picture } from '../picture/picture.ts'
 import { cutOf } from './cut.ts'
@@ -16,7 +24,7 @@ const BOWS = [14, 44, -44, 80, -80, 120, -120]
 const PROBES = [0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
 const MOST_WORDED = 4
 
-function wayOf({ nodes, x: { heads } }: Plan, sender: Address, receiver: Address): Curve {
+function wayOf({ nodes, x: { heads } }: Plan, sender: Address, receiver: Address): BezierCurve {
   const ends = [nodes.get(sender), nodes.get(receiver)] as [Seat, Seat]
   // Messages connect to the left end of a client, away from the logs.
   const [a, b] = ends.map((seat) => ({ ...seat, x: seat.x - seat.width / 2 + seat.radius })) as [Seat, Seat]
@@ -24,16 +32,16 @@ function wayOf({ nodes, x: { heads } }: Plan, sender: Address, receiver: Address
   const [middle, length] = [lerp(a, b, 0.5), distance(a, b) || 1]
   const ways = BOWS.map((bow) => {
     const control = { x: middle.x - (bow * (b.y - a.y)) / length, y: middle.y + (bow * (b.x - a.x)) / length }
-    return { from: shortOf(control, a, a.radius + 5), control, to: shortOf(control, b, b.radius + 7) }
+    return { from: pointBeforeEnd(control, a, a.radius + 5), control, to: pointBeforeEnd(control, b, b.radius + 7) }
   })
   const isFree = (at: Point) => at.x > 0 && at.x < heads && others.every((seat) => distance(seat, at) > seat.radius + 8)
-  return ways.find((way) => PROBES.every((t) => isFree(pointAt(way, t)))) ?? (ways[0] as Curve)
+  return ways.find((way) => PROBES.every((t) => isFree(pointOnCurve(way, t)))) ?? (ways[0] as BezierCurve)
 }
 
 /** Truncates a path at the last of the given horizontal lines that it crosses. */
-function upTo(lines: readonly number[], way: Curve): Curve {
+function upTo(lines: readonly number[], way: BezierCurve): BezierCurve {
   const parts = lines.map((y) => (y - way.from.y) / (way.to.y - way.from.y)).filter((t) => t > 0 && t < 1)
-  return parts.length > 0 ? section(way, 0, Math.max(...parts)) : way
+  return parts.length > 0 ? curveSection(way, 0, Math.max(...parts)) : way
 }
 
 /**
@@ -42,7 +50,7 @@ function upTo(lines: readonly number[], way: Curve): Curve {
  */
 export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): DrawnMessage[] {
   const { lines } = cutOf(frame.networkPartition, plan)
-  const shown = shownMessages(frame)
+  const shown = visibleMessages(frame)
     .map(({ record: { id, from, to, message }, look }) => {
       const sent = message as RaftMessage
       const words = fitText(raftMessageLabel(sent), 180, 15)
@@ -52,7 +60,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
         id,
         isQuiet,
         label: words,
-        width: words.length * CAPSULE.character + CAPSULE.padding,
+        width: words.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding,
         curve: upTo(
           look.tone === 'lost' && !look.lostAtReceiver && partitionSeparates(frame.networkPartition, from, to)
             ? lines
@@ -62,7 +70,7 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
       }
     })
     .filter(({ isQuiet }) => hasBeats || !isQuiet)
-    .sort(byImportance)
+    .sort(byMessageImportance)
   const worded = shown.filter(({ isQuiet }) => !isQuiet).slice(0, plan.isNarrow ? 1 : MOST_WORDED)
   const places = placeCapsules(
     worded.map(({ width, curve, tone }) => ({
@@ -70,25 +78,27 @@ export function trafficOf({ frame }: Picture, plan: Plan, hasBeats: boolean): Dr
       curveAt: () => curve,
     })),
     {
-      height: CAPSULE.height,
+      height: MESSAGE_CAPSULE_SIZE.height,
       nodes: [...plan.nodes.values()].map((at) => ({ at, radius: at.radius * 0.8 })),
       neverCovers: true,
     },
   )
   const capsules = worded.flatMap(({ id, width, curve }, i) => {
     const { rest = 0.5, small } = places[i] ?? {}
-    const at = pointAt(curve, rest)
+    const at = pointOnCurve(curve, rest)
     return small || at.x - width / 2 < -8 || at.x + width / 2 > plan.x.heads ? [] : [{ id, width, rest, at }]
   })
   const isOpen = ({ x, y }: Point) =>
-    capsules.every(({ at, width }) => Math.abs(x - at.x) > width / 2 + 8 || Math.abs(y - at.y) > CAPSULE.height / 2 + 8)
+    capsules.every(
+      ({ at, width }) => Math.abs(x - at.x) > width / 2 + 8 || Math.abs(y - at.y) > MESSAGE_CAPSULE_SIZE.height / 2 + 8,
+    )
   return shown
     .map((one) => {
       const own = capsules.find(({ id }) => id === one.id)
       return {
         ...one,
         small: own === undefined,
-        rest: own?.rest ?? [0.5, 0.7, 0.3, 0.85].find((t) => isOpen(pointAt(one.curve, t))) ?? 0.1,
+        rest: own?.rest ?? [0.5, 0.7, 0.3, 0.85].find((t) => isOpen(pointOnCurve(one.curve, t))) ?? 0.1,
       }
     })
     .reverse()

@@ -1,6 +1,6 @@
 import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
-import { textWidth } from '../../../scene/fitText.ts'
-import { pair } from '../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
+import { formatSvgPoint } from '../../../scene/geometry.ts'
 import { cutOf } from '../drawing/cut.ts'
 import type { Plan } from '../drawing/plan.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -18,7 +18,7 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
   const free = width - x.logs - (held ? 120 : 0)
   const isCutBelow = lines.length > 0 && !isNamed && free >= CUT_WIDTH
   const room = free - (isCutBelow ? CUT_WIDTH : 0)
-  const open = ['not known to be committed', 'uncommitted'].find((words) => 144 + textWidth(words, 13) < room)
+  const open = ['not known to be committed', 'uncommitted'].find((words) => 144 + estimateTextWidth(words, 13) < room)
   return (
     <>
       {lines.map((y) => (
@@ -32,7 +32,10 @@ export function Conditions({ picture: { frame }, plan }: { picture: Picture; pla
         </g>
       ))}
       {sides.map((seat) => (
-        <g key={pair(seat)} transform={`translate(${seat.x - seat.width / 2 - 2} ${seat.y - seat.radius * 0.7})`}>
+        <g
+          key={formatSvgPoint(seat)}
+          transform={`translate(${seat.x - seat.width / 2 - 2} ${seat.y - seat.radius * 0.7})`}
+        >
           <rect
             className={styles.side}
             x={-4 - 4 * seat.side.length}

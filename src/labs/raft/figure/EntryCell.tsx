@@ -1,7 +1,7 @@
 import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
 import { formatRaftCommand } from '../../../protocols/raft/words.ts'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
-import { type Point, pair } from '../../../scene/geometry.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
+import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
 import type { Size } from '../../../ui/useSize.ts'
 import { membersWords } from '../picture/words.ts'
 import styles from './figure.module.css'
@@ -22,12 +22,12 @@ export function EntryCell({
   const isUnder = !isBeside && width >= 38 && height >= 32
   const room = isBeside ? width - band - 2 : width
   const short = command.do === 'configure' ? (command.old ? 'joint' : 'new') : fitText(whole, room, 13)
-  const words = textWidth(whole, 13) <= room ? whole : short
+  const words = estimateTextWidth(whole, 13) <= room ? whole : short
   const rx = Math.min(5, width / 5)
   return (
     <g
       className={styles.entry}
-      transform={`translate(${pair({ x, y })})`}
+      transform={`translate(${formatSvgPoint({ x, y })})`}
       data-entry={is}
       data-hue={term % 6}
       data-new={isNew || undefined}

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import { indicesAround, type Plan } from '../drawing/plan.ts'
 import type { Picture, Seen } from '../picture/picture.ts'
 import { countOf, machineWords, standingWords } from '../picture/words.ts'
@@ -69,7 +69,7 @@ function Head({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indi
   return (
     <g transform={`translate(${x.heads} 0)`}>
       <text y={hasRole ? -3 : 4.5}>
-        <tspan className={styles.strong}>{fitText(server.name, room - textWidth(term, 13), 13)}</tspan> {term}
+        <tspan className={styles.strong}>{fitText(server.name, room - estimateTextWidth(term, 13), 13)}</tspan> {term}
       </text>
       {hasRole && (
         <text
@@ -105,7 +105,7 @@ function Entries({
           <rect className={styles.snapshot} x={x.logs} y={y} width={savedWidth} height={cell.height} rx={5} />
           <text className={styles.asked} x={x.logs + savedWidth / 2} y={3.5} textAnchor="middle">
             {[`snapshot: ${machineWords({ ...s, machine: s.snapshot.machine })}`, 'snapshot', 'S'].find(
-              (words) => textWidth(words, 13) < savedWidth - 4,
+              (words) => estimateTextWidth(words, 13) < savedWidth - 4,
             )}
           </text>
         </g>

@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { configurationVoters } from '../../../protocols/raft/log.ts'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
-import { pair } from '../../../scene/geometry.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
+import { formatSvgPoint } from '../../../scene/geometry.ts'
 import type { Plan, Seat } from '../drawing/plan.ts'
 import { displayedRole, type Picture, type Seen } from '../picture/picture.ts'
 import { isCampaigning, requestsOf } from '../picture/words.ts'
@@ -32,7 +32,7 @@ export function Nodes({
         const { x, y, width, radius } = plan.nodes.get(name) as Seat
         const last = requests.findLast(({ client }) => client === name)
         const isUp = frame.status(name) === 'up'
-        const room = width - 18 - textWidth(name, 13)
+        const room = width - 18 - estimateTextWidth(name, 13)
         const wordings = isUp ? (last ? [`${last.asked} ${last.answer}`, last.answer] : ['client']) : ['crashed']
         return (
           <g
@@ -50,7 +50,8 @@ export function Nodes({
               {name}
             </text>
             <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
-              {wordings.find((words) => textWidth(words, 13) <= room) ?? fitText(wordings.at(-1) as string, room, 13)}
+              {wordings.find((words) => estimateTextWidth(words, 13) <= room) ??
+                fitText(wordings.at(-1) as string, room, 13)}
             </text>
           </g>
         )
@@ -86,7 +87,7 @@ function ServerMark({ server, box, isChosen }: { server: Seen; box: Seat; isChos
   return (
     <g
       className={styles.node}
-      transform={`translate(${pair(box)})`}
+      transform={`translate(${formatSvgPoint(box)})`}
       textAnchor="middle"
       data-node={name}
       data-role={role}

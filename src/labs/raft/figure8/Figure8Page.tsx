@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { loadBuiltIn } from '../../../store/builtIn.ts'
+import { loadBuiltInScenario } from '../../../store/builtIn.ts'
 import { useNotices } from '../../../store/notices.ts'
 import { Segments } from '../../../ui/Segments.tsx'
 import { Sheet } from '../../../ui/sheet/Sheet.tsx'
@@ -79,7 +79,7 @@ function useStories(): Stories | undefined {
   const [stories, setStories] = useState<Stories>()
   useEffect(() => {
     let isShown = true
-    void Promise.all(FILES.map(loadBuiltIn)).then((files) => {
+    void Promise.all(FILES.map(loadBuiltInScenario)).then((files) => {
       if (!isShown) return
       const failed = files.find((file) => !file.ok)
       if (failed)

@@ -1,5 +1,5 @@
-import { formIn, setForm, shownScenario } from '../../../store/explore/bending.ts'
-import { useCanBreak } from '../../../store/explore/canBreak.ts'
+import { currentBranchScenario, getLineVariant, setLineVariant } from '../../../store/explore/bending.ts'
+import { useModelCheckStore } from '../../../store/explore/canBreak.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
 import styles from './panes.module.css'
@@ -21,13 +21,14 @@ export function RulesPane() {
   const rules = RULES.map((rule) => ({
     ...rule,
     text: lines.find(({ id }) => id === rule.line)?.text ?? rule.words,
-    holds: formIn(shownScenario(opened), rule.line) === 'own',
+    holds: getLineVariant(currentBranchScenario(opened), rule.line) === 'own',
   }))
   const askWithout = (gone: string, property: string) => {
-    const { startCheck, close } = useCanBreak.getState()
+    const { startCheck, close } = useModelCheckStore.getState()
     close()
     // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
-    for (const { line, text, holds } of rules) if (holds === (line === gone)) setForm(line, text, holds ? 'out' : 'own')
+    for (const { line, text, holds } of rules)
+      if (holds === (line === gone)) setLineVariant(line, text, holds ? 'out' : 'own')
     startCheck(property)
   }
   return (
@@ -37,7 +38,7 @@ export function RulesPane() {
       {rules.map(({ line, words, guards, text, holds }) => (
         <div key={line} className={styles.rule}>
           <label title={text}>
-            <input type="checkbox" checked={holds} onChange={() => setForm(line, text, holds ? 'out' : 'own')} />
+            <input type="checkbox" checked={holds} onChange={() => setLineVariant(line, text, holds ? 'out' : 'own')} />
             <span>{words}</span>
           </label>
           <Button

@@ -1,6 +1,6 @@
 import { latestConfiguration } from '../../../protocols/raft/log.ts'
 import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import { frameFocus } from '../../../scene/focus.ts'
 import { Diff } from '../../../ui/Diff.tsx'
 import { Field, Inspector } from '../../../ui/Inspector.tsx'
 import { useNodeTone } from '../../../ui/useNodeTone.ts'
@@ -20,7 +20,7 @@ export function StatePane() {
   const { frame, servers, config } = picture
   const name = selected ?? (config.servers[0] as string)
   const seen = servers.find((one) => one.name === name)
-  const focus = focusOf(frame)
+  const focus = frameFocus(frame)
   const step = focus.lastStep
   const now = frame.state(name)
   const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [

@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { stackMachineNames } from '../../../protocols/stack/parts.ts'
-import { textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
 import { clientsOf, MASTERS } from '../picture/places.ts'
 
 export interface Rect {
@@ -94,7 +94,7 @@ export function planOf(config: StackConfig, width: number, room: number): Plan {
   }
 }
 
-const seatWidth = (node: Address) => Math.min(SPACES.beside.right - ALLEY, textWidth(String(node), 13) + 14)
+const seatWidth = (node: Address) => Math.min(SPACES.beside.right - ALLEY, estimateTextWidth(String(node), 13) + 14)
 
 function seatsBeside(
   { layer, head, street, height }: Omit<Row, 'nodeBoxes'>,

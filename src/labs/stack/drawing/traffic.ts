@@ -2,11 +2,11 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { PartEnvelope } from '../../../engine/parts/part.ts'
 import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
 import { stackProtocol } from '../../../protocols/stack/protocol.ts'
-import { CAPSULE } from '../../../scene/capsules.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/capsules.ts'
 import { fitText } from '../../../scene/fitText.ts'
 import { distance, type Point } from '../../../scene/geometry.ts'
-import { byImportance, shownMessages } from '../../../scene/messages.ts'
-import type { Bends } from '../../../scene/way.ts'
+import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
+import type { RoundedPolyline } from '../../../scene/way.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { Picture } from '../picture/picture.ts'
 import { layerOf, MASTERS, machineOf } from '../picture/places.ts'
@@ -89,17 +89,17 @@ const lengthOf = (corners: readonly Point[]) =>
   corners.reduce((sum, at, i) => sum + distance(corners[i - 1] ?? at, at), 0)
 
 /** Lays out the messages in flight, with the most important message last. */
-export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): DrawnMessage<Bends>[] {
+export function trafficOf(picture: Picture, plan: Plan, hasBeats: boolean): DrawnMessage<RoundedPolyline>[] {
   const { frame } = picture
   const parked: Parked[] = []
-  return shownMessages(frame)
-    .sort((a, b) => byImportance(a.look, b.look))
+  return visibleMessages(frame)
+    .sort((a, b) => byMessageImportance(a.look, b.look))
     .flatMap(({ record, look }) => {
       const arrival = frame.recording.step(record.endStep)
       const isQuiet = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
       if (isQuiet && !hasBeats) return []
       const label = fitText(stackProtocol.label(record.message as PartEnvelope), 190, 15)
-      const width = (label.length * CAPSULE.character + CAPSULE.padding) * CAPSULE_ZOOM
+      const width = (label.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * CAPSULE_ZOOM
       const [out, into] = drivewaysOf(picture, plan, record)
       const [start, end] = [out.at(-1), into[0]] as [Point, Point]
       const hasWords = plan.masterPlacement === 'beside' && !isQuiet && parked.length < MOST_WORDED

@@ -1,5 +1,5 @@
 import { HADOOP_FRAMEWORK } from '../../../protocols/stack/names.ts'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import { middleOf, type Rect } from '../drawing/plan.ts'
 import { type Extent, tilesIn } from '../drawing/tiles.ts'
 import { taskName } from '../picture/holdings.ts'
@@ -138,13 +138,17 @@ export function Words({ cell, machine: { name, isUp, words, before, inherited },
           wordings={
             count === undefined
               ? [fitText(word, cell.width - 2, 13)]
-              : [`${word} ${count}`, `${fitText(word, cell.width - textWidth(` ${count} `, 13), 13)} ${count}`, count]
+              : [
+                  `${word} ${count}`,
+                  `${fitText(word, cell.width - estimateTextWidth(` ${count} `, 13), 13)} ${count}`,
+                  count,
+                ]
           }
         />
       )}
       {cell.height >= 33 && (
         <text x={middleOf(cell)} y={box.y - (cell.height > 50 ? 9 : 4)} textAnchor="middle">
-          {lists.find((one) => textWidth(one, 13) <= cell.width)}
+          {lists.find((one) => estimateTextWidth(one, 13) <= cell.width)}
         </text>
       )}
     </>

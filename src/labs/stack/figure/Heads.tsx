@@ -3,7 +3,7 @@ import { use } from 'react'
 import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
-import { OnSide } from '../../../store/versus/side.ts'
+import { CompareSideContext } from '../../../store/versus/side.ts'
 import type { Plan } from '../drawing/plan.ts'
 import { TITLES } from '../picture/places.ts'
 import { zoomInto } from '../zoom/zoomInto.ts'
@@ -13,7 +13,7 @@ import styles from './figure.module.css'
  * Shows the names of the layers. Each name opens that layer in its own lab, except in embedded and side-by-side runs.
  */
 export function Heads({ plan: { rows, masterPlacement }, corner, zoom }: { plan: Plan; corner: Point; zoom: number }) {
-  const leadsOn = use(OnSide) === undefined && !isEmbedded
+  const leadsOn = use(CompareSideContext) === undefined && !isEmbedded
   return STACK_LAYERS.map((layer) => {
     const { head, height } = rows[layer]
     const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]

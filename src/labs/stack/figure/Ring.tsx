@@ -1,5 +1,5 @@
 import { stackRingId } from '../../../protocols/stack/parts.ts'
-import { wayPath } from '../../../scene/way.ts'
+import { travelPathToSvg } from '../../../scene/way.ts'
 import { cellOf, middleOf, type Plan, type Rect } from '../drawing/plan.ts'
 import type { Picture } from '../picture/picture.ts'
 import type { CellProps } from './Cells.tsx'
@@ -55,7 +55,7 @@ export function Successors({ picture: { machines }, plan }: { picture: Picture; 
         data-is={is}
         data-pointer={`successor ${stackRingId(name)} ${ring.successor}`}
         markerEnd={`url(#head-${is})`}
-        d={wayPath({ corners: [{ x: start, y: a.cy }, ...detour, { x: end, y: b.cy }] })}
+        d={travelPathToSvg({ corners: [{ x: start, y: a.cy }, ...detour, { x: end, y: b.cy }] })}
       />
     )
   })

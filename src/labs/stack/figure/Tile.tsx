@@ -1,4 +1,4 @@
-import { textWidth } from '../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../scene/fitText.ts'
 import { middleOf, type Rect } from '../drawing/plan.ts'
 import styles from './figure.module.css'
 
@@ -33,8 +33,10 @@ export function Tile({
 }) {
   const { x, y, width, height } = box
   const words =
-    height < 12 ? undefined : wordings.find((one) => textWidth(one, 13) <= width - (one === wordings.at(-1) ? 0 : 4))
-  const size = words && height > 26 && textWidth(words, 15) < width - 6 ? 15 : 13
+    height < 12
+      ? undefined
+      : wordings.find((one) => estimateTextWidth(one, 13) <= width - (one === wordings.at(-1) ? 0 : 4))
+  const size = words && height > 26 && estimateTextWidth(words, 15) < width - 6 ? 15 : 13
   const cut = Math.min(width, height) / 3.5
   return (
     <g className={styles.tile} data-is={tone}>

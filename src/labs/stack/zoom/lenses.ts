@@ -3,13 +3,13 @@ import { isStackMachineUp, STACK_LAYERS, type StackLayer, stackMachinesIn } from
 import { STACK_PARTS } from '../../../protocols/stack/names.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
-import type { Lens } from '../../../store/lens.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { LayerLens } from '../../../store/lens.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { TITLES } from '../picture/places.ts'
 import { partOf, projector } from './projector.ts'
 
 /** The quorum lab's Sizes and Staleness panes are omitted, because they configure and simulate a standalone store. */
-const SHOWN: Readonly<Record<StackLayer, Pick<Lens, 'panes'> & { readonly alsoChecks?: string }>> = {
+const SHOWN: Readonly<Record<StackLayer, Pick<LayerLens, 'panes'> & { readonly alsoChecks?: string }>> = {
   mapreduce: { panes: ['Code', 'Word', 'Master'] },
   mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
   hdfs: { panes: ['Code', 'Block'] },
@@ -17,7 +17,7 @@ const SHOWN: Readonly<Record<StackLayer, Pick<Lens, 'panes'> & { readonly alsoCh
   quorum: { panes: ['Code', 'State', 'History'], alsoChecks: 'FreshReads' },
 }
 
-export const LENSES: readonly Lens[] = STACK_LAYERS.map((id): Lens => {
+export const LENSES: readonly LayerLens[] = STACK_LAYERS.map((id): LayerLens => {
   const { alsoChecks, ...shown } = SHOWN[id]
   const lab = partOf(id)
   return {
@@ -37,7 +37,7 @@ export const LENSES: readonly Lens[] = STACK_LAYERS.map((id): Lens => {
 })
 
 /** A node crashes and recovers together with its machine. */
-function actionsAt(address: Address, { frame }: Opened): ReturnType<Lens['actionsAt']> {
+function actionsAt(address: Address, { frame }: OpenRun): ReturnType<LayerLens['actionsAt']> {
   const node = stackMachinesIn(frame).find((machine) => nodesOnMachine(machine).includes(address))
   if (node === undefined) return []
   const steps = nodesOnMachine(node).length

@@ -14,7 +14,7 @@ import { STACK_PARTS, STORE_CLIENT, type StackPartName } from '../../../protocol
 import { STACK_PART_PROTOCOLS, stackPartScenario } from '../../../protocols/stack/parts.ts'
 import { stackProtocol } from '../../../protocols/stack/protocol.ts'
 import type { BranchTree } from '../../../store/branches.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { layerOf } from '../picture/places.ts'
 
 export const partOf = (layer: StackLayer): StackPartName => (layer === 'hdfs' ? 'mapreduce' : layer)
@@ -27,7 +27,7 @@ const isOfHdfs = (input: unknown): boolean =>
  * Returns a function that converts the stack's run to a run that one layer's lab can draw. Views memoize by object
  * identity, so each unchanged part is created only once.
  */
-export function projector(layer: StackLayer): (whole: Opened) => Opened {
+export function projector(layer: StackLayer): (whole: OpenRun) => OpenRun {
   const name = partOf(layer)
   const lab = STACK_PART_PROTOCOLS[name]
   const share = {
@@ -51,7 +51,7 @@ export function projector(layer: StackLayer): (whole: Opened) => Opened {
   const listingOf = once((whole: Scenario) => [
     ...new Set([...stackPartListing(whole, name), ...(name === 'mapreduce' ? HDFS_LISTING : [])]),
   ])
-  return once((whole: Opened) => ({
+  return once((whole: OpenRun) => ({
     ...whole,
     protocol,
     scenario: scenarioOf(whole.scenario),

@@ -1,7 +1,7 @@
 import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../../protocols/threads/words.ts'
-import { CAPSULE } from '../../../scene/capsules.ts'
-import { shownMessages } from '../../../scene/messages.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../scene/capsules.ts'
+import { visibleMessages } from '../../../scene/messages.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { Picture } from '../picture.ts'
 import { type Plan, type Spot, wayBetween } from './plan.ts'
@@ -12,9 +12,9 @@ export function capsulesOf({ frame }: Picture, { nodes }: Plan, zoom: number): D
     const { x, y, width, height } = nodes.get(name) as Spot
     return { x: x * zoom, y: y * zoom, width: width * zoom, height: height * zoom }
   }
-  return shownMessages(frame).map(({ record: { id, from, to, message }, look }) => {
+  return visibleMessages(frame).map(({ record: { id, from, to, message }, look }) => {
     const words = formatThreadsMessage(message as ThreadsMessage)
-    const width = (words.length * CAPSULE.character + CAPSULE.padding) * zoom
+    const width = (words.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding) * zoom
     return {
       ...look,
       id,

@@ -1,6 +1,6 @@
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/survey.ts'
-import { type Box, type Curve, lerp, type Point } from '../../../scene/geometry.ts'
+import { type BezierCurve, lerp, type PixelRect, type Point } from '../../../scene/geometry.ts'
 
 /** The center and size of a shape. */
 export interface Spot extends Point {
@@ -34,7 +34,7 @@ export function atTable({ x, y, seats }: Table, seat: number, radius: number): P
   return { x: x - radius * Math.sin(angle), y: y - radius * Math.cos(angle) }
 }
 
-export function planOf({ code, memory }: ThreadsSnapshot, room: Box): Plan {
+export function planOf({ code, memory }: ThreadsSnapshot, room: PixelRect): Plan {
   const middle = { x: room.x + room.width / 2, y: room.y + room.height / 2 }
   if (memory.setup.program === 'philosophers') {
     const table = {
@@ -87,7 +87,7 @@ export function planOf({ code, memory }: ThreadsSnapshot, room: Box): Plan {
  * Returns a line between the edges of two shapes in different rows. Lines in opposite directions are offset from each
  * other.
  */
-export function wayBetween(a: Spot, b: Spot): Curve {
+export function wayBetween(a: Spot, b: Spot): BezierCurve {
   const down = Math.sign(b.y - a.y)
   const port = (own: Spot, other: Spot, side: number) => ({
     x: own.x + Math.max(-own.width / 3, Math.min(own.width / 3, (other.x - own.x) / 7)) + 5 * down,
@@ -101,7 +101,7 @@ export function wayBetween(a: Spot, b: Spot): Curve {
  * Returns an edge of the wait-for graph. Within a row, it is an arc whose height grows with its length. Between rows,
  * it is straight.
  */
-export function waitWay(a: Spot, b: Spot, room: Box): Curve {
+export function waitWay(a: Spot, b: Spot, room: PixelRect): BezierCurve {
   if (a.y !== b.y) return wayBetween(a, b)
   const y = a.y - a.height / 2 - 2
   const span = Math.abs(b.x - a.x) / room.width

@@ -1,6 +1,6 @@
 import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/survey.ts'
-import { pair } from '../../../scene/geometry.ts'
+import { formatSvgPoint } from '../../../scene/geometry.ts'
 import { atTable, SEAT, type Table } from '../drawing/plan.ts'
 import type { Picture } from '../picture.ts'
 import styles from './figure.module.css'
@@ -33,7 +33,7 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
         const plate = atTable(table, i, top - 26 * scale)
         const side = waitsAt === fork ? -1 : 1
         const gap = along(SEAT + 6, radius)
-        const [from, to] = [gap, 1 - gap].map((part) => pair(atTable(table, i + side * part, radius)))
+        const [from, to] = [gap, 1 - gap].map((part) => formatSvgPoint(atTable(table, i + side * part, radius)))
         const [awaited] = survey.waitsFor(seen)
         const isDead = deadlocked.includes(name)
         return (
@@ -50,7 +50,7 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
             >
               <path
                 d={FORK}
-                transform={`translate(${pair(forkAt)}) rotate(${(-360 * place) / seats}) scale(${scale})`}
+                transform={`translate(${formatSvgPoint(forkAt)}) rotate(${(-360 * place) / seats}) scale(${scale})`}
               />
               <text
                 className={styles.strong}
@@ -79,7 +79,7 @@ export function Dinner({ picture, table, chosen }: { picture: Picture; table: Ta
             )}
             <g
               className={threadClass(picture, seen)}
-              transform={`translate(${pair(atTable(table, names.indexOf(name), radius))})`}
+              transform={`translate(${formatSvgPoint(atTable(table, names.indexOf(name), radius))})`}
               data-node={name}
               data-phase={seen.phase}
             >

@@ -1,7 +1,13 @@
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
 import type { ThreadStatus } from '../../../protocols/threads/survey.ts'
-import { fitText, textWidth } from '../../../scene/fitText.ts'
-import { type Box, type Curve, curvePath, pair, pointAt } from '../../../scene/geometry.ts'
+import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
+import {
+  type BezierCurve,
+  curveToSvgPath,
+  formatSvgPoint,
+  type PixelRect,
+  pointOnCurve,
+} from '../../../scene/geometry.ts'
 import { type Plan, type Spot, waitWay, wayBetween } from '../drawing/plan.ts'
 import { cellWords, localWords, PHASES, type Picture } from '../picture.ts'
 import styles from './figure.module.css'
@@ -23,7 +29,7 @@ export function Machine({
 }: {
   picture: Picture
   plan: Plan
-  room: Box
+  room: PixelRect
   chosen?: unknown
 }) {
   const { survey, actor, lastAccess } = picture
@@ -34,7 +40,9 @@ export function Machine({
   const isTold = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
     <>
-      {band && <rect className={styles.ground} transform={`translate(${pair(band)})`} {...around(band)} rx={12} />}
+      {band && (
+        <rect className={styles.ground} transform={`translate(${formatSvgPoint(band)})`} {...around(band)} rx={12} />
+      )}
       {survey.threads.map((seen) => {
         const { name, holds, waitsAt } = seen
         const isDead = deadlocked.includes(name)
@@ -45,7 +53,7 @@ export function Machine({
                 key={other}
                 from={name}
                 to={other}
-                d={curvePath(waitWay(at(name), at(other), room))}
+                d={curveToSvgPath(waitWay(at(name), at(other), room))}
                 isDead={isDead}
               />
             ))}
@@ -70,7 +78,7 @@ export function Machine({
         return (
           <g
             key={name}
-            transform={`translate(${pair(spot)})`}
+            transform={`translate(${formatSvgPoint(spot)})`}
             className={`${styles.cell} ${styles[kind] ?? ''} ${isChanged ? styles.changed : ''}`}
             data-shared={name}
           >
@@ -119,7 +127,12 @@ function Card({
 }) {
   const locals = localWords(seen).join('  ')
   return (
-    <g className={className} transform={`translate(${pair(spot)})`} data-node={seen.name} data-phase={seen.phase}>
+    <g
+      className={className}
+      transform={`translate(${formatSvgPoint(spot)})`}
+      data-node={seen.name}
+      data-phase={seen.phase}
+    >
       {isChosen && <rect className={styles.halo} {...around(spot, 4)} rx={18} />}
       <rect className={styles.body} {...around(spot)} rx={14} />
       <text className={styles.name} y={-12}>
@@ -135,12 +148,12 @@ function Card({
   )
 }
 
-function Tie({ way, look, words }: { way: Curve; look: string | undefined; words?: string }) {
+function Tie({ way, look, words }: { way: BezierCurve; look: string | undefined; words?: string }) {
   return (
     <>
-      <path className={look} d={curvePath(way)} />
+      <path className={look} d={curveToSvgPath(way)} />
       {words && (
-        <text className={`${styles.words} ${styles.onLine}`} {...pointAt(way, 0.78)}>
+        <text className={`${styles.words} ${styles.onLine}`} {...pointOnCurve(way, 0.78)}>
           {words}
         </text>
       )}
@@ -148,7 +161,7 @@ function Tie({ way, look, words }: { way: Curve; look: string | undefined; words
   )
 }
 
-function Use({ way, used: { op, value = 0, answer } }: { way: Curve; used: NonNullable<Picture['lastAccess']> }) {
+function Use({ way, used: { op, value = 0, answer } }: { way: BezierCurve; used: NonNullable<Picture['lastAccess']> }) {
   const words =
     op === 'read' || op === 'write'
       ? `${op} ${answer.value}`
@@ -157,11 +170,11 @@ function Use({ way, used: { op, value = 0, answer } }: { way: Curve; used: NonNu
           ? `− ${-value}`
           : `+ ${value}`
         : op
-  const width = textWidth(words, 17) + 20
+  const width = estimateTextWidth(words, 17) + 20
   return (
     <g className={styles.use}>
-      <path d={curvePath(way)} markerEnd="url(#head-message)" />
-      <g transform={`translate(${pair(pointAt(way, op === 'read' ? 0.6 : 0.4))})`}>
+      <path d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
+      <g transform={`translate(${formatSvgPoint(pointOnCurve(way, op === 'read' ? 0.6 : 0.4))})`}>
         <rect x={-width / 2} y={-12} width={width} height={24} rx={12} />
         <text className={styles.code} dy="0.35em">
           {words}

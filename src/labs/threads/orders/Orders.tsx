@@ -1,6 +1,6 @@
 import type { InterleavingGroup, InterleavingSummary } from '../../../engine/explore/interleavings.ts'
 import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
-import type { Opened } from '../../../store/opened.ts'
+import type { OpenRun } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -23,7 +23,7 @@ export function Orders() {
   return opened?.scenario.lab === 'threads' && <Counted opened={opened} />
 }
 
-function Counted({ opened }: { opened: Opened }) {
+function Counted({ opened }: { opened: OpenRun }) {
   const { all, states } = useOrders(opened.scenario)
   const isTooLarge = states > MOST_STATES
   return (
@@ -50,7 +50,7 @@ function Results({
   opened: { scenario, recording, frame, cursor },
 }: {
   all: InterleavingSummary
-  opened: Opened
+  opened: OpenRun
 }) {
   const turns = turnsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)

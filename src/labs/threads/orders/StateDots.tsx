@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import type { InterleavingSummary } from '../../../engine/explore/interleavings.ts'
-import { crossPath } from '../../../scene/spaceTime.ts'
+import { lossCrossPath } from '../../../scene/spaceTime.ts'
 import styles from './Orders.module.css'
 
 const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
@@ -27,7 +27,7 @@ export const StateDots = memo(function StateDots({ all: { levels, states } }: { 
             level.wrong > 0 && (
               <g key={i} className={styles.end}>
                 <circle cx={xOf(i)} cy={HEIGHT / 2} r={8} />
-                <path d={crossPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
+                <path d={lossCrossPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
               </g>
             ),
         )}

@@ -2,14 +2,14 @@ import { use } from 'react'
 import { create } from 'zustand'
 import type { TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
-import { OnSide, type SideName } from '../../../store/versus/side.ts'
+import { CompareSideContext, type CompareSideName } from '../../../store/versus/side.ts'
 import { newsOf, type Played } from './news.ts'
 
 /** Identifies a set of load tests: for the open run, for the published examples, or for one side of a comparison. */
-export type Whose = 'own' | 'published' | SideName
+export type Whose = 'own' | 'published' | CompareSideName
 
 /** Returns the set of load tests that the figure shows. */
-export const useWhose = (): Whose => use(OnSide) ?? 'own'
+export const useWhose = (): Whose => use(CompareSideContext) ?? 'own'
 
 const NONE: Played = { state: 'stopped', tallies: [] }
 

@@ -1,9 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { formatTiersMessage, type TiersMessage } from '../../../protocols/tiers/messages.ts'
-import { CAPSULE, placeCapsules } from '../../../scene/capsules.ts'
+import { MESSAGE_CAPSULE_SIZE, placeCapsules } from '../../../scene/capsules.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import { byImportance, shownMessages } from '../../../scene/messages.ts'
-import { type Bends, wayPoint } from '../../../scene/way.ts'
+import { byMessageImportance, visibleMessages } from '../../../scene/messages.ts'
+import { pointOnTravelPath, type RoundedPolyline } from '../../../scene/way.ts'
 import type { DrawnMessage } from '../../../ui/MessageLayer.tsx'
 import type { Picture } from '../picture/picture.ts'
 import type { Plan, Seat } from './plan.ts'
@@ -12,7 +12,7 @@ import type { Plan, Seat } from './plan.ts'
 const MOST = 24
 
 /** Returns the path of a message. A reply follows its request's path in reverse. */
-export function wayBetween(plan: Plan, from: Address, to: Address): Bends {
+export function wayBetween(plan: Plan, from: Address, to: Address): RoundedPolyline {
   const [a, b] = [plan.nodeBoxes.get(from) as Seat, plan.nodeBoxes.get(to) as Seat]
   return {
     corners: (a.depth - b.depth || a.x - b.x) < 0 ? inwards(plan, a, b) : inwards(plan, b, a).reverse(),
@@ -68,31 +68,32 @@ export function capsuleMarks(
   plan: Plan,
   place: (point: Point) => Point,
   zoom: number,
-): DrawnMessage<Bends>[] {
+): DrawnMessage<RoundedPolyline>[] {
   const nodes = [...plan.nodeBoxes.values()].flatMap(({ x, y, width, height }) => {
     const radius = Math.min(width, height) / 2
     return [-1, 1].map((side) => ({ at: { x: x + side * (width / 2 - radius), y }, radius }))
   })
   let covers: (point: Point) => boolean = () => false
-  return shownMessages(frame)
-    .sort((a, b) => byImportance(a.look, b.look))
+  return visibleMessages(frame)
+    .sort((a, b) => byMessageImportance(a.look, b.look))
     .slice(0, MOST)
     .map(({ record, look }, i) => {
       const words = formatTiersMessage(record.message as TiersMessage)
-      const width = words.length * CAPSULE.character + CAPSULE.padding
+      const width = words.length * MESSAGE_CAPSULE_SIZE.character + MESSAGE_CAPSULE_SIZE.padding
       const way = wayBetween(plan, record.from, record.to)
       const [found] =
         i > 0
           ? []
           : placeCapsules([{ width, curveAt: () => way }], {
-              height: CAPSULE.height,
+              height: MESSAGE_CAPSULE_SIZE.height,
               nodes,
               neverCovers: true,
             })
-      const rest = found?.rest ?? [0.5, 0.25, 0.75, 0.1].find((t) => !covers(wayPoint(way, t))) ?? 0.9
+      const rest = found?.rest ?? [0.5, 0.25, 0.75, 0.1].find((t) => !covers(pointOnTravelPath(way, t))) ?? 0.9
       if (found?.small === false) {
-        const at = wayPoint(way, rest)
-        covers = ({ x, y }) => Math.abs(x - at.x) < width / 2 + 7 && Math.abs(y - at.y) < CAPSULE.height / 2 + 7
+        const at = pointOnTravelPath(way, rest)
+        covers = ({ x, y }) =>
+          Math.abs(x - at.x) < width / 2 + 7 && Math.abs(y - at.y) < MESSAGE_CAPSULE_SIZE.height / 2 + 7
       }
       return {
         ...look,

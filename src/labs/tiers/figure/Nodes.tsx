@@ -8,8 +8,8 @@ import {
   LOAD_BALANCER_NODE,
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
-import { pair } from '../../../scene/geometry.ts'
-import { wayPath } from '../../../scene/way.ts'
+import { formatSvgPoint } from '../../../scene/geometry.ts'
+import { travelPathToSvg } from '../../../scene/way.ts'
 import type { Plan } from '../drawing/plan.ts'
 import { wayBetween } from '../drawing/traffic.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -33,7 +33,7 @@ export function Nodes({
   chosen?: Address | undefined
 }) {
   const ways = (ends: readonly { from: Address; to: Address }[]) =>
-    ends.map(({ from, to }) => wayPath(wayBetween(plan, from, to))).join('')
+    ends.map(({ from, to }) => travelPathToSvg(wayBetween(plan, from, to))).join('')
   return (
     <>
       <path className={styles.rule} d={ways(WIRES)} />
@@ -51,7 +51,7 @@ export function Nodes({
           <g
             key={name}
             className={styles.node}
-            transform={`translate(${pair(seat)})`}
+            transform={`translate(${formatSvgPoint(seat)})`}
             data-node={name}
             data-look={isDown ? 'down' : active.includes(name) ? 'active' : 'idle'}
             data-thin={isThin || undefined}

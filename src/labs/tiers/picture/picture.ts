@@ -5,7 +5,7 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
 import type { TiersDatabaseState, TiersMessage, TiersState } from '../../../protocols/tiers/messages.ts'
 import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
-import { focusOf } from '../../../scene/focus.ts'
+import { frameFocus } from '../../../scene/focus.ts'
 import { grouped } from './grouped.ts'
 
 /** The period during which a web server waits for one reply. Times are measured from the user's request. */
@@ -48,7 +48,7 @@ export function pictureOf(frame: Frame<TiersState>, config: TiersConfig): Pictur
     config,
     operation,
     sent,
-    active: focusOf(frame).nodes.filter((name) => typeof name === 'string'),
+    active: frameFocus(frame).nodes.filter((name) => typeof name === 'string'),
     elapsed_ms: operation ? ((operation.returned_us ?? frame.now_us) - operation.invoked_us) / 1000 : 0,
     waits: waitsOf(frame, sent, operation?.invoked_us ?? 0),
     load: getTiersCacheStats(frame).load,

@@ -4,7 +4,7 @@ import { ModelChecker } from '../../../../src/engine/explore/explorer.ts'
 import { MemoryLimitError } from '../../../../src/engine/explore/memoryBudget.ts'
 import { createModelCheckQuery } from '../../../../src/engine/explore/questionAt.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { Search } from '../../../../src/store/explore/search.ts'
+import { CounterexampleSearch } from '../../../../src/store/explore/search.ts'
 import { raftScenario } from '../../../support/raft.ts'
 import { chordScenario, publicScenario } from '../../../support/scenarios.ts'
 
@@ -38,7 +38,7 @@ describe('a search that stops early', () => {
 
   test('cannot be continued on the page once its memory is used up', () => {
     const asked = { scenario: writeBack, step: 0, property: 'Linearizable', bounds: { memory: 0.2 } }
-    const search = new Search(getLoadedProtocol('quorum'), asked)
+    const search = new CounterexampleSearch(getLoadedProtocol('quorum'), asked)
     const { states } = search.runFor(Number.POSITIVE_INFINITY)
     search.raiseBounds()
     expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({

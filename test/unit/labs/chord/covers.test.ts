@@ -3,10 +3,10 @@ import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
 import { hasTwoColumns, stageLayout, summaryWidth } from '../../../../src/labs/chord/drawing/stageLayout.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { chordMessageLabel, shortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
-import { CAPSULE } from '../../../../src/scene/capsules.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
-import { distance, pointAt } from '../../../../src/scene/geometry.ts'
-import { BAND, type RingLayout } from '../../../../src/scene/ring.ts'
+import { MESSAGE_CAPSULE_SIZE } from '../../../../src/scene/capsules.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
+import { distance, pointOnCurve } from '../../../../src/scene/geometry.ts'
+import { RING_BAND_WIDTH, type RingLayout } from '../../../../src/scene/ring.ts'
 import { publicNames, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 /** The stage sizes for windows of 1366 x 768 and 1280 x 720. */
@@ -38,16 +38,16 @@ describe.each(names)('%s', (name) => {
       const covered = []
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const { messages, nodes } = ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
+        const { messages, nodes } = ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
         const boxes = messages
           .filter(({ small }) => !small)
           .map(({ curve, rest, width, label }) => ({
-            ...pointAt(curve, rest),
+            ...pointOnCurve(curve, rest),
             width,
             label,
           }))
         for (const [i, box] of boxes.entries()) {
-          const [w, h] = [box.width / 2, CAPSULE.height / 2]
+          const [w, h] = [box.width / 2, MESSAGE_CAPSULE_SIZE.height / 2]
           const isOver = (x: number, y: number, halfWidth: number, halfHeight: number) =>
             Math.abs(x - box.x) < w + halfWidth && Math.abs(y - box.y) < h + halfHeight
           for (const { id, at, radius } of nodes)
@@ -56,7 +56,7 @@ describe.each(names)('%s', (name) => {
             if (isOver(other.x, other.y, other.width / 2, h))
               covered.push(`${box.label} over ${other.label} at step ${cursor}`)
           const corners = [-w, w].flatMap((dx) => [-h, h].map((dy) => ({ x: box.x + dx, y: box.y + dy })))
-          if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - BAND / 2))
+          if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - RING_BAND_WIDTH / 2))
             covered.push(`${box.label} over the ring at step ${cursor}`)
         }
       }
@@ -68,7 +68,7 @@ describe.each(names)('%s', (name) => {
   const reaches = (layout: RingLayout) =>
     Array.from({ length: recording.length + 1 }, (_, cursor) => {
       const frame = recording.frame(cursor)
-      const { pointers, nodes } = ringMarks(frame, focusOf(frame), layout, undefined, {
+      const { pointers, nodes } = ringMarks(frame, frameFocus(frame), layout, undefined, {
         ...LAYERS,
         pointers: true,
       })
@@ -98,7 +98,7 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
   const frame = recording.frame(13)
   for (const stage of PROJECTED) {
     const layout = stageLayout(stage, 128, stage.zoom, true)
-    const { messages } = ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
+    const { messages } = ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
     expect(messages).toHaveLength(1)
     const { message } = recording.message(messages[0].id)
     expect([chordMessageLabel(message), shortChordMessageLabel(message)]).toContain(messages[0].label)

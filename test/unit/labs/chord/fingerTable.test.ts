@@ -9,14 +9,14 @@ import { sidePanelLayout } from '../../../../src/labs/chord/drawing/sidePanelLay
 import { fingerTableAt, tableCompletionStep } from '../../../../src/labs/chord/picture/fingerTable.ts'
 import { fingerTableOwner } from '../../../../src/labs/chord/picture/fingerTableOwner.ts'
 import { runChangesAt } from '../../../../src/labs/chord/picture/runChanges.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const fingers80 = recordedChord(publicScenario('chord-fingers-80'))
 
 function tableAt(recording, step: number, bits: number, clicked?: number) {
   const frame = recording.frame(step)
-  const focus = focusOf(frame)
+  const focus = frameFocus(frame)
   return fingerTableAt(frame, focus, fingerTableOwner(frame, focus, clicked), bits)
 }
 

@@ -5,8 +5,8 @@ import { ringMarks } from '../../../../src/labs/chord/drawing/marks.ts'
 import { fingerGroups, fingerRows, startText } from '../../../../src/labs/chord/picture/fingers.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
-import { pointAt } from '../../../../src/scene/geometry.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
+import { pointOnCurve } from '../../../../src/scene/geometry.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: true } as const
@@ -17,9 +17,9 @@ function opened(name: string) {
   const { bits } = scenario.config as ChordConfig
   const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 2 ** bits, zoom: 1 }
   const rowsOf = (frame: Frame<ChordState>, id: number) =>
-    fingerRows(id, frame.state(id) as ChordState, focusOf(frame), bits)
+    fingerRows(id, frame.state(id) as ChordState, frameFocus(frame), bits)
   const marksOf = (frame: Frame<ChordState>, id: number | undefined) =>
-    ringMarks(frame, focusOf(frame), layout, id, LAYERS)
+    ringMarks(frame, frameFocus(frame), layout, id, LAYERS)
   return { recording, bits, rowsOf, marksOf }
 }
 
@@ -54,7 +54,7 @@ describe('finger tables on the page', () => {
         const half = { x: labelWidth(label, 1) / 2, y: FINGER_LABEL.height / 2 }
         for (const { curve } of messages)
           for (let t = 0; t <= 1; t += 1 / 64) {
-            const point = pointAt(curve, t)
+            const point = pointOnCurve(curve, t)
             const isUnder = Math.abs(point.x - labelAt.x) < half.x && Math.abs(point.y - labelAt.y) < half.y
             expect([name, label, isUnder]).toEqual([name, label, false])
           }

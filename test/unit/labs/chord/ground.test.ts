@@ -7,9 +7,9 @@ import { ringScene } from '../../../../src/labs/chord/drawing/ringScene.ts'
 import { groundOf, indexOf, isSameGround, keysOf, ownedFrom } from '../../../../src/labs/chord/picture/ground.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { distance, type Point } from '../../../../src/scene/geometry.ts'
-import { pointOf } from '../../../../src/scene/ring.ts'
+import { ringPointOf } from '../../../../src/scene/ring.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 const LAYERS = { keys: true, ownership: true, pointers: false, route: true, fingers: true, table: false }
@@ -23,7 +23,7 @@ function recordingOf(name: string) {
   const layout = { centre: { x: 600, y: 290 }, radius: 230, size, zoom: 1 }
   const ground = (step: number) => {
     const frame = recorder.recording.frame(step)
-    return groundOf(frame, focusOf(frame))
+    return groundOf(frame, frameFocus(frame))
   }
   return { recording: recorder.recording, layout, ground }
 }
@@ -34,7 +34,7 @@ describe('a ring of 4,096 nodes', () => {
   const marksAt = (step: number, camera = { k: 1, x: 0, y: 0 }, selected?: number) => {
     const frame = recording.frame(step)
     const scene = ringScene(ground(step), layout, camera, stage, true)
-    return ringMarks(frame, focusOf(frame), layout, selected, LAYERS, scene)
+    return ringMarks(frame, frameFocus(frame), layout, selected, LAYERS, scene)
   }
 
   test('a lookup does not change the background layer, but the crash does', () => {
@@ -66,7 +66,7 @@ describe('a ring of 4,096 nodes', () => {
 
   test('when zoomed in, nodes are labeled, and the event’s node is not labeled twice', () => {
     const selected = 524710
-    const at = pointOf(layout, selected)
+    const at = ringPointOf(layout, selected)
     const k = 200
     const marks = marksAt(2, { k, x: 500 - at.x * k, y: 280 - at.y * k }, selected)
     expect(marks.names.length).toBeGreaterThan(2)
@@ -79,10 +79,10 @@ describe('a ring of 4,096 nodes', () => {
 
   test('where nodes overlap, the pointer selects the event’s node, and otherwise the nearest node', () => {
     const marks = marksAt(2, undefined, 524710)
-    const here = pointOf(layout, 524710)
+    const here = ringPointOf(layout, 524710)
     expect(nodeAt(marks, { x: here.x + 3, y: here.y })).toBe(524710)
     const other = ground(2).ids[1000] as number
-    expect(nodeAt(marks, pointOf(layout, other))).toBe(other)
+    expect(nodeAt(marks, ringPointOf(layout, other))).toBe(other)
     expect(nodeAt(marks, layout.centre)).toBeUndefined()
   })
 })
@@ -109,13 +109,13 @@ test('the start of a finger is drawn differently from a key', () => {
   const keysAt = (step: number) => {
     const frame = recording.frame(step)
     const scene = ringScene(ground(step), layout, { k: 1, x: 0, y: 0 }, stage, false)
-    return ringMarks(frame, focusOf(frame), layout, undefined, LAYERS, scene).keys
+    return ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS, scene).keys
   }
   expect(keysAt(15)).toMatchObject([{ key: 16, sought: true, bare: true }])
   const lookup = recordingOf('chord-lookup-42')
   const frame = lookup.recording.frame(1)
   const scene = ringScene(lookup.ground(1), lookup.layout, { k: 1, x: 0, y: 0 }, stage, false)
-  const { keys } = ringMarks(frame, focusOf(frame), lookup.layout, undefined, LAYERS, scene)
+  const { keys } = ringMarks(frame, frameFocus(frame), lookup.layout, undefined, LAYERS, scene)
   expect(keys).toMatchObject([{ key: 42, sought: true, bare: false }])
 })
 
@@ -123,7 +123,7 @@ describe('the figure shows the subject of a claim', () => {
   const marksOf = (name: string, step: number, foretells = true) => {
     const { recording, layout } = recordingOf(name)
     const frame = recording.frame(step, foretells)
-    return ringMarks(frame, focusOf(frame), layout, undefined, LAYERS)
+    return ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS)
   }
 
   test('the node that joins next is shown, except while the user is predicting', () => {
@@ -146,9 +146,9 @@ describe('the figure shows the subject of a claim', () => {
     const { keys, nodes } = marksOf('chord-key-mapping', 0)
     const covered = new Set(keys.filter((key) => key.covered).map(({ key }) => key))
     const ids = nodes.map(({ id }) => id)
-    const [mark, ...more] = copyMarks(frame as World<ChordState>, focusOf(frame), layout, ids, 1, covered)
+    const [mark, ...more] = copyMarks(frame as World<ChordState>, frameFocus(frame), layout, ids, 1, covered)
     expect(more).toEqual([])
     expect(mark).toMatchObject({ key: 14, node: 15, kind: 'own', tone: 'plain' })
-    expect(distance(mark?.at as Point, pointOf(layout, 15))).toBeGreaterThan(30)
+    expect(distance(mark?.at as Point, ringPointOf(layout, 15))).toBeGreaterThan(30)
   })
 })

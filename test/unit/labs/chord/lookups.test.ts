@@ -9,9 +9,9 @@ import { fingerRows } from '../../../../src/labs/chord/picture/fingers.ts'
 import { comparisonAt, lookupText } from '../../../../src/labs/chord/picture/lookups.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { distance } from '../../../../src/scene/geometry.ts'
-import { pointOf } from '../../../../src/scene/ring.ts'
+import { ringPointOf } from '../../../../src/scene/ring.ts'
 import { chordScenario, type Document, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const C4 = { bits: 7, nodes: [20, 32, 45, 80, 96, 112], routing: 'finger' }
@@ -125,7 +125,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
     } = lookups([{ do: 'lookup', from: 80, key: 42, routing: 'finger' }], { mode: 'iterative' })
     const marks = pathMarks(at(run.length) as never, layout, () => 18, iterative.mode, 'both')
     expect(marks.map(({ side }) => side)).toEqual(['inside', 'inside', 'inside'])
-    const asker = pointOf(layout, 80)
+    const asker = ringPointOf(layout, 80)
     for (const { path } of marks) {
       const [x, y] = (path.match(/[\d.]+/g) ?? []).map(Number) as [number, number]
       expect(distance({ x, y }, asker)).toBeLessThan(25)
@@ -184,7 +184,7 @@ describe('the explanation of the chosen finger', () => {
   const tried = (step: number, id: number) => {
     const frame = recording.frame(step)
     const decision = decisionAt(frame, id)
-    const rows = fingerRows(id, frame.state(id) as ChordState, focusOf(frame), 7)
+    const rows = fingerRows(id, frame.state(id) as ChordState, frameFocus(frame), 7)
     return decision && [decision.interval, ...[...triedOf(rows, decision)].map(String)]
   }
 

@@ -11,16 +11,16 @@ import { ownedWords } from '../../../../src/labs/chord/words.ts'
 import { machinesOfVirtualNodes } from '../../../../src/protocols/chord/machines.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { drawNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { distance } from '../../../../src/scene/geometry.ts'
-import { labelPoint } from '../../../../src/scene/ringLabels.ts'
-import { nodeRadius } from '../../../../src/scene/ringNodes.ts'
+import { ringLabelPosition } from '../../../../src/scene/ringLabels.ts'
+import { ringNodeRadius } from '../../../../src/scene/ringNodes.ts'
 import { chordScenario, LECTURE_NODES, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, zoom: 1 }
 const stores = (recording: Recording<ChordState>, step: number, replicas: number) => {
   const frame = recording.frame(step)
-  return copyMarks(frame, focusOf(frame), layout, [...LECTURE_NODES, 50], replicas).map(
+  return copyMarks(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], replicas).map(
     ({ node, key, kind, tone }) => `${key} on ${node}: ${kind} ${tone}`,
   )
 }
@@ -42,7 +42,7 @@ describe('keys beside the nodes that store them', () => {
 
   test('at the side of the ring, the keys are stacked vertically', () => {
     const frame = recordedChord(publicScenario('chord-join-50')).frame(12)
-    const marks = copyMarks(frame, focusOf(frame), layout, [...LECTURE_NODES, 50], 1)
+    const marks = copyMarks(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], 1)
     const [one, other] = marks.map(({ at }) => at)
     expect(marks.map(({ key, side }) => `${key} ${side}`)).toEqual(['46 left', '48 left'])
     expect(other?.x).toBe(one?.x)
@@ -63,14 +63,14 @@ describe('C5 (CS162 slide 30): building the successor list from the reply to sta
 
   test('when the reply arrives, the list is shown as the successor followed by the successor’s list', () => {
     const frame = recording.frame(17)
-    expect(concatenationAt(focusOf(frame), 8, [20, 32, 35])).toEqual({
+    expect(concatenationAt(frameFocus(frame), 8, [20, 32, 35])).toEqual({
       own: [20],
       from: 20,
       list: [32, 35],
     })
-    expect(concatenationAt(focusOf(frame), 20, [32, 35, 44])).toBeUndefined()
+    expect(concatenationAt(frameFocus(frame), 20, [32, 35, 44])).toBeUndefined()
     const other = recording.frame(18)
-    expect(concatenationAt(focusOf(other), 8, [20, 32, 35])).toBeUndefined()
+    expect(concatenationAt(frameFocus(other), 8, [20, 32, 35])).toBeUndefined()
   })
 })
 
@@ -87,7 +87,7 @@ test('a replaced finger’s old line is still drawn during the step that replace
   const layers = { keys: false, ownership: false, pointers: false, route: false, fingers: true }
   const replaced = recording.steps.flatMap(({ node }, i) => {
     const frame = recording.frame(i + 1)
-    const { fingers } = ringMarks(frame, focusOf(frame), layout, node as number, layers)
+    const { fingers } = ringMarks(frame, frameFocus(frame), layout, node as number, layers)
     return fingers.filter(({ tone }) => tone === 'old').map(({ from, to, label }) => [from, to, label])
   })
   // The fingers 44 + 1 to 44 + 8 pointed to node 58 until node 53 joined. The finger 44 + 16 points to node 4.
@@ -130,9 +130,9 @@ describe('machines of a ring with virtual nodes', () => {
     const gaps = places.flatMap((at, i) => places.slice(i + 1).map((other) => distance(at, other)))
     expect(Math.min(...gaps)).toBeGreaterThan(12)
     // Identifiers are outside all the letters, and the node circles are inside.
-    const apart = ids.map((id) => Math.min(...places.map((at) => distance(at, labelPoint(ring, id, 6)))))
+    const apart = ids.map((id) => Math.min(...places.map((at) => distance(at, ringLabelPosition(ring, id, 6)))))
     expect(Math.min(...apart)).toBeGreaterThan(16)
-    expect(Math.max(...ids.map((_, i) => nodeRadius(ring, ids, i)))).toBeLessThan(12)
+    expect(Math.max(...ids.map((_, i) => ringNodeRadius(ring, ids, i)))).toBeLessThan(12)
   })
 })
 

@@ -3,7 +3,7 @@ import { type Box, boxIn, layOut, NARROW } from '../../../../src/labs/mapreduce/
 import { partOf } from '../../../../src/labs/mapreduce/drawing/part.ts'
 import { placeChips } from '../../../../src/labs/mapreduce/drawing/strip.ts'
 import { gridOf, type TileState } from '../../../../src/labs/mapreduce/drawing/tiles.ts'
-import { pointAt } from '../../../../src/scene/geometry.ts'
+import { pointOnCurve } from '../../../../src/scene/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, drawingAt, markOf, run, runOf } from './support.ts'
 
@@ -149,7 +149,7 @@ describe('messages on the figure', () => {
           [...frame.inFlight, ...frame.lostNow].map(({ id }) => id).sort((a, b) => a - b),
         )
         for (const { curve, rest, label } of messages) {
-          const at = pointAt(curve, rest)
+          const at = pointOnCurve(curve, rest)
           const where = `${label} at step ${cursor}`
           expect(at.x, where).toBeGreaterThan(0)
           expect(at.x, where).toBeLessThan(layout.size.width)
@@ -167,7 +167,7 @@ describe('messages on the figure', () => {
       const { messages, layout, tiles } = drawingAt(many, cursor)
       expect(tiles).toBeDefined()
       for (const { curve, rest, label } of messages) {
-        const at = pointAt(curve, rest)
+        const at = pointOnCurve(curve, rest)
         const within = at.x > 0 && at.x < layout.size.width && at.y > 0 && at.y < layout.size.height
         expect(within, `${label} at step ${cursor}`).toBe(true)
       }
@@ -194,7 +194,7 @@ describe('messages on the figure', () => {
     const cursor = arrivalOf(recorded, 'blocks')
     const { messages } = drawingAt(recorded, cursor)
     const boxes = messages.map(({ curve, rest, width }): Box => {
-      const at = pointAt(curve, rest)
+      const at = pointOnCurve(curve, rest)
       return { x: at.x - width / 2, y: at.y - 14, width, height: 28 }
     })
     expect(boxes).toHaveLength(4)
@@ -257,7 +257,7 @@ describe('messages between the nodes and the columns', () => {
       for (let cursor = 0; cursor <= wordCount.recording.length; cursor++) {
         const { messages, titles } = drawingAt(wordCount, cursor, size)
         for (const { curve, rest, width, small, label } of messages) {
-          const { x, y } = pointAt(curve, rest)
+          const { x, y } = pointOnCurve(curve, rest)
           const height = small ? 11 : 28
           const box = { x: x - width / 2, y: y - height / 2, width, height }
           const covered = titles.filter((title) => overlaps(box, title)).map(({ name }) => name)

@@ -20,8 +20,8 @@ import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { formatPlacementReason } from '../../../../src/protocols/mapreduce/hdfs/reasonTexts.ts'
 import type { NamenodeState } from '../../../../src/protocols/mapreduce/hdfs/state.ts'
 import { NAMENODE } from '../../../../src/protocols/mapreduce/state.ts'
-import type { Box } from '../../../../src/scene/geometry.ts'
-import { wayPoint } from '../../../../src/scene/way.ts'
+import type { PixelRect } from '../../../../src/scene/geometry.ts'
+import { pointOnTravelPath } from '../../../../src/scene/way.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, markOf, type Recorded, run, runOf, stepWhere } from './support.ts'
@@ -43,7 +43,7 @@ function drawingAt(recorded: Recorded, cursor: number, size = { width: 1008, hei
   return drawHdfs(recorded.recording.frame(cursor) as Frame<unknown>, picture, layout, layers, picture.block)
 }
 
-const overlaps = (a: Box, b: Box) =>
+const overlaps = (a: PixelRect, b: PixelRect) =>
   a.x < b.x + b.width - 0.01 && b.x < a.x + a.width - 0.01 && a.y < b.y + b.height - 0.01 && b.y < a.y + a.height - 0.01
 
 for (const name of ['silent', 'rebalance', 'append'])
@@ -201,7 +201,7 @@ describe('the layout of HDFS', () => {
         { width: 360, height: 300 },
       ]) {
         const { layout } = drawingAt(recorded, 0, size)
-        const boxes: Box[] = [layout.client, layout.namenode, ...layout.cards]
+        const boxes: PixelRect[] = [layout.client, layout.namenode, ...layout.cards]
         expect(layout.cards).toHaveLength(datanodes)
         boxes.forEach((box, i) => {
           expect(box.x).toBeGreaterThanOrEqual(0)
@@ -219,7 +219,7 @@ describe('the layout of HDFS', () => {
       const boxes = messages
         .filter(({ small }) => !small)
         .map(({ curve, rest, width }) => {
-          const { x, y } = wayPoint(curve, rest)
+          const { x, y } = pointOnTravelPath(curve, rest)
           return { x: x - width / 2, y: y - 14, width, height: 28 }
         })
       expect(boxes).toHaveLength(3)

@@ -10,7 +10,7 @@ import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 export interface Recorded {
@@ -49,7 +49,7 @@ export function run(scenario: Scenario): Recorded {
 
 export function pictureAt({ recording, config }: Recorded, cursor: number): JobPicture {
   const frame = recording.frame(cursor) as Frame<unknown>
-  return pictureOf(frame, focusOf(frame), config, true)
+  return pictureOf(frame, frameFocus(frame), config, true)
 }
 
 /** Returns the layout of a frame on a stage of the given size. */
@@ -60,7 +60,7 @@ export function drawingAt(
   part: Part = 'map',
 ): JobDrawing {
   const frame = recording.frame(cursor) as Frame<unknown>
-  const focus = focusOf(frame)
+  const focus = frameFocus(frame)
   const layout = layOut(size, 1, shapeOf(recording.frame(cursor), config), part)
   const picture = pictureOf(frame, focus, config, layout.scale === 'boxes')
   return drawJob(frame, focus, picture, layout, undefined)

@@ -10,7 +10,7 @@ import { sentenceOf } from '../../../../src/labs/mapreduce/picture/touchWords.ts
 import { trailOf } from '../../../../src/labs/mapreduce/picture/trail.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalOf, pictureAt, type Recorded, run, runOf } from './support.ts'
@@ -184,7 +184,7 @@ test('a message with many pairs includes the followed word', () => {
   const layout = layOut({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
   const picture = pictureAt(many, frame.cursor)
   const followed = { word: 'e', isTold: false }
-  const { messages } = drawJob(frame, focusOf(frame), picture, layout, undefined, true, followed)
+  const { messages } = drawJob(frame, frameFocus(frame), picture, layout, undefined, true, followed)
   expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
 })
 

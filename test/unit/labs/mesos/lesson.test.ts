@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { placeTheRest } from '../../../../src/labs/mesos/answer/draft.ts'
 import { checkGoal, formatFeedback, isGoalMet } from '../../../../src/labs/mesos/answer/goal.ts'
 import { openAnswers } from '../../../../src/labs/mesos/picture/answers.ts'
-import { placeBeats } from '../../../../src/scene/beats.ts'
+import { locateKeySteps } from '../../../../src/scene/beats.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run } from '../../protocols/mesos/support.ts'
 import { drawn, publicRun, recordedMesos } from './support.ts'
@@ -11,7 +11,7 @@ import { drawn, publicRun, recordedMesos } from './support.ts'
 const LAPTOP = { width: 848, height: 384 }
 
 const keyStepsOf = (name: string, recording) =>
-  placeBeats(recording, publicScenario(name).beats, true).map(({ step }) => step)
+  locateKeySteps(recording, publicScenario(name).beats, true).map(({ step }) => step)
 
 describe('contended DRF (Ghodsi et al., NSDI 2011, section 4.1)', () => {
   const name = 'mesos-drf-contended'

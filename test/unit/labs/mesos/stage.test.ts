@@ -15,7 +15,7 @@ import {
   type MesosMasterState,
   type MesosState,
 } from '../../../../src/protocols/mesos/state.ts'
-import { pointAt } from '../../../../src/scene/geometry.ts'
+import { pointOnCurve } from '../../../../src/scene/geometry.ts'
 import { publicScenario, shortNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { drawn, overlap, publicRun, recordedMesos, WIDE } from './support.ts'
@@ -365,7 +365,7 @@ describe('no shapes overlap', () => {
         let pairs = 0
         for (let cursor = 0; cursor <= run.length; cursor++) {
           const placed = drawn(run, cursor, size).marks.messages.map(({ curve, rest, width, small }) => {
-            const { x, y } = pointAt(curve, rest)
+            const { x, y } = pointOnCurve(curve, rest)
             const [w, h] = small ? [11, 11] : [width, 28]
             return { small, box: { x: x - w / 2, y: y - h / 2, width: w, height: h } }
           })
@@ -388,7 +388,7 @@ describe('no shapes overlap', () => {
         const boxes = drawn(run, cursor)
           .marks.messages.filter(({ small }) => !small)
           .map(({ curve, rest, width }) => {
-            const { x, y } = pointAt(curve, rest)
+            const { x, y } = pointOnCurve(curve, rest)
             return { x: x - width / 2, y: y - 14, width, height: 28 }
           })
         boxes.forEach((box, i) => {

@@ -6,8 +6,8 @@ import { mesosMarks } from '../../../../src/labs/mesos/drawing/marks.ts'
 import { castOf } from '../../../../src/labs/mesos/picture/cast.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
 import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
-import type { Box } from '../../../../src/scene/geometry.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
+import type { PixelRect } from '../../../../src/scene/geometry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 export const recordedMesos = (scenario: Scenario) => recorded(mesosProtocol, scenario) as unknown as Recording<unknown>
@@ -21,8 +21,8 @@ export const WIDE = { width: 1008, height: 564 }
 export function drawn(recording: Recording<unknown>, cursor: number, size = WIDE, zoom = 1) {
   const frame = recording.frame(cursor)
   const layout = layOut(castOf(frame as World<MesosState>), size, zoom, size.width < 560 ? 8 : 76)
-  return { frame, layout, marks: mesosMarks(frame, focusOf(frame), layout, undefined, { files: true }) }
+  return { frame, layout, marks: mesosMarks(frame, frameFocus(frame), layout, undefined, { files: true }) }
 }
 
-export const overlap = (a: Box, b: Box) =>
+export const overlap = (a: PixelRect, b: PixelRect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height

@@ -11,7 +11,7 @@ import { pictureOf } from '../../../../src/labs/overlays/picture/picture.ts'
 import { progressOf, STATUS_WORDS } from '../../../../src/labs/overlays/picture/progress.ts'
 import { reasonOf } from '../../../../src/labs/overlays/picture/reason.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
-import { wayPath, wayPoint } from '../../../../src/scene/way.ts'
+import { pointOnTravelPath, travelPathToSvg } from '../../../../src/scene/way.ts'
 import { overlayResult, overlayScenario } from '../../../support/overlays.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -102,10 +102,10 @@ test('a path around the torus leaves at one edge and re-enters at the opposite e
   const box = { x: 0, y: 0, width: 100, height: 100 }
   const from = { x: 90, y: 10 }
   const way = (to) => roundTorus(box, from, to, (end) => bowed(from, end, 0))
-  expect(wayPath(way({ x: 10, y: 10 }))).toBe('M90 10Q95 10 100 10M0 10Q5 10 10 10')
+  expect(travelPathToSvg(way({ x: 10, y: 10 }))).toBe('M90 10Q95 10 100 10M0 10Q5 10 10 10')
   expect(way({ x: 50, y: 50 }).pieces).toHaveLength(1)
-  expect(wayPoint(way({ x: 20, y: 90 }), 0.4)).toEqual({ x: expect.closeTo(2), y: expect.closeTo(2) })
-  expect(wayPoint(way({ x: 20, y: 90 }), 1)).toEqual({ x: 20, y: 90 })
+  expect(pointOnTravelPath(way({ x: 20, y: 90 }), 0.4)).toEqual({ x: expect.closeTo(2), y: expect.closeTo(2) })
+  expect(pointOnTravelPath(way({ x: 20, y: 90 }), 1)).toEqual({ x: 20, y: 90 })
 })
 
 test('in the tree, every key is placed between the nodes with lower and higher identifiers', () => {
@@ -140,7 +140,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
         const picture = pictureOf(recording.frame(step))
         const { plan, ground } = FIGURES[variant.overlay](picture, ROOM, LAYERS)
         const messages = capsuleMarks(picture, plan, hopMarks(picture, plan), 1)
-        expect(renderToStaticMarkup(ground) + messages.map(({ curve }) => wayPath(curve)).join()).not.toMatch(
+        expect(renderToStaticMarkup(ground) + messages.map(({ curve }) => travelPathToSvg(curve)).join()).not.toMatch(
           /NaN|Infinity|(width|height)="-/,
         )
         expect(pointedAt(plan, plan.marks.get(picture.focusedNode).at)).toBe(picture.focusedNode)

@@ -5,7 +5,7 @@ import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
 import { castOf, firstKey } from '../../../../src/labs/quorum/picture/cast.ts'
 import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
@@ -20,7 +20,7 @@ export function drawnOn(scenario: Scenario, frame: Frame<unknown>, width = 1008,
   const labelled = scenario.actions.some((action) => action.do === 'partition')
   const scene = {
     frame,
-    focus: focusOf(frame),
+    focus: frameFocus(frame),
     shown,
     cast,
     layout,

@@ -4,7 +4,7 @@ import { editSizes } from '../../../../src/labs/quorum/editSizes.ts'
 import { lessons } from '../../../../src/labs/quorum/lessons.ts'
 import { withConfig } from '../../../../src/labs/quorum/sizes.ts'
 import { isSliderRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
-import { loadBuiltIn } from '../../../../src/store/builtIn.ts'
+import { loadBuiltInScenario } from '../../../../src/store/builtIn.ts'
 import { editScenario } from '../../../../src/store/editScenario.ts'
 import { useSession } from '../../../../src/store/session.ts'
 import { publicText } from '../../../support/scenarios.ts'
@@ -21,7 +21,7 @@ const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false)
 const fact = (path: string) => valueAtResultPath(factsOfFrame(opened().protocol, opened().frame), path.split('.'))
 
 async function openAtEnd(name: string) {
-  const { scenario } = await loadBuiltIn(name)
+  const { scenario } = await loadBuiltInScenario(name)
   await useSession.getState().open(scenario, { builtIn: name }, { cursor: 1000 })
   await recorded()
 }

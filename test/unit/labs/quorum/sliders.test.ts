@@ -15,7 +15,7 @@ import {
 import { oppositeSizes, worstCase } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/subsets.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { placeBeats } from '../../../../src/scene/beats.ts'
+import { locateKeySteps } from '../../../../src/scene/beats.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
@@ -31,7 +31,7 @@ function expectDrawnCases(n: number) {
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
     const { write, read, isStale, result } = worstCase(sizes)
     const [, put, get] = factsAt(recording.length).operations
-    const keySteps = placeBeats(recording, scenario.beats, true)
+    const keySteps = locateKeySteps(recording, scenario.beats, true)
     expect({
       sizes,
       before: valuesAt(setupEndStep(n)),

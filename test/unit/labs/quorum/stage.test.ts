@@ -6,8 +6,8 @@ import { quorumMarks } from '../../../../src/labs/quorum/drawing/marks.ts'
 import { castOf, firstKey } from '../../../../src/labs/quorum/picture/cast.ts'
 import { ageOf, latestVersions, readSet, shownOf, writeSet } from '../../../../src/labs/quorum/picture/shown.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
-import { pointAt } from '../../../../src/scene/geometry.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
+import { pointOnCurve } from '../../../../src/scene/geometry.ts'
 import { publicNames, publicScenario } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
 import { slowUnless } from './drawn.ts'
@@ -24,7 +24,7 @@ function drawn(scenario: Scenario, frame: Frame<unknown>, width = 1008, height =
   const cast = castOf(frame, config, scenario.actions, shown.key)
   const layout = layOut(cast, width, height, 1)
   return {
-    marks: quorumMarks({ frame, focus: focusOf(frame), shown, cast, layout, selected: undefined }, LAYERS),
+    marks: quorumMarks({ frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined }, LAYERS),
     layout,
     shown,
   }
@@ -172,7 +172,7 @@ describe('layout', () => {
     for (const [width, height] of sizes.slice(0, 2)) {
       const { messages } = drawn(scenario, frame, width, height).marks
       expect(messages.map(({ small }) => small)).toEqual(Array(6).fill(false))
-      const places = messages.map(({ curve, rest }) => pointAt(curve, rest))
+      const places = messages.map(({ curve, rest }) => pointOnCurve(curve, rest))
       for (const [i, a] of places.entries())
         for (const b of places.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(28)
     }
@@ -197,7 +197,7 @@ describe('layout', () => {
               for (const box of marks.boxes) expect(Math.abs(a.y - box.at.y)).toBeGreaterThan(a.radius + box.height / 2)
             })
             for (const message of marks.messages) {
-              const place = pointAt(message.curve, message.rest)
+              const place = pointOnCurve(message.curve, message.rest)
               expect(place.y).toBeGreaterThan(0)
               expect(place.y).toBeLessThan(height)
             }
@@ -221,7 +221,7 @@ describe('layout', () => {
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const { marks } = drawn(scenario, recording.frame(cursor), width, height)
         for (const message of marks.messages.filter(({ small }) => !small)) {
-          const { x, y } = pointAt(message.curve, message.rest)
+          const { x, y } = pointOnCurve(message.curve, message.rest)
           const lines = [
             ...marks.boxes.map(({ at, height: high }) => at.y + (at.y < y ? high : -high) / 2),
             ...marks.sets.flatMap(({ left, right, top, bottom }) => (x > left && x < right ? [top, bottom] : [])),
@@ -250,7 +250,7 @@ describe('layout', () => {
             const [left, right] = [-half, half]
             expect(label).toContain(String(needed))
             for (const message of marks.messages) {
-              const { x, y } = pointAt(message.curve, message.rest)
+              const { x, y } = pointOnCurve(message.curve, message.rest)
               const [wide, high] = message.small ? [10, 10] : [message.width, 28]
               const isClear = Math.abs(x - labelAt.x) >= half + wide / 2 || Math.abs(y - labelAt.y) >= 6 + high / 2
               expect(isClear, `${message.label} on ${label}, step ${cursor}, ${width} x ${height}`).toBe(true)

@@ -8,7 +8,7 @@ import { shownOf } from '../../../../src/labs/quorum/picture/shown.ts'
 import { missedBy, staleText, whereText } from '../../../../src/labs/quorum/picture/staleness.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/properties.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { publicNames, publicScenario } from '../../../support/scenarios.ts'
 import { findSteps, recordedQuorum } from '../../protocols/quorum/support.ts'
 
@@ -17,7 +17,7 @@ function at(scenario: Scenario, cursor: number) {
   const shown = shownOf(frame)
   const cast = castOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
   const layout = layOut(cast, 1008, 390, 1)
-  const scene = { frame, focus: focusOf(frame), shown, cast, layout, selected: undefined }
+  const scene = { frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined }
   return {
     ...shown,
     recording: frame.recording,

@@ -3,8 +3,8 @@ import { raftElectionExperiment } from '../../../../src/experiments/raft/electio
 import { picturesOf } from '../../../../src/labs/experiments/pictures.ts'
 import { breachWords } from '../../../../src/labs/raft/picture/breach.ts'
 import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
-import { breachesOf } from '../../../../src/scene/breaches.ts'
-import { inWords } from '../../../../src/store/editedWords.ts'
+import { findFirstViolations } from '../../../../src/scene/breaches.ts'
+import { withEditDescription } from '../../../../src/store/editedWords.ts'
 import { eventWords } from '../../../../src/ui/timeline/words.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -18,7 +18,7 @@ test.each([
   const violations = (without: string[]) => {
     const recording = recorded(raftProtocol, { ...publicScenario(`raft-${name}`), without })
     return Object.fromEntries(
-      breachesOf(recording, raftProtocol.suite.properties).map(({ property, step }) => [
+      findFirstViolations(recording, raftProtocol.suite.properties).map(({ property, step }) => [
         property.name,
         breachWords(property.name, recording.frame(step)),
       ]),
@@ -38,9 +38,10 @@ test('the summary names a line that is disabled or restored', () => {
     .listing(whole)
     .flatMap(({ lines }) => lines)
     .find(({ id }) => id === 'restart.vote')
-  const summaries = [inWords(raftProtocol, { ...bent, seed: 99 }, whole), inWords(raftProtocol, whole, bent)].map(
-    ({ summary }) => summary.replace(whole.title, '<title>'),
-  )
+  const summaries = [
+    withEditDescription(raftProtocol, { ...bent, seed: 99 }, whole),
+    withEditDescription(raftProtocol, whole, bent),
+  ].map(({ summary }) => summary.replace(whole.title, '<title>'))
   expect(summaries).toEqual([expect.stringContaining(text), expect.stringContaining(text)])
   expect(summaries[0]).toContain('99')
   expect(summaries).toMatchInlineSnapshot(`

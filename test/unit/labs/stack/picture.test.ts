@@ -9,7 +9,7 @@ import { pictureOf } from '../../../../src/labs/stack/picture/picture.ts'
 import { standings } from '../../../../src/labs/stack/picture/words.ts'
 import { layerConsidersAlive } from '../../../../src/protocols/stack/layers.ts'
 import { stackProtocol } from '../../../../src/protocols/stack/protocol.ts'
-import { wayPoint } from '../../../../src/scene/way.ts'
+import { pointOnTravelPath } from '../../../../src/scene/way.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -123,7 +123,7 @@ test('at every stop, the messages are inside the figure and the narrated message
   const faulty = recording.steps.filter((step) => {
     const messages = isRoutineStep(step) ? [] : trafficOf(at(step.index), plan, true)
     const isInside = messages
-      .map(({ curve, rest }) => wayPoint(curve, rest))
+      .map(({ curve, rest }) => pointOnTravelPath(curve, rest))
       .every(({ x, y }) => x > 0 && x < 860 && y > 0 && y < 350)
     return !isInside || messages.findLast(({ tone }) => tone === 'told')?.small
   })

@@ -25,18 +25,18 @@ import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import type { StackLayer } from '../../../../src/protocols/stack/layers.ts'
-import { captionOf } from '../../../../src/scene/caption.ts'
-import { focusOf } from '../../../../src/scene/focus.ts'
+import { frameCaption } from '../../../../src/scene/caption.ts'
+import { frameFocus } from '../../../../src/scene/focus.ts'
 import { BranchTree } from '../../../../src/store/branches.ts'
 import { formatLink, parseLink } from '../../../../src/store/link.ts'
-import type { Opened } from '../../../../src/store/opened.ts'
+import type { OpenRun } from '../../../../src/store/opened.ts'
 import { eventWords } from '../../../../src/ui/timeline/words.ts'
 import { publicNames, publicScenario } from '../../../support/scenarios.ts'
 
-const runs = new Map<string, Opened>()
+const runs = new Map<string, OpenRun>()
 
 /** Returns a run at its last step. The lenses have processed it incrementally while it grew, as they do on the page. */
-function whole(name: string): Opened {
+function whole(name: string): OpenRun {
   const known = runs.get(name)
   if (known !== undefined) return known
   const [protocol, scenario] = [getLoadedProtocol('stack'), publicScenario(name)]
@@ -63,34 +63,41 @@ function whole(name: string): Opened {
   return whole(name)
 }
 
-const at = (run: Opened, cursor: number): Opened => ({ ...run, cursor, frame: run.recording.frame(cursor) })
+const at = (run: OpenRun, cursor: number): OpenRun => ({ ...run, cursor, frame: run.recording.frame(cursor) })
 
 const SIZE = { width: 1008, height: 520 }
 const ALL_ON = new Proxy({}, { get: () => true }) as never
 
-const DRAW: Readonly<Record<StackLayer, (run: Opened) => { readonly messages: readonly { readonly id: number }[] }>> = {
-  mapreduce({ frame, scenario }) {
-    const [config, focus] = [scenario.config as MapReduceConfig, focusOf(frame)]
-    const layout = jobLayout(SIZE, 1, shapeOf(frame as World<never>, config), 'map', false)
-    return drawJob(frame, focus, pictureOf(frame, focus, config, true), layout, undefined, true, undefined)
-  },
-  mesos: ({ frame }) =>
-    mesosMarks(frame, focusOf(frame), mesosLayout(mesosCast(frame as World<never>), SIZE, 1, 68), undefined, ALL_ON),
-  hdfs({ frame, scenario }) {
-    const picture = hdfsPictureOf(frame, scenario.config as MapReduceConfig)
-    return drawHdfs(frame, picture, hdfsLayout(SIZE, 1, picture.racks, false), ALL_ON, picture.block, undefined)
-  },
-  chord: ({ frame }) => ringMarks(frame, focusOf(frame), stageLayout(SIZE, 256, 1, false), undefined, ALL_ON),
-  quorum({ frame, scenario }) {
-    const [config, shown] = [scenario.config as QuorumConfig, shownOf(frame)]
-    const cast = castOf(frame, config, scenario.actions, shown.key)
-    const layout = quorumLayout(cast, SIZE.width, SIZE.height, 1, false)
-    return quorumMarks(
-      { ...config, frame, focus: focusOf(frame), shown, cast, layout, selected: undefined, labelled: false },
-      ALL_ON,
-    )
-  },
-}
+const DRAW: Readonly<Record<StackLayer, (run: OpenRun) => { readonly messages: readonly { readonly id: number }[] }>> =
+  {
+    mapreduce({ frame, scenario }) {
+      const [config, focus] = [scenario.config as MapReduceConfig, frameFocus(frame)]
+      const layout = jobLayout(SIZE, 1, shapeOf(frame as World<never>, config), 'map', false)
+      return drawJob(frame, focus, pictureOf(frame, focus, config, true), layout, undefined, true, undefined)
+    },
+    mesos: ({ frame }) =>
+      mesosMarks(
+        frame,
+        frameFocus(frame),
+        mesosLayout(mesosCast(frame as World<never>), SIZE, 1, 68),
+        undefined,
+        ALL_ON,
+      ),
+    hdfs({ frame, scenario }) {
+      const picture = hdfsPictureOf(frame, scenario.config as MapReduceConfig)
+      return drawHdfs(frame, picture, hdfsLayout(SIZE, 1, picture.racks, false), ALL_ON, picture.block, undefined)
+    },
+    chord: ({ frame }) => ringMarks(frame, frameFocus(frame), stageLayout(SIZE, 256, 1, false), undefined, ALL_ON),
+    quorum({ frame, scenario }) {
+      const [config, shown] = [scenario.config as QuorumConfig, shownOf(frame)]
+      const cast = castOf(frame, config, scenario.actions, shown.key)
+      const layout = quorumLayout(cast, SIZE.width, SIZE.height, 1, false)
+      return quorumMarks(
+        { ...config, frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined, labelled: false },
+        ALL_ON,
+      )
+    },
+  }
 
 describe.each(LENSES)('inside $id', (lens) => {
   for (const name of publicNames.filter((one) => one.startsWith('stack-')))
@@ -110,7 +117,7 @@ describe.each(LENSES)('inside $id', (lens) => {
       for (const step of distinct.values()) {
         const shown = at(run, step.index)
         DRAW[lens.id as StackLayer](shown)
-        const [words, line] = [sentenceToText(captionOf(shown.frame, run.protocol, '')), runningLine(step)]
+        const [words, line] = [sentenceToText(frameCaption(shown.frame, run.protocol, '')), runningLine(step)]
         if (/undefined|NaN|\[object/.test(words + eventWords(step, run.protocol))) faults.push(words)
         if (line !== undefined && findListingLine(run.listing, line) === undefined) faults.push(line)
       }
@@ -148,7 +155,7 @@ test('a node that receives a word is shown among the replicas of that word', { t
   for (const { index, node } of handed) {
     const { frame } = at(run, index)
     const { key } = shownOf(frame)
-    expect(sentenceToText(captionOf(frame, run.protocol, ''))).toContain(key)
+    expect(sentenceToText(frameCaption(frame, run.protocol, ''))).toContain(key)
     expect(castOf(frame, run.scenario.config as QuorumConfig, [], key).replicas).toContain(node)
   }
 })

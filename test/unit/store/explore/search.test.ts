@@ -3,18 +3,18 @@ import { describe, expect, inject, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { BranchTree } from '../../../../src/store/branches.ts'
-import { withForm } from '../../../../src/store/explore/bending.ts'
-import { Search } from '../../../../src/store/explore/search.ts'
+import { withLineVariant } from '../../../../src/store/explore/bending.ts'
+import { CounterexampleSearch } from '../../../../src/store/explore/search.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
 
 /** Runs the model checker as the page does. */
 function found(scenario, property, { step = 0, bounds = {} } = {}) {
-  const search = new Search(getLoadedProtocol(scenario.lab), { scenario, step, property, bounds })
+  const search = new CounterexampleSearch(getLoadedProtocol(scenario.lab), { scenario, step, property, bounds })
   return search.runFor(Number.POSITIVE_INFINITY)
 }
 
 const join50 = publicScenario('chord-join-50')
-const withoutNotify = withForm(join50, 'stabilize.notify', 'out')
+const withoutNotify = withLineVariant(join50, 'stabilize.notify', 'out')
 const newThenOld = publicScenario('quorum-new-then-old')
 
 test.each([
@@ -75,7 +75,7 @@ test('a search that reached its bounds continues with the states that it has alr
   tags: ['slow'],
 }, () => {
   const asked = { scenario: newThenOld, step: 0, property: 'Linearizable', bounds: { states: 4000 } }
-  const search = new Search(getLoadedProtocol('quorum'), asked)
+  const search = new CounterexampleSearch(getLoadedProtocol('quorum'), asked)
   expect(search.runFor(Number.POSITIVE_INFINITY).outcome).toBe('bounded')
   search.raiseBounds()
   expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({
@@ -85,7 +85,7 @@ test('a search that reached its bounds continues with the states that it has alr
 })
 
 test('disabling, changing and restoring lines gives the original scenario', () => {
-  const changed = withForm(withoutNotify, 'stabilize.if', { as: 'closed' })
+  const changed = withLineVariant(withoutNotify, 'stabilize.if', { as: 'closed' })
   expect(changed).toMatchObject({ without: ['stabilize.notify'], instead: { 'stabilize.if': 'closed' } })
-  expect(withForm(withForm(changed, 'stabilize.if', 'own'), 'stabilize.notify', 'own')).toEqual(join50)
+  expect(withLineVariant(withLineVariant(changed, 'stabilize.if', 'own'), 'stabilize.notify', 'own')).toEqual(join50)
 })

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { Order, Report } from '../../../../src/store/explore/worker.ts'
+import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from '../../../../src/store/explore/worker.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-let hear: (report: Report) => void
-const thread = Object.assign(new EventTarget(), { postMessage: (report: Report) => hear(report) })
+let hear: (report: ModelCheckWorkerReport) => void
+const thread = Object.assign(new EventTarget(), { postMessage: (report: ModelCheckWorkerReport) => hear(report) })
 
 // Not at the top level: if this file's tests are filtered out, no hook runs, and the stub would leak into other files.
 beforeAll(async () => {
@@ -13,7 +13,7 @@ beforeAll(async () => {
 afterAll(() => void vi.unstubAllGlobals())
 
 /** Sends commands to the worker without pausing between them. Resolves with the first report after the search stops. */
-function after(...orders: readonly Order[]): Promise<Report> {
+function after(...orders: readonly ModelCheckWorkerCommand[]): Promise<ModelCheckWorkerReport> {
   return new Promise((resolve) => {
     hear = (report) => report.kind !== 'working' && resolve(report)
     for (const data of orders) thread.dispatchEvent(new MessageEvent('message', { data }))

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../../engine/record/frame.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../../protocols/mapreduce/messages.ts'
 import type { Point } from '../../../../scene/geometry.ts'
-import { byImportance, type MessageLook, shownMessages } from '../../../../scene/messages.ts'
-import type { Bends } from '../../../../scene/way.ts'
+import { byMessageImportance, type MessageAppearance, visibleMessages } from '../../../../scene/messages.ts'
+import type { RoundedPolyline } from '../../../../scene/way.ts'
 import type { DrawnMessage } from '../../../../ui/MessageLayer.tsx'
 import { blockOf } from '../picture/event.ts'
 import type { DatanodeMark } from './disks.ts'
@@ -18,7 +18,7 @@ const RESTS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
 
 interface Flying extends Ends {
   readonly id: number
-  readonly look: MessageLook
+  readonly look: MessageAppearance
   readonly words: string
   readonly isData: boolean
   readonly isRoutine: boolean
@@ -33,11 +33,11 @@ export function capsulesOf(
   layout: HdfsLayout,
   datanodes: readonly DatanodeMark[],
   layers: { readonly heartbeats: boolean },
-): DrawnMessage<Bends>[] {
+): DrawnMessage<RoundedPolyline>[] {
   const most = Math.floor((layout.size.width / layout.zoom - 60) / CAPSULE.character)
   const busy: number[] = []
-  const flying = shownMessages(frame)
-    .sort((a, b) => byImportance(a.look, b.look))
+  const flying = visibleMessages(frame)
+    .sort((a, b) => byMessageImportance(a.look, b.look))
     .map(({ record, look }): Flying => {
       const message = record.message as MapReduceMessage
       const words = mapReduceMessageLabel(message)
@@ -55,7 +55,7 @@ export function capsulesOf(
   const shown = flying.filter(({ isRoutine }) => !isRoutine || (layers.heartbeats && !hasTold))
   const drawn = [1, 2, 3].map((lanes) => inLanes(shown, lanes, layout))
   // Pick the arrangement that shows the most labels. On a tie, fewer lanes look less cluttered.
-  const words = (messages: readonly DrawnMessage<Bends>[]) => messages.filter(({ small }) => !small).length
+  const words = (messages: readonly DrawnMessage<RoundedPolyline>[]) => messages.filter(({ small }) => !small).length
   return drawn.reduce((a, b) => (words(b) > words(a) ? b : a)).reverse()
 }
 
@@ -63,7 +63,7 @@ function inLanes(
   flying: readonly Flying[],
   lanes: number,
   { corridor, zoom, size }: HdfsLayout,
-): DrawnMessage<Bends>[] {
+): DrawnMessage<RoundedPolyline>[] {
   const pitch = (corridor.bottom - corridor.top) / lanes
   const ys = Array.from({ length: lanes }, (_, i) => corridor.top + (i + 0.5) * pitch)
   const hasRoom = pitch >= CAPSULE.lane * zoom || lanes === 1
@@ -73,7 +73,7 @@ function inLanes(
     id,
     xs: [(from.at(-1) as Point).x, (to[0] as Point).x],
   }))
-  return flying.map(({ id, look, from, to, words, isData, isRoutine }): DrawnMessage<Bends> => {
+  return flying.map(({ id, look, from, to, words, isData, isRoutine }): DrawnMessage<RoundedPolyline> => {
     const width = (words.length * CAPSULE.character + CAPSULE.padding) * zoom
     const [start, end] = [(from.at(-1) as Point).x, (to[0] as Point).x]
     const places = ys.flatMap((y) => RESTS.map((rest) => ({ rest, y, x: start + (end - start) * rest })))

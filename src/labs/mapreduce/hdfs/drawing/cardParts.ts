@@ -1,5 +1,5 @@
-import { textWidth } from '../../../../scene/fitText.ts'
-import type { Box, Point } from '../../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../../scene/fitText.ts'
+import type { PixelRect, Point } from '../../../../scene/geometry.ts'
 
 export interface Layers {
   readonly heartbeats: boolean
@@ -11,9 +11,9 @@ export interface Layers {
  * H4).
  */
 export interface Daemons {
-  readonly tasktracker: Box
-  readonly datanode: Box
-  readonly files: Box
+  readonly tasktracker: PixelRect
+  readonly datanode: PixelRect
+  readonly files: PixelRect
   /** Whether the full daemon names fit. Otherwise they are abbreviated to TT and DN. */
   readonly isNamed: boolean
   /** The position of the "Linux file system" label. Undefined if the label does not fit. */
@@ -23,7 +23,7 @@ export interface Daemons {
 /** The positions of the elements on a datanode's card. */
 export interface CardParts {
   /** The box for the datanode's name. It is on the left, or at the top of a narrow card. */
-  readonly id: Box
+  readonly id: PixelRect
   /** Whether the word "datanode" fits above the name. */
   readonly hasRole: boolean
   /** The font size of the name. */
@@ -32,7 +32,7 @@ export interface CardParts {
   readonly isTiny: boolean
   /** The position of the disk usage label, below the name. */
   readonly fill: Point | undefined
-  readonly disk: Box
+  readonly disk: PixelRect
   readonly daemons: Daemons | undefined
   /** The y coordinate of the heartbeat line. Undefined if the line is hidden or does not fit. */
   readonly heartbeatY: number | undefined
@@ -44,7 +44,7 @@ const FILE_SYSTEM = 112
 const ROLE_WIDTH = 70
 
 /** @param longest the longest datanode name, so that all cards get the same layout. */
-export function cardParts(card: Box, longest: string, zoom: number, layers: Layers): CardParts {
+export function cardParts(card: PixelRect, longest: string, zoom: number, layers: Layers): CardParts {
   const isTiny = card.width < 80 * zoom
   const isSmall = card.width < 150 * zoom
   const isNarrow = isSmall && card.height > 80 * zoom
@@ -57,7 +57,10 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
     : 2 * Math.min(19 * zoom, card.height * 0.3, Math.max(13, card.width * 0.14))
   const letter = Math.max(13, Math.min(16 * zoom, height * 0.45))
   const width = Math.min(
-    Math.max(hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height, textWidth(longest, letter) + (isTiny ? 2 : 10) * zoom),
+    Math.max(
+      hasRole ? ROLE_WIDTH * Math.max(1, zoom) : height,
+      estimateTextWidth(longest, letter) + (isTiny ? 2 : 10) * zoom,
+    ),
     0.6 * card.width,
   )
   const head = isNarrow ? height + 8 * zoom : 0
@@ -89,7 +92,7 @@ export function cardParts(card: Box, longest: string, zoom: number, layers: Laye
 }
 
 /** Places the two daemons side by side above the file system box, which contains the blocks. */
-function withDaemons({ x, y, width, height }: Box, zoom: number): { daemons: Daemons; disk: Box } {
+function withDaemons({ x, y, width, height }: PixelRect, zoom: number): { daemons: Daemons; disk: PixelRect } {
   const gap = 4 * zoom
   // The tasktracker's box gets the extra width, because it also names its task.
   const datanodeWidth = Math.min((width - gap) / 2, ROLE_WIDTH * Math.max(1, zoom))

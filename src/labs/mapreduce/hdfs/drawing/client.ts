@@ -1,5 +1,5 @@
 import { MAPREDUCE_CLIENT } from '../../../../protocols/mapreduce/state.ts'
-import { textWidth } from '../../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../../scene/fitText.ts'
 import type { Use } from '../picture/use.ts'
 import type { HdfsLayout } from './layout.ts'
 import { wrapText } from './wrap.ts'
@@ -30,7 +30,10 @@ export function clientLines({ client, fontSizes, zoom }: HdfsLayout, use: Use | 
   const title = { text: MAPREDUCE_CLIENT, look: 'title', x, size: isLine ? fontSizes.text : fontSizes.title } as const
   if (isLine) {
     const y = client.y + client.height / 2 + fontSizes.text * 0.36
-    const [wordsX, textX] = [x + textWidth(MAPREDUCE_CLIENT, fontSizes.text) + 8, textWidth(words, fontSizes.text) + 8]
+    const [wordsX, textX] = [
+      x + estimateTextWidth(MAPREDUCE_CLIENT, fontSizes.text) + 8,
+      estimateTextWidth(words, fontSizes.text) + 8,
+    ]
     const left = Math.floor((width - (wordsX - x) - textX) / (fontSizes.small * 0.6))
     const text = use?.text?.replaceAll('\n', ' ').slice(0, Math.max(0, left)) ?? ''
     return [

@@ -1,13 +1,13 @@
 import type { BlockId } from '../../../../protocols/mapreduce/hdfs/state.ts'
-import { textWidth } from '../../../../scene/fitText.ts'
-import type { Box } from '../../../../scene/geometry.ts'
+import { estimateTextWidth } from '../../../../scene/fitText.ts'
+import type { PixelRect } from '../../../../scene/geometry.ts'
 import type { DatanodePicture, DiskBlock } from '../picture/picture.ts'
 import type { Seating } from '../picture/seating.ts'
 import { type CardParts, cardParts, type Layers } from './cardParts.ts'
 import type { CardPlace, HdfsLayout } from './layout.ts'
 
 /** A block drawn on a disk. It has no label if it is too small for one. */
-export interface SheetMark extends Box, DiskBlock {
+export interface SheetMark extends PixelRect, DiskBlock {
   readonly label: string | undefined
 }
 
@@ -16,7 +16,7 @@ export interface DatanodeMark extends CardPlace, CardParts {
   readonly viewModel: DatanodePicture
   readonly blockShapes: readonly SheetMark[]
   /** The empty slots beside the blocks. They are drawn only if there are few enough to count. */
-  readonly free: readonly Box[]
+  readonly free: readonly PixelRect[]
   /** The number of blocks. Set only if there are too many to draw. */
   readonly count: number | undefined
 }
@@ -65,7 +65,8 @@ export function placeDatanodes(
     ? undefined
     : grids.find(
         ({ columns, rows, width, label }) =>
-          columns * rows >= Math.max(most, FEWEST) && ids.every((id) => textWidth(label(id) ?? '', 13) <= width),
+          columns * rows >= Math.max(most, FEWEST) &&
+          ids.every((id) => estimateTextWidth(label(id) ?? '', 13) <= width),
       )
   return datanodes.map((picture, i): DatanodeMark => {
     const card = cards[i] as CardPlace
@@ -76,7 +77,7 @@ export function placeDatanodes(
     const { columns, width, height, gap, label } = grid
     const lines = Math.ceil(most / columns)
     const top = parts.disk.y + (parts.disk.height - (lines * (height + gap) - gap) * zoom) / 2
-    const placeOf = (k: number): Box => ({
+    const placeOf = (k: number): PixelRect => ({
       x: parts.disk.x + (k % columns) * (width + gap) * zoom,
       y: top + Math.floor(k / columns) * (height + gap) * zoom,
       width: width * zoom,

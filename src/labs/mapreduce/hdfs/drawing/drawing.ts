@@ -1,6 +1,6 @@
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { UnderReplicatedBlock } from '../../../../protocols/mapreduce/hdfs/state.ts'
-import type { Bends } from '../../../../scene/way.ts'
+import type { RoundedPolyline } from '../../../../scene/way.ts'
 import type { DrawnMessage } from '../../../../ui/MessageLayer.tsx'
 import type { HdfsPicture } from '../picture/picture.ts'
 import type { Seating } from '../picture/seating.ts'
@@ -26,7 +26,7 @@ export interface HdfsDrawing {
   readonly map: NamenodeMap
   readonly queue: { readonly rows: readonly QueueRow[]; readonly rowHeight: number }
   readonly datanodes: readonly DatanodeMark[]
-  readonly messages: readonly DrawnMessage<Bends>[]
+  readonly messages: readonly DrawnMessage<RoundedPolyline>[]
 }
 
 export function drawHdfs(

@@ -1,4 +1,4 @@
-import type { Box } from '../../../../scene/geometry.ts'
+import type { PixelRect } from '../../../../scene/geometry.ts'
 import type { Size } from '../../../../ui/useSize.ts'
 import { BEFORE_CODE } from '../../drawing/layout.ts'
 import type { RackPicture } from '../picture/picture.ts'
@@ -7,14 +7,14 @@ import type { RackPicture } from '../picture/picture.ts'
  * The position of a datanode in its rack. `left` and `right` are the x coordinates of the gaps through which messages
  * reach cards below the top row.
  */
-export interface CardPlace extends Box {
+export interface CardPlace extends PixelRect {
   readonly name: string
   readonly isOnTop: boolean
   readonly left: number
   readonly right: number
 }
 
-export interface RackPlace extends Box {
+export interface RackPlace extends PixelRect {
   readonly name: string
 }
 
@@ -28,11 +28,11 @@ export interface HdfsLayout {
   /** Whether the stage is short and needs tighter spacing. */
   readonly isShort: boolean
   readonly fontSizes: { readonly title: number; readonly text: number; readonly small: number }
-  readonly client: Box
-  readonly namenode: Box
+  readonly client: PixelRect
+  readonly namenode: PixelRect
   /** The two areas of the namenode's box: the block locations and the re-replication queue. */
-  readonly map: Box
-  readonly queue: Box
+  readonly map: PixelRect
+  readonly queue: PixelRect
   readonly corridor: { readonly top: number; readonly bottom: number }
   readonly racks: readonly RackPlace[]
   readonly cards: readonly CardPlace[]
@@ -76,7 +76,7 @@ export function layOut(
   }
 }
 
-function sideBySide({ x, y, width, height }: Box, zoom: number): Pick<HdfsLayout, 'client' | 'namenode'> {
+function sideBySide({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLayout, 'client' | 'namenode'> {
   const clientWidth = Math.min(180 * zoom, 0.2 * width)
   const between = 16 * zoom
   return {
@@ -86,7 +86,7 @@ function sideBySide({ x, y, width, height }: Box, zoom: number): Pick<HdfsLayout
 }
 
 /** On a phone, the client is a single line above the namenode. */
-function stacked({ x, y, width, height }: Box): Pick<HdfsLayout, 'client' | 'namenode'> {
+function stacked({ x, y, width, height }: PixelRect): Pick<HdfsLayout, 'client' | 'namenode'> {
   const line = 24
   const between = 5
   return {
@@ -95,7 +95,7 @@ function stacked({ x, y, width, height }: Box): Pick<HdfsLayout, 'client' | 'nam
   }
 }
 
-function partsOf({ x, y, width, height }: Box, zoom: number): Pick<HdfsLayout, 'map' | 'queue'> {
+function partsOf({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLayout, 'map' | 'queue'> {
   const right = Math.min(0.54 * width, Math.max(230 * zoom, Math.min(300 * zoom, 0.37 * width)))
   return {
     map: { x, y, width: width - right, height },
@@ -105,7 +105,7 @@ function partsOf({ x, y, width, height }: Box, zoom: number): Pick<HdfsLayout, '
 
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
 function placeRacks(
-  area: Box,
+  area: PixelRect,
   racks: readonly Pick<RackPicture, 'name' | 'datanodes'>[],
   zoom: number,
   isPhone: boolean,

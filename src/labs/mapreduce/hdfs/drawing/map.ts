@@ -1,18 +1,18 @@
-import { fitText, textWidth } from '../../../../scene/fitText.ts'
-import type { Box, Point } from '../../../../scene/geometry.ts'
+import { estimateTextWidth, fitText } from '../../../../scene/fitText.ts'
+import type { PixelRect, Point } from '../../../../scene/geometry.ts'
 import { counted } from '../../words.ts'
 import type { BlockPicture, CopyPlace, FilePicture, HdfsPicture } from '../picture/picture.ts'
 import type { Seating } from '../picture/seating.ts'
 import type { HdfsLayout } from './layout.ts'
 
-export interface CopyMark extends Box, CopyPlace {
+export interface CopyMark extends PixelRect, CopyPlace {
   readonly label: string
 }
 
 /**
  * A block in the namenode's metadata. It is drawn as a document icon with its replica locations, or as a small square.
  */
-export interface MapBlock extends Box {
+export interface MapBlock extends PixelRect {
   readonly block: BlockPicture
   readonly label: string | undefined
   readonly replicas: readonly CopyMark[]
@@ -94,7 +94,7 @@ export function seatFiles(
 
 /** Lays out each block with its replica locations below it. Returns undefined if that does not fit. */
 function withCopies(
-  area: Box,
+  area: PixelRect,
   files: readonly FilePicture[],
   wanted: number,
   inRow: number,
@@ -107,7 +107,7 @@ function withCopies(
   // A row with more replicas than normal uses less padding, and reserves no width for the file's caption.
   const isTight = inRow > usual
   const padding = (isTight ? 4 : 9) * zoom
-  const chip = padding + Math.max(19 * zoom, ...names.map((name) => textWidth(name, fontSizes.small)))
+  const chip = padding + Math.max(19 * zoom, ...names.map((name) => estimateTextWidth(name, fontSizes.small)))
   const chipHeight = 21 * zoom
   const perRow = Math.max(1, inRow)
   const sheet = { width: 56 * zoom, height: 28 * zoom }
@@ -124,7 +124,7 @@ function withCopies(
   for (const file of files) {
     const width = Math.max(
       widthOf(file.blocks),
-      textWidth(isTight ? file.name : `${file.name} ${wordsOf(file, wanted)}`, fontSizes.text) + 26 * zoom,
+      estimateTextWidth(isTight ? file.name : `${file.name} ${wordsOf(file, wanted)}`, fontSizes.text) + 26 * zoom,
     )
     if (x > area.x && x + width - 14 * zoom > area.x + area.width) {
       x = area.x
@@ -165,7 +165,7 @@ const BOLD = 1.06
  * locations. Returns undefined if that does not fit.
  */
 function inColumns(
-  area: Box,
+  area: PixelRect,
   files: readonly FilePicture[],
   places: number,
   { fontSizes, zoom }: HdfsLayout,
@@ -173,7 +173,8 @@ function inColumns(
   const [height, sheet, gap] = [20 * zoom, 26 * zoom, 2 * zoom]
   const lines = Math.min(Math.max(4, Math.ceil(files.length / 2)), Math.floor((area.height + gap) / (height + gap)))
   if (files.length < 3 || lines < 1 || files.some(({ blocks }) => blocks.length > 1)) return undefined
-  const widest = (names: readonly string[], size: number) => Math.max(0, ...names.map((name) => textWidth(name, size)))
+  const widest = (names: readonly string[], size: number) =>
+    Math.max(0, ...names.map((name) => estimateTextWidth(name, size)))
   const datanodes = files.flatMap(({ blocks }) => blocks[0]?.locations.map(({ datanode }) => datanode) ?? [])
   const chip = widest(datanodes, fontSizes.small) + 2 * gap
   const marks: MapFile[] = []
@@ -227,11 +228,15 @@ const SQUARES = [
 ] as const
 
 /** Lays out each file as its name followed by its blocks, or by the number of blocks if they do not fit. */
-function inLines(area: Box, files: readonly FilePicture[], { fontSizes, zoom, isShort }: HdfsLayout): NamenodeMap {
+function inLines(
+  area: PixelRect,
+  files: readonly FilePicture[],
+  { fontSizes, zoom, isShort }: HdfsLayout,
+): NamenodeMap {
   const textHeight = fontSizes.text + (isShort ? 5 : 8) * zoom
   const most = Math.max(1, Math.floor(area.height / textHeight))
   const shown = files.length <= most ? files : files.slice(0, most - 1)
-  const names = shown.map(({ name }) => textWidth(name, fontSizes.text))
+  const names = shown.map(({ name }) => estimateTextWidth(name, fontSizes.text))
   const nameWidth = Math.min(0.45 * area.width, Math.max(0, ...names) + 10 * zoom)
   const sizes = SQUARES.map((square) => {
     const columns = Math.floor((area.width - nameWidth + square.gap * zoom) / ((square.width + square.gap) * zoom))
@@ -284,6 +289,12 @@ function wordsOf({ isOpen, leaseHolder, blocks }: FilePicture, wanted: number): 
 
 function fileWords(file: FilePicture, at: Point, width: number, size: number, words: string) {
   const name = fitText(file.name, width, size)
-  const wordsX = at.x + textWidth(name, size) + 8
-  return { file, name, ...at, captionX: wordsX, caption: wordsX + textWidth(words, size) > at.x + width ? '' : words }
+  const wordsX = at.x + estimateTextWidth(name, size) + 8
+  return {
+    file,
+    name,
+    ...at,
+    captionX: wordsX,
+    caption: wordsX + estimateTextWidth(words, size) > at.x + width ? '' : words,
+  }
 }

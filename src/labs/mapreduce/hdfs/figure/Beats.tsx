@@ -1,4 +1,4 @@
-import { textWidth } from '../../../../scene/fitText.ts'
+import { estimateTextWidth } from '../../../../scene/fitText.ts'
 import type { DatanodeMark } from '../drawing/disks.ts'
 import styles from './figure.module.css'
 
@@ -14,7 +14,7 @@ export function Beats({ mark, y, zoom, fontSize }: { mark: DatanodeMark; y: numb
   const pitch = (end - start) / BEATS
   const heard = Math.max(0, BEATS - missed)
   const words = missed > 0 ? `silent for ${silent_s} s` : ''
-  const width = textWidth(words, fontSize) + 8 * zoom
+  const width = estimateTextWidth(words, fontSize) + 8 * zoom
   const cross = 5 * zoom
   const right = missed > 0 ? end - 2 * cross - 6 * zoom : end
   const hasWords = missed > 0 && width < end - start - 3 * cross

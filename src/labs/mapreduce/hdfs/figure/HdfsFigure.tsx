@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../../protocols/mapreduce/state.ts'
-import type { Box } from '../../../../scene/geometry.ts'
+import type { PixelRect } from '../../../../scene/geometry.ts'
 import type { HdfsDrawing } from '../drawing/drawing.ts'
 import { rackWords } from '../picture/reasons.ts'
 import { ClientCard } from './ClientCard.tsx'
@@ -25,10 +25,10 @@ export const HdfsFigure = memo(function HdfsFigure({
 }) {
   const { layout, datanodes } = drawing
   const { fontSizes, zoom } = layout
-  const boxes = new Map<Address, Box>([
+  const boxes = new Map<Address, PixelRect>([
     [MAPREDUCE_CLIENT, layout.client],
     [NAMENODE, layout.namenode],
-    ...layout.cards.map((card): [Address, Box] => [card.name, card]),
+    ...layout.cards.map((card): [Address, PixelRect] => [card.name, card]),
   ])
   const hasRoles = datanodes.every(({ hasRole, daemons }) => hasRole || daemons !== undefined)
   const chosen = selected === undefined ? undefined : boxes.get(selected)
@@ -53,7 +53,7 @@ export const HdfsFigure = memo(function HdfsFigure({
 })
 
 /** The extra outline around the selected node, as in every lab. */
-function Halo({ box: { x, y, width, height }, zoom }: { box: Box; zoom: number }) {
+function Halo({ box: { x, y, width, height }, zoom }: { box: PixelRect; zoom: number }) {
   const gap = 4 * zoom
   return (
     <rect

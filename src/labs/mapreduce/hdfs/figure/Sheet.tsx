@@ -1,4 +1,4 @@
-import type { Box } from '../../../../scene/geometry.ts'
+import type { PixelRect } from '../../../../scene/geometry.ts'
 import styles from './figure.module.css'
 
 export type SheetLook = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
@@ -10,7 +10,7 @@ export function Sheet({
   label,
   size,
 }: {
-  box: Box
+  box: PixelRect
   look: SheetLook
   label?: string | undefined
   size?: number

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { HdfsMessage } from '../../../../protocols/mapreduce/hdfs/messages.ts'
 import type { BlockId } from '../../../../protocols/mapreduce/hdfs/state.ts'
-import type { Focus } from '../../../../scene/focus.ts'
-import { toldMessages } from '../../../../scene/messages.ts'
+import type { FrameFocus } from '../../../../scene/focus.ts'
+import { narratedMessages } from '../../../../scene/messages.ts'
 
 /** Returns the block that a message concerns, if any. */
 export function blockOf(message: unknown): BlockId | undefined {
@@ -18,8 +18,8 @@ const FURTHEST = 500
  * Returns the block of the current event. It checks the messages just sent, then the message just delivered, then
  * earlier steps.
  */
-export function blockInEvent(frame: Frame<unknown>, { lastStep }: Focus): BlockId | undefined {
-  const told = toldMessages(frame).map(({ message }) => blockOf(message))
+export function blockInEvent(frame: Frame<unknown>, { lastStep }: FrameFocus): BlockId | undefined {
+  const told = narratedMessages(frame).map(({ message }) => blockOf(message))
   const arrived = lastStep?.kind === 'message' ? blockOf(lastStep.input) : undefined
   const found = [...told, arrived].find((block) => block !== undefined)
   if (found !== undefined) return found

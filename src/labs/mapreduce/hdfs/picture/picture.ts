@@ -5,7 +5,7 @@ import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
 import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../../protocols/mapreduce/hdfs/state.ts'
 import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../../protocols/mapreduce/state.ts'
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../../protocols/mapreduce/world.ts'
-import { type Focus, focusOf } from '../../../../scene/focus.ts'
+import { type FrameFocus, frameFocus } from '../../../../scene/focus.ts'
 import { hasEnded } from '../../picture/attempts.ts'
 import { blockInEvent } from './event.ts'
 import { lastUse, type Use } from './use.ts'
@@ -91,7 +91,11 @@ export interface HdfsPicture {
   readonly active: ReadonlySet<Address>
 }
 
-export function hdfsPictureOf(frame: Frame<unknown>, config: Sizes, focus: Focus = focusOf(frame)): HdfsPicture {
+export function hdfsPictureOf(
+  frame: Frame<unknown>,
+  config: Sizes,
+  focus: FrameFocus = frameFocus(frame),
+): HdfsPicture {
   const cluster = mapReduceClusterOf(frame as World<MapReduceState>)
   const { namenode } = cluster
   const coming = copiesComing(cluster)

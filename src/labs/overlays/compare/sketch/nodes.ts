@@ -1,5 +1,5 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { type Point, pair } from '../../../../scene/geometry.ts'
+import { formatSvgPoint, type Point } from '../../../../scene/geometry.ts'
 import type { Size } from '../../../../ui/useSize.ts'
 import { legsAt, reachedBy, type Trip } from '../race.ts'
 import type { Pill, Word } from './sketch.ts'
@@ -27,6 +27,6 @@ export function metBy(trip: Trip, step: number): DhtId[] {
 }
 
 export const circlePath = ({ x, y }: Point, r: number): string =>
-  `M${pair({ x: x - r, y })}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
+  `M${formatSvgPoint({ x: x - r, y })}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
 
-export const crossPath = (at: Point): string => `M${pair(at)}m-3 -3l6 6m0 -6l-6 6`
+export const crossPath = (at: Point): string => `M${formatSvgPoint(at)}m-3 -3l6 6m0 -6l-6 6`

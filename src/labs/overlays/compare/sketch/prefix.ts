@@ -1,6 +1,6 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount } from '../../../../protocols/overlays/prefix/digits.ts'
-import type { Box, Point } from '../../../../scene/geometry.ts'
+import type { PixelRect, Point } from '../../../../scene/geometry.ts'
 import { boxPath, diamondPath } from '../../drawing/curves.ts'
 import { digitBoxes } from '../../drawing/digitBoxes.ts'
 import { centreOf } from '../../drawing/torus.ts'
@@ -76,10 +76,10 @@ function digitsOf({ key, workload }: Trip, id: DhtId, y: number, width: number):
 }
 
 /** Lays out a routing table row. An entry that is too narrow for its node ID is drawn as a dot. */
-function rowOf(trip: Trip, leg: Leg, row: Box, next: Point | undefined): Partial<Sketch> {
+function rowOf(trip: Trip, leg: Leg, row: PixelRect, next: Point | undefined): Partial<Sketch> {
   const { title, cells } = choiceOf(trip, leg)
   const width = row.width / cells.length
-  const boxAt = (i: number): Box => ({ ...row, x: row.x + i * width, width })
+  const boxAt = (i: number): PixelRect => ({ ...row, x: row.x + i * width, width })
   const chosen = boxAt(cells.indexOf(leg.to))
   const shapes: Shape[] = [
     { kind: 'cell', path: boxPath(row) },

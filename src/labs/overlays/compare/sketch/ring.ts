@@ -1,6 +1,6 @@
 import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
-import { distance, lerp, pair, shortOf } from '../../../../scene/geometry.ts'
-import { pointOf, type RingLayout } from '../../../../scene/ring.ts'
+import { distance, formatSvgPoint, lerp, pointBeforeEnd } from '../../../../scene/geometry.ts'
+import { type RingLayout, ringPointOf } from '../../../../scene/ring.ts'
 import { diamondPath, trimmed } from '../../drawing/curves.ts'
 import { circlePath, crossPath, metBy, NO_EXTENT, nameOf, pillOf } from './nodes.ts'
 import type { Sketcher } from './sketch.ts'
@@ -24,10 +24,10 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
     size,
     zoom: 1,
   }
-  const on = (id: DhtId) => pointOf(ring, id)
+  const on = (id: DhtId) => ringPointOf(ring, id)
   const named = isNamed ? sortIdsAscending(testbed.tables.keys()) : []
   const places = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + OUTSIDE)))
-  const beside = (id: DhtId) => pointOf(ring, places[named.indexOf(id)] as number, OUTSIDE)
+  const beside = (id: DhtId) => ringPointOf(ring, places[named.indexOf(id)] as number, OUTSIDE)
   const ids = workload.nodes <= DOTTED ? [...testbed.tables.keys()] : [trip.from, ...queries.map(({ to }) => to)]
   const met = metBy(trip, step)
   return {
@@ -35,7 +35,9 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
       { kind: 'band', path: circlePath(centre, ring.radius) },
       {
         kind: 'line',
-        path: named.map((id) => `M${pair(on(id))}L${pair(shortOf(on(id), beside(id), 10))}`).join(''),
+        path: named
+          .map((id) => `M${formatSvgPoint(on(id))}L${formatSvgPoint(pointBeforeEnd(on(id), beside(id), 10))}`)
+          .join(''),
       },
       { kind: 'chosen', path: circlePath(on(trip.from), 6) },
       { kind: 'dot', path: ids.map((id) => (testbed.failed.has(id) ? '' : circlePath(on(id), 3))).join('') },
@@ -44,7 +46,7 @@ export const ringSketch: Sketcher = (trip, step, { width, height }, isNamed) => 
     ],
     arrows: queries.map((leg) => {
       const [from, to] = [on(leg.from), on(leg.to)]
-      const control = shortOf(centre, lerp(from, to, 0.5), Math.min(44, 12 + distance(from, to)))
+      const control = pointBeforeEnd(centre, lerp(from, to, 0.5), Math.min(44, 12 + distance(from, to)))
       return { leg, curves: [trimmed({ from, control, to }, NO_EXTENT, { width: 6, height: 6 })] }
     }),
     words: named.filter((id) => !met.includes(id)).map((id) => nameOf(trip, id, beside(id))),

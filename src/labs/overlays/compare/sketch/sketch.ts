@@ -1,5 +1,5 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import type { Curve, Point } from '../../../../scene/geometry.ts'
+import type { BezierCurve, Point } from '../../../../scene/geometry.ts'
 import type { Size } from '../../../../ui/useSize.ts'
 import type { Leg, Trip } from '../race.ts'
 
@@ -24,7 +24,7 @@ export interface Pill extends Size {
 export interface Arrow {
   readonly leg: Leg
   /** There are several curves if the hop wraps around an edge of CAN's square. */
-  readonly curves: readonly Curve[]
+  readonly curves: readonly BezierCurve[]
 }
 
 /** The contents of one column's diagram, from the bottom layer to the top layer. */

@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { CanState } from '../../../../protocols/overlays/can/state.ts'
 import { type CanZone, getCanPoint } from '../../../../protocols/overlays/can/zones.ts'
-import { section } from '../../../../scene/geometry.ts'
+import { curveSection } from '../../../../scene/geometry.ts'
 import { bowed, boxPath, diamondPath, trimmed } from '../../drawing/curves.ts'
 import { centreOf, roundTorus, spotIn, zoneBox } from '../../drawing/torus.ts'
 import { metBy, nameOf, pillOf } from './nodes.ts'
@@ -38,7 +38,7 @@ export const zonesSketch: Sketcher = (trip, step, { width, height }, isNamed) =>
       const { pieces } = roundTorus(square, from, middle(leg.to), (to) =>
         isNamed ? trimmed(bowed(from, to, 0), extent(leg.from), extent(leg.to)) : bowed(from, to, 0),
       )
-      return { leg, curves: pieces.map(({ curve, start, end }) => section(curve, start, end)) }
+      return { leg, curves: pieces.map(({ curve, start, end }) => curveSection(curve, start, end)) }
     }),
     words: named.filter((id) => !met.includes(id)).map((id) => nameOf(trip, id, middle(id))),
     pills: named
