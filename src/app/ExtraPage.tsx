@@ -7,8 +7,8 @@ import { isInLecture } from '../store/lecture.ts'
 import { useNotices } from '../store/notices.ts'
 import { usePlayer } from '../store/player.ts'
 import type { PageRoute } from '../store/view.ts'
-import { FigureDefs } from '../ui/FigureDefs.tsx'
-import { PageClaim } from '../ui/Narration.tsx'
+import { SharedSvgDefs } from '../ui/FigureDefs.tsx'
+import { LectureClaimContext } from '../ui/Narration.tsx'
 import styles from './ExtraPage.module.css'
 import { keepInAddress } from './useLink.ts'
 
@@ -43,9 +43,9 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<PageRou
       data-page={`${page.lab}/${page.id}`}
       data-ready={Content ? 'true' : undefined}
     >
-      <FigureDefs />
+      <SharedSvgDefs />
       {Content && (
-        <PageClaim value={claim}>
+        <LectureClaimContext value={claim}>
           <Content
             key={lab.id}
             runs={entry?.runs}
@@ -53,7 +53,7 @@ export function ExtraPage({ lab, page }: { lab: ListedLab; page: Extract<PageRou
             urlState={page.rest}
             saveUrlState={(rest) => keepInAddress(page.lab, page.id, rest)}
           />
-        </PageClaim>
+        </LectureClaimContext>
       )}
     </main>
   )

@@ -7,17 +7,17 @@ import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { useWhyStore } from '../store/why.ts'
 import { usePresenterZoom } from '../store/zoom.ts'
-import { FigureDefs } from '../ui/FigureDefs.tsx'
-import { FigureZoom } from '../ui/figureZoom.ts'
-import { FUTURES } from '../ui/futures/pane.ts'
-import { Pointing } from '../ui/pointing/Pointing.tsx'
-import { LazyPredict } from '../ui/predict/LazyPredict.tsx'
-import { formatPosition } from '../ui/timeline/counter.ts'
+import { SharedSvgDefs } from '../ui/FigureDefs.tsx'
+import { FigureZoomContext } from '../ui/figureZoom.ts'
+import { WHAT_IF_PANE } from '../ui/futures/pane.ts'
+import { HoverHighlight } from '../ui/pointing/Pointing.tsx'
+import { LazyPredictView } from '../ui/predict/LazyPredict.tsx'
+import { formatStepPosition } from '../ui/timeline/counter.ts'
 import { PresenterBar } from '../ui/timeline/PresenterBar.tsx'
 import { Timeline } from '../ui/timeline/Timeline.tsx'
 import { LaneSourceContext } from '../ui/useNodeTone.ts'
-import { Voice } from '../ui/Voice.tsx'
-import { WHY } from '../ui/why/pane.ts'
+import { StepNarration } from '../ui/Voice.tsx'
+import { WHY_PANE } from '../ui/why/pane.ts'
 import { WhyButton } from '../ui/why/WhyThisStep.tsx'
 import { useInertWhileAwaited } from './asked.ts'
 import styles from './LabPage.module.css'
@@ -73,7 +73,7 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
   const labPanes = panesOf(views, scenario, presenting, pane, isLayer)
   // In presenter mode, the last step keeps the full width. The summary appears after one more key press.
   const hasSummary = summaryPlace === 'sidebar' && (!presenting || pane === 'Summary')
-  const panes = asksWhy ? [WHY] : asksFutures ? [FUTURES] : hasSummary ? [SUMMARY, ...labPanes] : labPanes
+  const panes = asksWhy ? [WHY_PANE] : asksFutures ? [WHAT_IF_PANE] : hasSummary ? [SUMMARY, ...labPanes] : labPanes
   const isAsking = predicting && !asksFutures && !asksWhy
   const Around = asksWhy || asksFutures ? WholeRunScope : Fragment
   const isAlone = panes.length === 0
@@ -99,10 +99,10 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
             {lab.title}: {scenario.title}
           </h1>
           <p className={styles.printed}>
-            {lab.title}: {scenario.title}, {formatPosition(opened).toLowerCase()}
+            {lab.title}: {scenario.title}, {formatStepPosition(opened).toLowerCase()}
           </p>
           {children}
-          <FigureDefs />
+          <SharedSvgDefs />
           {Intro ? (
             <Intro topicLine={topicLine} />
           ) : (
@@ -113,7 +113,7 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
                   {!presenting && <WhyButton label="Why this step?" />}
                 </div>
                 <div className={styles.sentence}>
-                  <Voice opened={opened} />
+                  <StepNarration opened={opened} />
                 </div>
                 {said === undefined && !(presenting && byBeats) && (
                   <Stuck opened={opened} views={views} presenting={presenting} />
@@ -125,15 +125,15 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
                 data-figure={isAlone ? 'alone' : ''}
                 style={{ '--zoom': zoom } as CSSProperties}
               >
-                <FigureZoom value={zoom}>
+                <FigureZoomContext value={zoom}>
                   <views.Stage />
-                </FigureZoom>
+                </FigureZoomContext>
               </div>
             </section>
           )}
           {summaryPlace instanceof HTMLElement && createPortal(<SummaryCard />, summaryPlace)}
           {isAsking && (
-            <LazyPredict
+            <LazyPredictView
               opened={opened}
               figure={figure}
               sidebarClass={sidebar.rail}
@@ -150,7 +150,7 @@ export function LabPage({ lab, views, WholeRunScope = Fragment, children }: Prop
               {presenting ? <PresenterBar /> : <Timeline lab={views} />}
             </div>
           )}
-          <Pointing opened={opened} />
+          <HoverHighlight opened={opened} />
         </main>
       </LabContext>
     </LaneSourceContext>

@@ -4,7 +4,7 @@ import { useModelCheckStore } from '../store/explore/canBreak.ts'
 import type { PaneId } from '../store/paneId.ts'
 import { sidebarTabOf, useSidebar } from '../store/sidebar.ts'
 import { useView } from '../store/view.ts'
-import { InvariantSlots } from '../ui/invariants/InvariantSummary.tsx'
+import { InvariantSlotsContext } from '../ui/invariants/InvariantSummary.tsx'
 import { WhyThisStep } from '../ui/why/WhyThisStep.tsx'
 import styles from './Sidebar.module.css'
 import { SidebarTabs } from './SidebarTabs.tsx'
@@ -62,7 +62,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
         </div>
       )}
       {openTab && <SidebarTabs tabs={tabs} openTab={openTab} badgeRef={setBadge} />}
-      <InvariantSlots value={slots}>
+      <InvariantSlotsContext value={slots}>
         {panes.map((pane) => {
           const { id, Content, kind, onlyNarrow } = pane
           const sharesPlace = sharing.includes(pane)
@@ -90,7 +90,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
             </Fragment>
           )
         })}
-      </InvariantSlots>
+      </InvariantSlotsContext>
       {openTab === 'step' && (
         <div className={styles.why}>
           <WhyThisStep />

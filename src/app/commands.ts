@@ -4,7 +4,7 @@ import type { OpenRun } from '../store/opened.ts'
 import { usePreferences } from '../store/preferences.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
-import { originWords } from '../ui/timeline/words.ts'
+import { describeBranchOrigin } from '../ui/timeline/words.ts'
 import { useDialogs } from './dialogs.ts'
 import { exportScenario, pickFile } from './files.ts'
 import { startFirstMinute } from './firstMinute/firstMinute.ts'
@@ -208,7 +208,7 @@ function branchCommands({ tree, branch: current, protocol, recording }: OpenRun)
     const past = branch.origin && (tree.recording(branch.origin.parent) ?? recording)
     return {
       id: `branch-${branch.id}`,
-      title: `Branch ${branch.id + 1}: ${originWords(branch, protocol, past)}`,
+      title: `Branch ${branch.id + 1}: ${describeBranchOrigin(branch, protocol, past)}`,
       group: 'branches',
       keys: [],
       run: () => {

@@ -9,7 +9,7 @@ import { readTextFile } from '../store/readTextFile.ts'
 import { attachScenarioFiles } from '../store/scenarioFiles.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
-import { download } from '../ui/download.ts'
+import { downloadFile } from '../ui/download.ts'
 import { askFor } from './asked.ts'
 import { listLabs, loadLabViews } from './labParts.ts'
 import { showWarnings, stopMotion } from './openScenario.ts'
@@ -154,7 +154,7 @@ export function exportScenario(): void {
   const { opened } = useSession.getState()
   if (opened === undefined) return
   const { scenario } = opened.tree.branch(opened.branch)
-  download(fileName(scenario.title), 'application/json', serializeScenario(scenario))
+  downloadFile(fileName(scenario.title), 'application/json', serializeScenario(scenario))
 }
 
 /** Turns a title into a file name. For example, "Join: 50 through 15" becomes `join-50-through-15.json`. */

@@ -20,7 +20,7 @@ import { canShowSummary, showSummary } from '../store/summary.ts'
 import { openComparePage } from '../store/versus/side.ts'
 import { useView } from '../store/view.ts'
 import { closeWhyPanel, isWhyPanelOpen, toggleWhyPanel } from '../store/why.ts'
-import { redo, undo } from '../ui/timeline/undo.ts'
+import { redoLastAction, undoLastAction } from '../ui/timeline/undo.ts'
 import { isAwaited } from './asked.ts'
 import type { CommandGroup } from './commandGroups.ts'
 import { useDialogs } from './dialogs.ts'
@@ -264,7 +264,7 @@ export const keyCommands: readonly Command[] = [
     group: 'actions',
     keys: ['Mod+z'],
     repeats: true,
-    run: undo,
+    run: undoLastAction,
     enabled: () => isOpen() && entryToUndo(useSession.getState().undoHistory) !== undefined,
   },
   {
@@ -273,7 +273,7 @@ export const keyCommands: readonly Command[] = [
     group: 'actions',
     keys: ['Mod+Shift+z', 'Mod+y'],
     repeats: true,
-    run: redo,
+    run: redoLastAction,
     enabled: () => isOpen() && entryToRedo(useSession.getState().undoHistory) !== undefined,
   },
   {

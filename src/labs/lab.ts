@@ -7,7 +7,7 @@ import type { LaneSource } from '../scene/spaceTime.ts'
 import type { LayerLens } from '../store/lens.ts'
 import type { OpenRun } from '../store/opened.ts'
 import type { PaneId } from '../store/paneId.ts'
-import type { Explaining } from '../ui/why/explaining.ts'
+import type { LabExplanations } from '../ui/why/explaining.ts'
 import type { Lessons } from './lesson.ts'
 
 /** A built-in scenario: a file in `public/scenarios`. */
@@ -133,7 +133,7 @@ export interface LabRemedy {
 }
 
 /** The components and settings that a lab provides for showing a run. */
-export interface LabViews extends Explaining, LaneSource {
+export interface LabViews extends LabExplanations, LaneSource {
   /** The figure with its actions and layer switches, shown below the narration. */
   readonly Stage: ComponentType
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */

@@ -11,7 +11,7 @@ export function categoryStyleOf(index: number): CategoryStyle {
   return ((index % STYLE_COUNT) + 1) as CategoryStyle
 }
 
-/** Returns the SVG fill for a style. The patterns are defined in `FigureDefs`. */
+/** Returns the SVG fill for a style. The patterns are defined in `SharedSvgDefs`. */
 export function categoryFill(look: CategoryStyle): string {
   return look === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${look})`
 }

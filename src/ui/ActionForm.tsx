@@ -2,33 +2,33 @@ import { type FormEvent, Fragment, type ReactNode, use, useId, useRef, useState 
 import { useNotices } from '../store/notices.ts'
 import styles from './ActionForm.module.css'
 import { Button } from './Button.tsx'
-import { CloseMoreActions } from './MoreActions.tsx'
+import { CloseMoreActionsContext } from './MoreActions.tsx'
 import { Popup } from './Popup.tsx'
 
 /** A field of an `ActionForm`. All values are strings; the caller converts them to numbers. */
-export type ActionField = { readonly name: string; readonly label: string; readonly initial: string } & (
+export type ActionFormField = { readonly name: string; readonly label: string; readonly initial: string } & (
   | { readonly kind: 'integer'; readonly min: number; readonly max: number }
-  | { readonly kind: 'choice'; readonly options: readonly Option[] }
+  | { readonly kind: 'choice'; readonly options: readonly ActionFieldOption[] }
   /** `follows` computes this field's value from the other fields, until the user types into the field. */
   | {
       readonly kind: 'text'
       readonly hint?: string
       readonly follows?: (values: Readonly<Record<string, string>>) => string
       /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
-      readonly ask?: (text: string) => FieldQuestion | undefined
+      readonly ask?: (text: string) => FieldClarification | undefined
     }
   /** Checkboxes. The value is the comma-separated list of the checked options. */
   | { readonly kind: 'set'; readonly options: readonly string[]; readonly hint?: string }
 )
 
 /** A question about the text in a field. The `value` of the chosen answer replaces that text. */
-export interface FieldQuestion {
+export interface FieldClarification {
   readonly text: string
   readonly answers: readonly { readonly label: string; readonly value: string }[]
 }
 
 /** An option of a `choice` field: a value that is displayed as is, or a value with its display text. */
-export type Option = string | { readonly value: string; readonly text: string }
+export type ActionFieldOption = string | { readonly value: string; readonly text: string }
 
 /** A button that opens a form for an action's arguments. The form stays open if the action is rejected. */
 export function ActionForm({
@@ -42,7 +42,7 @@ export function ActionForm({
 }: {
   label: string
   icon?: ReactNode
-  fields: readonly ActionField[]
+  fields: readonly ActionFormField[]
   open: boolean
   onOpenChange(open: boolean): void
   /** Returns the label of the submit button, if the label depends on the form's values. */
@@ -51,15 +51,15 @@ export function ActionForm({
   onSubmit(values: Readonly<Record<string, string>>): boolean
 }) {
   const id = useId()
-  const closeMenu = use(CloseMoreActions)
+  const closeMenu = use(CloseMoreActionsContext)
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
-  const [words, setWords] = useState(initial)
+  const [submitText, setSubmitText] = useState(initial)
   const [refusal, setRefusal] = useState<readonly string[]>([])
-  const [question, setQuestion] = useState<FieldQuestion & { readonly field: string }>()
+  const [question, setQuestion] = useState<FieldClarification & { readonly field: string }>()
   /** The answer that the user chose for each field. */
   const answers = useRef(new Map<string, string>())
-  const change = (isOpen: boolean) => {
-    if (isOpen) setWords(initial)
+  const setOpen = (isOpen: boolean) => {
+    if (isOpen) setSubmitText(initial)
     setRefusal([])
     setQuestion(undefined)
     answers.current.clear()
@@ -67,7 +67,7 @@ export function ActionForm({
   }
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    const values = valuesOf(event.currentTarget, fields)
+    const values = readFormValues(event.currentTarget, fields)
     const [next] = fields.flatMap((field) => {
       const text = values[field.name] ?? ''
       const found = field.kind === 'text' && answers.current.get(field.name) !== text && field.ask?.(text)
@@ -76,7 +76,7 @@ export function ActionForm({
     setQuestion(next)
     if (next !== undefined) return
     if (onSubmit(values)) {
-      change(false)
+      setOpen(false)
       closeMenu?.()
     } else {
       // Show the reason for the rejection inside the form, next to the values that caused it.
@@ -94,7 +94,7 @@ export function ActionForm({
     input.focus()
     form?.requestSubmit()
   }
-  const follow = (event: FormEvent<HTMLFormElement>) => {
+  const handleInput = (event: FormEvent<HTMLFormElement>) => {
     setRefusal([])
     setQuestion(undefined)
     const form = event.currentTarget
@@ -102,10 +102,11 @@ export function ActionForm({
     if (typed?.type === 'text') typed.dataset.typed = ''
     for (const field of fields) {
       const input = form.elements.namedItem(field.name)
-      const isFree = input instanceof HTMLInputElement && input.dataset.typed === undefined
-      if (field.kind === 'text' && field.follows && isFree) input.value = field.follows(valuesOf(form, fields))
+      const isUntouched = input instanceof HTMLInputElement && input.dataset.typed === undefined
+      if (field.kind === 'text' && field.follows && isUntouched)
+        input.value = field.follows(readFormValues(form, fields))
     }
-    setWords(submitLabel(valuesOf(form, fields)))
+    setSubmitText(submitLabel(readFormValues(form, fields)))
   }
   return (
     <Popup
@@ -118,21 +119,21 @@ export function ActionForm({
       side={closeMenu ? 'right' : 'top'}
       align={closeMenu ? 'end' : 'start'}
       open={open}
-      onOpenChange={change}
+      onOpenChange={setOpen}
       onCloseAutoFocus={(event) => {
         // If another form already has the focus, restoring the focus to this button would close that form.
         if (document.activeElement !== document.body) event.preventDefault()
       }}
     >
-      <form className={styles.form} onSubmit={submit} onInput={follow} aria-label={label}>
+      <form className={styles.form} onSubmit={submit} onInput={handleInput} aria-label={label}>
         {fields.map((field) =>
           field.kind === 'set' ? (
-            <Choices key={field.name} {...field} />
+            <CheckboxGroup key={field.name} {...field} />
           ) : (
             <Fragment key={field.name}>
               <label htmlFor={`${id} ${field.name}`}>
                 <span>{field.label}</span>
-                <Control field={field} id={`${id} ${field.name}`} />
+                <FieldInput field={field} id={`${id} ${field.name}`} />
               </label>
               {field.kind === 'text' && field.hint && <small className={styles.hint}>{field.hint}</small>}
             </Fragment>
@@ -145,7 +146,7 @@ export function ActionForm({
         </div>
         {question === undefined ? (
           <Button type="submit" weight="solid">
-            {words}
+            {submitText}
           </Button>
         ) : (
           <div
@@ -174,7 +175,7 @@ export function ActionForm({
 
 const focusFirstButton = (element: HTMLElement | null) => element?.querySelector('button')?.focus()
 
-function valuesOf(form: HTMLFormElement, fields: readonly ActionField[]): Readonly<Record<string, string>> {
+function readFormValues(form: HTMLFormElement, fields: readonly ActionFormField[]): Readonly<Record<string, string>> {
   const data = new FormData(form)
   const textOf = (name: string) =>
     data
@@ -184,7 +185,7 @@ function valuesOf(form: HTMLFormElement, fields: readonly ActionField[]): Readon
   return Object.fromEntries(fields.map(({ name }) => [name, textOf(name)]))
 }
 
-function Choices({ name, label, options, initial, hint }: Extract<ActionField, { kind: 'set' }>) {
+function CheckboxGroup({ name, label, options, initial, hint }: Extract<ActionFormField, { kind: 'set' }>) {
   const chosen = initial.split(',')
   return (
     <fieldset className={styles.choices}>
@@ -200,7 +201,7 @@ function Choices({ name, label, options, initial, hint }: Extract<ActionField, {
   )
 }
 
-function Control({ field, id }: { field: Exclude<ActionField, { kind: 'set' }>; id: string }) {
+function FieldInput({ field, id }: { field: Exclude<ActionFormField, { kind: 'set' }>; id: string }) {
   if (field.kind === 'choice') {
     return (
       <select id={id} name={field.name} defaultValue={field.initial}>

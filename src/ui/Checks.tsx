@@ -8,9 +8,9 @@ import { useModelCheckStore } from '../store/explore/canBreak.ts'
 import type { PaneId } from '../store/paneId.ts'
 import { useSession } from '../store/session.ts'
 import styles from './Checks.module.css'
-import { CanBreak } from './explore/CanBreak.tsx'
-import { EndsHead } from './explore/EndMarks.tsx'
-import { useEnds } from './explore/useEnds.ts'
+import { ModelCheckPanel } from './explore/CanBreak.tsx'
+import { FinalVerdictHeader } from './explore/EndMarks.tsx'
+import { useFinalVerdictChanges } from './explore/useEnds.ts'
 import { InvariantRow } from './invariants/InvariantRow.tsx'
 import { InvariantSummary } from './invariants/InvariantSummary.tsx'
 
@@ -23,7 +23,7 @@ import { InvariantSummary } from './invariants/InvariantSummary.tsx'
  * @param explainedBy Maps an invariant's name to the pane that explains its violation. A click on the row opens that
  * pane.
  */
-export function Checks({
+export function InvariantsPane({
   hidden,
   formatViolation,
   explainedBy = {},
@@ -46,8 +46,8 @@ export function Checks({
     [recording, length, suite],
   )
   // While the user model-checks an invariant, the pane shows only that invariant and the result of the check.
-  const asked = useModelCheckStore((question) => question.target?.property)
-  const ends = useEnds(opened)
+  const checkedProperty = useModelCheckStore((question) => question.target?.property)
+  const ends = useFinalVerdictChanges(opened)
   if (opened === undefined) return null
   // Invariants that the user's changes to the code affect come first.
   const rows = properties
@@ -56,18 +56,21 @@ export function Checks({
       const status = invariantStatus(property, verdict, opened.scenario.config)
       const violation =
         status === 'violated' ? formatViolation?.(property.name, opened.frame, verdict.where ?? []) : undefined
-      const end = asked === undefined ? ends?.[i] : undefined
+      const end = checkedProperty === undefined ? ends?.[i] : undefined
       return { property, verdict, status, end, label: violation ?? property.label, turns: turns[i] ?? [] }
     })
     .sort((a, b) => Number(b.end !== undefined) - Number(a.end !== undefined))
   const relevant = rows.filter(({ property }) => !hidden?.includes(property.name))
-  const shown = asked === undefined ? relevant : rows.filter(({ property }) => property.name === asked)
+  const shown =
+    checkedProperty === undefined ? relevant : rows.filter(({ property }) => property.name === checkedProperty)
   return (
     <section className={styles.checks} aria-label="Invariants">
       <InvariantSummary
         rows={relevant.map((row) => ({ ...row, failsWithChangedCode: row.end?.changed.holds === false }))}
       />
-      {asked === undefined && ends && <EndsHead isSame={shown.every(({ end }) => end === undefined)} />}
+      {checkedProperty === undefined && ends && (
+        <FinalVerdictHeader isSame={shown.every(({ end }) => end === undefined)} />
+      )}
       {shown.map((row) => (
         <InvariantRow
           key={row.property.name}
@@ -77,7 +80,7 @@ export function Checks({
           pane={explainedBy[row.property.name]}
         />
       ))}
-      {asked !== undefined && <CanBreak />}
+      {checkedProperty !== undefined && <ModelCheckPanel />}
     </section>
   )
 }

@@ -1,7 +1,7 @@
 import styles from './Choice.module.css'
 
 /** A labeled dropdown for a parameter with a few named values. */
-export function Choice<V extends string>({
+export function LabeledSelect<V extends string>({
   label,
   options,
   value,

@@ -1,14 +1,14 @@
 import { useSession } from '../store/session.ts'
-import { Listing, type Standing } from './Listing.tsx'
-import { useNodeTone } from './useNodeTone.ts'
+import { type NodesAtLine, PseudocodeListing } from './Listing.tsx'
+import { useNodeChipStyle } from './useNodeTone.ts'
 
 /** Shows the pseudocode for the current step. */
-export function CodePane({ nodesAtLine, idleProcedure }: { nodesAtLine?: Standing; idleProcedure?: string }) {
+export function CodePane({ nodesAtLine, idleProcedure }: { nodesAtLine?: NodesAtLine; idleProcedure?: string }) {
   const opened = useSession((session) => session.opened)
-  const toneOf = useNodeTone()
+  const toneOf = useNodeChipStyle()
   if (opened === undefined) return null
   return (
-    <Listing
+    <PseudocodeListing
       lastStep={opened.frame.last}
       listing={opened.listing}
       toneOf={toneOf}

@@ -3,7 +3,7 @@ import type { HTMLAttributes } from 'react'
 import styles from './Cover.module.css'
 
 /** A placeholder for content that is hidden while the user makes a prediction. */
-export function Cover({ className = '', children, ...rest }: HTMLAttributes<HTMLDivElement>) {
+export function SpoilerCover({ className = '', children, ...rest }: HTMLAttributes<HTMLDivElement>) {
   return (
     <div className={`${styles.cover} ${className}`} {...rest}>
       <span>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import styles from './Diff.module.css'
 
 /** Shows a changed value: the old value struck through, then the new value highlighted. */
-export function Diff({ before, after }: { before: ReactNode; after: ReactNode }) {
+export function ValueDiff({ before, after }: { before: ReactNode; after: ReactNode }) {
   return (
     <span className={styles.diff}>
       <s data-value-is="old">{before}</s>

@@ -15,29 +15,29 @@ import type { Address } from '../engine/kernel/role.ts'
 import type { TravelPath } from '../scene/way.ts'
 import { isEmbedded } from '../store/embedded.ts'
 import { useView } from '../store/view.ts'
-import { viewportRect } from './cssZoom.ts'
+import { getViewportRect } from './cssZoom.ts'
 import styles from './Figure.module.css'
-import { Hands } from './hands/Hands.tsx'
-import type { HoldOf } from './hands/hold.ts'
-import { InLayer } from './inLayer.ts'
-import { type Layer, ViewMenu } from './LayerSwitches.tsx'
-import { type MenuItem, PointMenu } from './Menu.tsx'
+import { DragLayer } from './hands/Hands.tsx'
+import type { DragBehaviorFactory } from './hands/hold.ts'
+import { StackLayerContext } from './inLayer.ts'
+import { type FigureLayer, ViewMenu } from './LayerSwitches.tsx'
+import { ContextMenu, type MenuItem } from './Menu.tsx'
 import { type DrawnMessage, MessageLayer } from './MessageLayer.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
-import { pointIn } from './pointIn.ts'
+import { getPointerPosition } from './pointIn.ts'
 import { useRequestedMenu } from './useRequestedMenu.ts'
-import type { Size } from './useSize.ts'
+import type { ElementSize } from './useSize.ts'
 
 const LONG_PRESS_ms = 500
 
-interface At {
+interface ScreenPoint {
   readonly x: number
   readonly y: number
 }
 
-type Pointing = Pick<globalThis.MouseEvent, 'target' | 'clientX' | 'clientY'>
+type PointerInfo = Pick<globalThis.MouseEvent, 'target' | 'clientX' | 'clientY'>
 
-type Opening = { readonly at: At; readonly instruction?: string } & (
+type OpenMenu = { readonly at: ScreenPoint; readonly instruction?: string } & (
   | { readonly node: Address }
   | { readonly message: MessageId }
 )
@@ -50,7 +50,7 @@ type Opening = { readonly at: At; readonly instruction?: string } & (
  * A second click, a right click or a long press opens the node's menu. The figure is a single tab stop: the up and down
  * arrows select a node, and Enter opens its menu.
  */
-export function Figure({
+export function StageFigure({
   box,
   size,
   label,
@@ -75,7 +75,7 @@ export function Figure({
 }: {
   /** Ref to the container element, whose size determines the layout. */
   box: RefObject<HTMLDivElement | null>
-  size: Size | undefined
+  size: ElementSize | undefined
   /** The accessible name of the figure, such as "Ring of 8 nodes". */
   label: string
   /** The nodes, in the order in which the arrow keys select them. */
@@ -93,7 +93,7 @@ export function Figure({
   /** The text to show when there is nothing to draw. */
   emptyText?: string | undefined
   /** The entries of the View menu. */
-  layers: readonly Layer[]
+  layers: readonly FigureLayer[]
   /** The action buttons below the figure. */
   actions: ReactNode
   /** Keeps the action buttons on the stage on a phone, in a scrollable row. The figure must leave space for them. */
@@ -103,35 +103,35 @@ export function Figure({
   /** HTML content that is rendered behind the SVG layers. */
   background?: ReactNode
   /** Returns the node at a point. Needed when nodes are painted on a canvas and have no DOM elements. */
-  nodeUnder?: ((at: At) => Address | undefined) | undefined
+  nodeUnder?: ((at: ScreenPoint) => Address | undefined) | undefined
   /** Called with the node under the pointer, or undefined. Only needed when nodes are painted on a canvas. */
   onHover?: (id: Address | undefined) => void
   /** Defines how items other than messages are dragged. */
-  getDragBehavior?: HoldOf
+  getDragBehavior?: DragBehaviorFactory
   /** Additional content on the stage. */
   children?: ReactNode
 }) {
   const select = useView((view) => view.select)
   const chosen = useView((view) => view.selected)
   const presenting = useView((view) => view.presenting)
-  const layer = use(InLayer)
-  const [menu, setMenu] = useState<Opening>()
+  const layer = use(StackLayerContext)
+  const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
   const openNode = useCallback(
-    (node: Address, at: At) => {
+    (node: Address, at: ScreenPoint) => {
       select(node)
       if (!isEmbedded && layer?.menuOf(node).length !== 0) setMenu({ node, at })
     },
     [select, layer],
   )
-  const openMessage = useCallback((message: MessageId, at: At) => {
+  const openMessage = useCallback((message: MessageId, at: ScreenPoint) => {
     if (!isEmbedded) setMenu({ message, at })
   }, [])
-  const nodeAt = ({ target, clientX, clientY }: Pointing) => {
+  const nodeAt = ({ target, clientX, clientY }: PointerInfo) => {
     if (nodeUnder !== undefined && box.current !== null) {
       if ((target as Element).closest('[data-message]') !== null) return undefined
-      return nodeUnder(pointIn({ currentTarget: box.current, clientX, clientY }))
+      return nodeUnder(getPointerPosition({ currentTarget: box.current, clientX, clientY }))
     }
     const text = (target as Element).closest<SVGElement>('[data-node]')?.dataset.node
     return text === undefined ? undefined : ids.find((id) => String(id) === text)
@@ -143,7 +143,7 @@ export function Figure({
     if ('message' in request) {
       setMenu({
         message: request.message,
-        at: cornerOf(box.current, 'message', request.message),
+        at: getMenuPosition(box.current, 'message', request.message),
         instruction,
       })
       return true
@@ -151,7 +151,7 @@ export function Figure({
     const node = request.nodes.find((one) => ids.includes(one)) ?? ids[0]
     if (node === undefined) return false
     select(node)
-    setMenu({ node, at: cornerOf(box.current, 'node', node), instruction })
+    setMenu({ node, at: getMenuPosition(box.current, 'node', node), instruction })
     return true
   })
   return (
@@ -163,7 +163,7 @@ export function Figure({
         tabIndex={0}
         role="group"
         aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to open its menu.`}
-        onKeyDown={(event) => chooseByKey(event, ids, selected, select, openNode)}
+        onKeyDown={(event) => handleSelectionKey(event, ids, selected, select, openNode)}
         onClick={(event: MouseEvent) => {
           const node = nodeAt(event)
           // A click on the selected node opens its menu. A click on the background clears the selection.
@@ -204,7 +204,7 @@ export function Figure({
       </div>
       {children}
       {!isEmbedded && (
-        <Hands
+        <DragLayer
           box={box}
           messages={tableView ? [] : messages}
           zoom={zoom}
@@ -222,7 +222,7 @@ export function Figure({
         </>
       )}
       {menu && 'node' in menu && (
-        <PointMenu
+        <ContextMenu
           at={menu.at}
           title={menuTitle(menu.node)}
           instruction={menu.instruction}
@@ -241,21 +241,21 @@ export function Figure({
   )
 }
 
-function chooseByKey(
+function handleSelectionKey(
   event: KeyboardEvent<HTMLElement>,
   ids: readonly Address[],
   selected: Address | undefined,
   select: (id: Address) => void,
-  openMenu: (id: Address, at: At) => void,
+  openMenu: (id: Address, at: ScreenPoint) => void,
 ): void {
   const move = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
   if (move !== 0 && ids.length > 0) {
     event.preventDefault()
-    const here = selected === undefined ? -1 : ids.indexOf(selected)
-    select(ids[(here + move + ids.length) % ids.length] as Address)
+    const selectedIndex = selected === undefined ? -1 : ids.indexOf(selected)
+    select(ids[(selectedIndex + move + ids.length) % ids.length] as Address)
   } else if ((event.key === 'Enter' || event.key === 'ContextMenu') && selected !== undefined) {
     event.preventDefault()
-    openMenu(selected, cornerOf(event.currentTarget, 'node', selected))
+    openMenu(selected, getMenuPosition(event.currentTarget, 'node', selected))
   }
 }
 
@@ -263,14 +263,17 @@ function chooseByKey(
  * Returns where a menu opens: the bottom right corner of the node or message, or the center of the figure if it is not
  * drawn.
  */
-function cornerOf(figure: HTMLElement, kind: 'node' | 'message', id: Address): At {
-  const mark = figure.querySelector(`[data-${kind}="${CSS.escape(String(id))}"]`)
-  const { left, top, right, bottom } = viewportRect(mark ?? figure)
-  return mark ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
+function getMenuPosition(figure: HTMLElement, kind: 'node' | 'message', id: Address): ScreenPoint {
+  const shape = figure.querySelector(`[data-${kind}="${CSS.escape(String(id))}"]`)
+  const { left, top, right, bottom } = getViewportRect(shape ?? figure)
+  return shape ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
 }
 
 /** Opens a node's menu on a long press, for browsers that fire no context menu event on touch. */
-function useLongPress(nodeAt: (event: Pointing) => Address | undefined, open: (id: Address, at: At) => void) {
+function useLongPress(
+  nodeAt: (event: PointerInfo) => Address | undefined,
+  open: (id: Address, at: ScreenPoint) => void,
+) {
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const opened = useRef(false)
   const stop = () => clearTimeout(timer.current)

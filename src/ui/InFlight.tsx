@@ -15,21 +15,21 @@ const MAX_ROW_CHARACTERS = 12
  * Lists the messages in flight as buttons, the narrated message first. Gives keyboard and screen reader users the same
  * menus as the message capsules in the figure.
  */
-export function InFlight() {
+export function InFlightMessageList() {
   const opened = useSession((session) => session.opened)
   const hoverMessage = useView((view) => view.hoverMessage)
-  const [all, setAll] = useState(false)
+  const [isExpanded, setExpanded] = useState(false)
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
   if (opened === undefined) return null
-  const flying = visibleMessages(opened.frame)
+  const inFlight = visibleMessages(opened.frame)
     .filter(({ look }) => look.tone !== 'lost')
     .sort((a, b) => byMessageImportance(a.look, b.look))
-  if (flying.length === 0) return <span className={styles.none}>no messages</span>
-  const firstTwoLabels = flying.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
+  if (inFlight.length === 0) return <span className={styles.none}>no messages</span>
+  const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
   const shown = firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1
   return (
-    <span className={`${styles.list} ${all ? styles.all : ''}`}>
-      {flying.slice(0, all ? flying.length : shown).map(({ record, look }) => (
+    <span className={`${styles.list} ${isExpanded ? styles.all : ''}`}>
+      {inFlight.slice(0, isExpanded ? inFlight.length : shown).map(({ record, look }) => (
         <button
           key={record.id}
           type="button"
@@ -50,9 +50,14 @@ export function InFlight() {
           <bdi>{opened.protocol.label(record.message)}</bdi> <small>to {record.to}</small>
         </button>
       ))}
-      {flying.length > shown && (
-        <button type="button" className={styles.more} aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? 'Show fewer' : `+${flying.length - shown}`}
+      {inFlight.length > shown && (
+        <button
+          type="button"
+          className={styles.more}
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+        >
+          {isExpanded ? 'Show fewer' : `+${inFlight.length - shown}`}
         </button>
       )}
       {isWhatIfAvailable(opened) && (

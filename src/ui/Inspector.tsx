@@ -2,28 +2,28 @@ import { type ReactNode, use } from 'react'
 import type { Address } from '../engine/kernel/role.ts'
 import { useView } from '../store/view.ts'
 import { Button } from './Button.tsx'
-import { InFlight } from './InFlight.tsx'
+import { InFlightMessageList } from './InFlight.tsx'
 import styles from './Inspector.module.css'
-import { InLayer } from './inLayer.ts'
+import { StackLayerContext } from './inLayer.ts'
 import type { MenuItem } from './Menu.tsx'
-import { NodeId, type NodeTone } from './NodeId.tsx'
-import { askAboutField } from './why/askAbout.ts'
+import { NodeChip, type NodeChipStyle } from './NodeId.tsx'
+import { askWhyAboutField } from './why/askAbout.ts'
 
 /**
  * The sidebar pane for the selected node in every lab. Shows the node's actions, its state and the messages in flight.
  */
-export function Inspector({
+export function NodeInspector({
   address,
   tone,
   title,
   statusText,
-  actions: own,
+  actions: ownActions,
   smallScreenActions,
   below,
   children,
 }: {
   address: Address
-  tone: NodeTone
+  tone: NodeChipStyle
   /** The heading, which says what kind of node this is. */
   title?: string
   /** A few words about the node's current activity. */
@@ -40,12 +40,12 @@ export function Inspector({
   /** The node's `InspectorField` elements. */
   children?: ReactNode
 }) {
-  const actions = use(InLayer)?.menuOf(address) ?? own
+  const actions = use(StackLayerContext)?.menuOf(address) ?? ownActions
   const chosen = useView((view) => view.selected)
   return (
     <section className={`${styles.pane} ${styles.node}`} aria-label={`Node ${address}`} data-inspected={address}>
       <header className={styles.head}>
-        <NodeId address={address} tone={tone} selected={address === chosen} />
+        <NodeChip address={address} tone={tone} selected={address === chosen} />
         {title && <h2>{title}</h2>}
         {statusText && <span className={styles.words}>{statusText}</span>}
         <span className={styles.actions}>
@@ -58,9 +58,9 @@ export function Inspector({
       </header>
       <dl className={styles.fields}>
         {children}
-        <Field title="In flight" name="flying">
-          <InFlight />
-        </Field>
+        <InspectorField title="In flight" name="flying">
+          <InFlightMessageList />
+        </InspectorField>
       </dl>
       {below}
       {smallScreenActions && <div className={styles.narrow}>{smallScreenActions}</div>}
@@ -97,7 +97,7 @@ export function EmptyInspector({
 }
 
 /** One field of a node's state. `name` is the field's key in the state object. */
-export function Field({
+export function InspectorField({
   title,
   name,
   hint,
@@ -121,7 +121,7 @@ export function Field({
           className={styles.asks}
           title="Click to see why this field has this value"
           onClick={({ currentTarget }) =>
-            askAboutField(currentTarget.closest<HTMLElement>('[data-inspected]')?.dataset.inspected, name)
+            askWhyAboutField(currentTarget.closest<HTMLElement>('[data-inspected]')?.dataset.inspected, name)
           }
         >
           {title}

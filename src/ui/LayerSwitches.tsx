@@ -5,7 +5,7 @@ import styles from './LayerSwitches.module.css'
 import { Popup } from './Popup.tsx'
 
 /** A part of a figure that the user can show or hide. */
-export interface Layer {
+export interface FigureLayer {
   readonly name: string
   readonly label: string
   /** Whether the layer is visible by default. */
@@ -13,16 +13,16 @@ export interface Layer {
 }
 
 /** The View menu in the corner of a figure. */
-export function ViewMenu({ layers }: { layers: readonly Layer[] }) {
-  return <Menu layers={layers} className={styles.corner} />
+export function ViewMenu({ layers }: { layers: readonly FigureLayer[] }) {
+  return <ViewMenuPopup layers={layers} className={styles.corner} />
 }
 
 /** The View menu among a lab's actions. It appears only on a phone, whose figure has no free corner. */
-export function LayerMenu({ layers }: { layers: readonly Layer[] }) {
-  return <Menu layers={layers} className={styles.amongActions} />
+export function PhoneViewMenu({ layers }: { layers: readonly FigureLayer[] }) {
+  return <ViewMenuPopup layers={layers} className={styles.amongActions} />
 }
 
-function Menu({ layers, className }: { layers: readonly Layer[]; className: string | undefined }) {
+function ViewMenuPopup({ layers, className }: { layers: readonly FigureLayer[]; className: string | undefined }) {
   return (
     <Popup
       trigger={
@@ -33,12 +33,12 @@ function Menu({ layers, className }: { layers: readonly Layer[]; className: stri
       }
       align="end"
     >
-      <Switches layers={layers} />
+      <LayerCheckboxes layers={layers} />
     </Popup>
   )
 }
 
-function Switches({ layers }: { layers: readonly Layer[] }) {
+function LayerCheckboxes({ layers }: { layers: readonly FigureLayer[] }) {
   const switches = useView((view) => view.layers)
   const setLayer = useView((view) => view.setLayer)
   return (

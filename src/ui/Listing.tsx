@@ -5,15 +5,15 @@ import type { ListingLine, ListingProcedure } from '../engine/run/protocol.ts'
 import { lineVariantText } from '../store/explore/bending.ts'
 import { getVisibleRun } from '../store/inside.ts'
 import { usePlayer } from '../store/player.ts'
-import { LineForms, useBend } from './explore/LineForms.tsx'
+import { LineMutationMenu, useLineMutation } from './explore/LineForms.tsx'
 import styles from './Listing.module.css'
-import { NodeId, type NodeTone } from './NodeId.tsx'
-import { useSize } from './useSize.ts'
+import { NodeChip, type NodeChipStyle } from './NodeId.tsx'
+import { useElementSize } from './useSize.ts'
 
 type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
 
 /** A procedure to display, with the step that ran it. The step's `notes` say which lines ran. */
-interface Shown {
+interface ShownProcedure {
   readonly procedure: ListingProcedure
   /** Undefined if the procedure is displayed but did not run in this step. */
   readonly step: ListedStep | undefined
@@ -23,13 +23,13 @@ interface Shown {
  * Maps a line id to the nodes that are paused at that line. Used by labs whose nodes pause in the middle of their code;
  * the listing then shows all procedures.
  */
-export type Standing = ReadonlyMap<string, readonly Address[]>
+export type NodesAtLine = ReadonlyMap<string, readonly Address[]>
 
 /** Space above the first line, in pixels. Must match the style sheet. */
 const PADDING = 12
 
 /** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
-export function Listing({
+export function PseudocodeListing({
   lastStep,
   listing,
   toneOf,
@@ -38,18 +38,18 @@ export function Listing({
 }: {
   lastStep: ListedStep | undefined
   listing: readonly ListingProcedure[]
-  toneOf: (address: Address) => NodeTone
-  nodesAtLine?: Standing | undefined
+  toneOf: (address: Address) => NodeChipStyle
+  nodesAtLine?: NodesAtLine | undefined
   /** The name of the procedure to show in a step that runs no code. */
   idleProcedure?: string | undefined
 }) {
   const lineId = lastStep && runningLine(lastStep)
-  const running = lineId === undefined ? undefined : procedureOf(listing, lineId)
+  const running = lineId === undefined ? undefined : findProcedure(listing, lineId)
   const shown = listing
     .filter((procedure) => nodesAtLine !== undefined || procedure.name === (running?.name ?? idleProcedure))
-    .map((procedure): Shown => ({ procedure, step: procedure === running ? lastStep : undefined }))
+    .map((procedure): ShownProcedure => ({ procedure, step: procedure === running ? lastStep : undefined }))
   const box = useRef<HTMLElement>(null)
-  const height = useSize(box)?.height
+  const height = useElementSize(box)?.height
   // Scroll the running line into view if the pane is too short for the whole listing.
   useEffect(() => {
     const line = box.current?.querySelector<HTMLElement>('[aria-current]')
@@ -58,10 +58,10 @@ export function Listing({
     const start = (line.closest<HTMLElement>('[data-procedure]')?.offsetTop ?? 0) - PADDING
     // Scroll to the start of the procedure if the running line is then visible. Otherwise show as many whole lines
     // above it as fit.
-    const room = box.current.clientHeight - PADDING
-    const fits = offsetTop + offsetHeight - start <= room
-    const above = Math.floor(room / offsetHeight) - 1
-    box.current.scrollTop = fits ? start : offsetTop - above * offsetHeight
+    const availableHeight = box.current.clientHeight - PADDING
+    const fits = offsetTop + offsetHeight - start <= availableHeight
+    const linesAbove = Math.floor(availableHeight / offsetHeight) - 1
+    box.current.scrollTop = fits ? start : offsetTop - linesAbove * offsetHeight
   }, [lastStep, height])
   return (
     <section ref={box} className={styles.listing} aria-label="Pseudocode" data-listing>
@@ -73,7 +73,7 @@ export function Listing({
           <div className={styles.signature}>
             <span>{procedure.signature}</span>
             {step && (
-              <em>running on {step.node !== null && <NodeId address={step.node} tone={toneOf(step.node)} />}</em>
+              <em>running on {step.node !== null && <NodeChip address={step.node} tone={toneOf(step.node)} />}</em>
             )}
           </div>
           {procedure.lines.map((line) => (
@@ -98,23 +98,25 @@ const Line = memo(function Line({
   const running = step !== undefined && runningLine(step) === line.id
   const skipped = notes.length === 0 && nodesHere === undefined
   const tone = running ? styles.running : skipped ? styles.skipped : ''
-  const bent = useBend(line.id)
-  const text = bent === undefined ? line.text : lineVariantText(bent.bend, bent.form, line.text)
-  const isOut = bent?.form === 'out'
-  const Text = isOut ? 's' : 'span'
-  const isChanged = bent !== undefined && bent.form !== 'own'
+  const lineMutation = useLineMutation(line.id)
+  const text = lineMutation === undefined ? line.text : lineVariantText(lineMutation.bend, lineMutation.form, line.text)
+  const isDisabled = lineMutation?.form === 'out'
+  const Text = isDisabled ? 's' : 'span'
+  const isChanged = lineMutation !== undefined && lineMutation.form !== 'own'
   return (
-    <div className={`${styles.place} ${tone} ${bent ? styles.bendable : ''} ${isChanged ? styles.changed : ''}`}>
+    <div
+      className={`${styles.place} ${tone} ${lineMutation ? styles.bendable : ''} ${isChanged ? styles.changed : ''}`}
+    >
       <button
         type="button"
         className={styles.line}
         aria-current={running ? 'step' : undefined}
-        title={isOut ? 'This line is disabled' : 'Go to the next step that runs this line'}
+        title={isDisabled ? 'This line is disabled' : 'Go to the next step that runs this line'}
         onClick={() => goToNextRunOf(line.id)}
         data-line={line.id}
       >
         <Text className={styles[`indent${line.indent}`]}>{text}</Text>
-        <Found note={notes.findLast((note) => note.value !== undefined)} lineText={text} />
+        <LineResult note={notes.findLast((note) => note.value !== undefined)} lineText={text} />
         {nodesHere && nodesHere.length > 0 && (
           <span className={styles.here} title="These threads will run this line next, or are waiting at this line">
             {nodesHere.map((name) => (
@@ -123,15 +125,15 @@ const Line = memo(function Line({
           </span>
         )}
       </button>
-      {bent && <LineForms {...bent} text={line.text} />}
+      {lineMutation && <LineMutationMenu {...lineMutation} text={line.text} />}
     </div>
   )
 })
 
 /** Shows the value that a line computed. In a narrow pane, a condition shows only its outcome. */
-function Found({ note, lineText }: { note: StepNote | undefined; lineText: string }) {
+function LineResult({ note, lineText }: { note: StepNote | undefined; lineText: string }) {
   if (note?.value === undefined) return null
-  const value = shortValue(note.value, lineText)
+  const value = shortenValue(note.value, lineText)
   if (note.outcome === undefined) return <em>{value}</em>
   return (
     <em>
@@ -141,19 +143,19 @@ function Found({ note, lineText }: { note: StepNote | undefined; lineText: strin
 }
 
 /** The maximum number of characters of a line and its value that fit in one row. */
-const BESIDE = 38
+const MAX_ROW_CHARACTERS = 38
 
 /**
  * Removes the name or number before `is` or `∈` if that makes the value fit next to its line, which already contains
  * the name. A value that still does not fit is returned unchanged and wraps below the line.
  */
-function shortValue(value: string, beside: string): string {
+function shortenValue(value: string, lineText: string): string {
   const short = value.replace(/^(?:\D\S* is |\S+ (?=∈ ))/, '')
-  const fits = (text: string) => beside.length + text.length <= BESIDE
+  const fits = (text: string) => lineText.length + text.length <= MAX_ROW_CHARACTERS
   return !fits(value) && fits(short) ? short : value
 }
 
-function procedureOf(listing: readonly ListingProcedure[], line: string): ListingProcedure | undefined {
+function findProcedure(listing: readonly ListingProcedure[], line: string): ListingProcedure | undefined {
   return listing.find((procedure) => procedure.lines.some((candidate) => candidate.id === line))
 }
 

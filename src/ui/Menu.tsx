@@ -24,7 +24,7 @@ export function MenuInstruction({ text }: { text: string | undefined }) {
 }
 
 /** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the previous focus. */
-export function PointMenu({
+export function ContextMenu({
   at,
   title,
   instruction,

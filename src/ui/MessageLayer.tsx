@@ -7,7 +7,7 @@ import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../scene/wa
 import { useWhatIfStore } from '../store/futures/asked.ts'
 import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../store/motion.ts'
 import { useView } from '../store/view.ts'
-import { OrderNumber } from './futures/OrderNumber.tsx'
+import { ArrivalOrderBadge } from './futures/OrderNumber.tsx'
 import styles from './MessageLayer.module.css'
 
 /** The view model of a message in flight, shared by all labs. */
@@ -48,38 +48,38 @@ export function MessageLayer({
       {/* Draw all paths first, so that no path crosses the label of another message. */}
       {messages.map((message) => (
         // The key remounts the path when the message is lost, because it then has no remaining path and no arrowhead.
-        <Line key={`${message.id} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
+        <MessagePath key={`${message.id} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
       ))}
       {messages.map((message) => (
-        <Capsule key={message.id} message={message} zoom={zoom} onOpen={onOpen} />
+        <MessageCapsule key={message.id} message={message} zoom={zoom} onOpen={onOpen} />
       ))}
     </g>
   )
 }
 
 /** Calls `write` with the message's position along its curve, immediately and whenever the message moves. */
-function useMoving(message: DrawnMessage<TravelPath>, write: (t: number) => void): void {
+function useMessagePosition(message: DrawnMessage<TravelPath>, write: (t: number) => void): void {
   useLayoutEffect(() => {
-    const place = (motion: StepAnimation) => write(positionOf(message, motion))
-    place(currentStepAnimation())
-    return onStepAnimation(place)
+    const update = (motion: StepAnimation) => write(positionOf(message, motion))
+    update(currentStepAnimation())
+    return onStepAnimation(update)
   }, [message, write])
 }
 
 /** The stroke width of a message's path for each tone, in pixels before zoom. */
-const WIDTH = { told: 3.5, next: 2.25, waiting: 1.5, lost: 2 } as const
+const PATH_WIDTH = { told: 3.5, next: 2.25, waiting: 1.5, lost: 2 } as const
 /** The path of a data message is this many times thicker. */
-const BROAD = 1.7
+const DATA_WIDTH_FACTOR = 1.7
 
 /**
  * Draws a message's path: solid behind the message and dotted ahead of it. A lost message leaves a dashed path up to
  * the point where it was lost.
  */
-function Line({ message, zoom }: { message: DrawnMessage<TravelPath>; zoom: number }) {
+function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoom: number }) {
   const tail = useRef<SVGPathElement>(null)
   const ahead = useRef<SVGPathElement>(null)
   const { curve, tone, small, isData, lostAtReceiver } = message
-  useMoving(
+  useMessagePosition(
     message,
     useCallback(
       (t) => {
@@ -89,7 +89,7 @@ function Line({ message, zoom }: { message: DrawnMessage<TravelPath>; zoom: numb
       [curve, lostAtReceiver],
     ),
   )
-  const width = WIDTH[tone] * zoom * (isData ? BROAD : 1)
+  const width = PATH_WIDTH[tone] * zoom * (isData ? DATA_WIDTH_FACTOR : 1)
   const head = tone === 'waiting' ? 'head-waiting' : 'head-message'
   return (
     <g className={`${styles[tone]} ${small ? styles.small : ''}`} data-sent-now={message.sentNow}>
@@ -112,9 +112,9 @@ function Line({ message, zoom }: { message: DrawnMessage<TravelPath>; zoom: numb
 }
 
 /** Width of the cross before the label of a lost message, before zoom. */
-const CROSS = 18
+const CROSS_WIDTH = 18
 
-function Capsule({
+function MessageCapsule({
   message,
   zoom,
   onOpen,
@@ -126,12 +126,12 @@ function Capsule({
   const capsule = useRef<SVGGElement>(null)
   const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
   const hoverMessage = useView((view) => view.hoverMessage)
-  const place = useWhatIfStore(({ previewedOrder }) => previewedOrder.indexOf(message.id))
+  const update = useWhatIfStore(({ previewedOrder }) => previewedOrder.indexOf(message.id))
   const { curve, tone, small } = message
   // A message that was lost at its receiver has its cross at the receiver instead of in the label.
   const crossed = tone === 'lost' && !message.lostAtReceiver
   const label = crossed ? `✕ ${message.label}` : message.label
-  useMoving(
+  useMessagePosition(
     message,
     useCallback(
       (t) => {
@@ -142,7 +142,7 @@ function Capsule({
     ),
   )
   const height = (small ? 11 : 28) * zoom
-  const width = small ? height : message.width + (crossed ? CROSS * zoom : 0)
+  const width = small ? height : message.width + (crossed ? CROSS_WIDTH * zoom : 0)
   const open = (event: MouseEvent) => {
     event.preventDefault()
     event.stopPropagation()
@@ -181,7 +181,7 @@ function Capsule({
           {label}
         </text>
       )}
-      {place >= 0 && <OrderNumber x={-width / 2 - 8 * zoom} y={-height / 2} number={place + 1} zoom={zoom} />}
+      {update >= 0 && <ArrivalOrderBadge x={-width / 2 - 8 * zoom} y={-height / 2} number={update + 1} zoom={zoom} />}
     </g>
   )
 }

@@ -4,7 +4,7 @@ import { performAction } from '../store/perform.ts'
 import { useSession } from '../store/session.ts'
 import { useView } from '../store/view.ts'
 import { askWhy } from '../store/why.ts'
-import { PointMenu } from './Menu.tsx'
+import { ContextMenu } from './Menu.tsx'
 
 /** The time that the "Delay" item adds to a message's arrival. */
 const DELAY_ms = 100
@@ -28,38 +28,38 @@ export function MessageMenu({
   const follow = useView((view) => view.followWord)
   const record = opened?.recording.message(message)
   if (opened === undefined || record === undefined) return null
-  const flying = opened.frame.inFlight.includes(record)
+  const isInFlight = opened.frame.inFlight.includes(record)
   const title = `${opened.protocol.label(record.message)} from ${record.from} to ${record.to}`
   return (
-    <PointMenu
+    <ContextMenu
       at={at}
-      title={flying ? title : `${title} (lost)`}
+      title={isInFlight ? title : `${title} (lost)`}
       instruction={instruction}
       onClose={onClose}
       items={[
         ...followableWords.map((word) => ({ label: `Follow the word “${word}”`, run: () => follow(word) })),
-        { label: 'Deliver now', disabled: !flying, run: () => performAction({ do: 'deliver', message }) },
+        { label: 'Deliver now', disabled: !isInFlight, run: () => performAction({ do: 'deliver', message }) },
         {
           label: `Delay by ${DELAY_ms} ms`,
-          disabled: !flying,
+          disabled: !isInFlight,
           run: () => performAction({ do: 'delay', message, ms: DELAY_ms }),
         },
         {
           label: 'Duplicate',
           hint: 'The message arrives twice',
-          disabled: !flying,
+          disabled: !isInFlight,
           run: () => performAction({ do: 'duplicate', message }),
         },
         {
           label: 'Drop',
           hint: 'The message never arrives',
-          disabled: !flying,
+          disabled: !isInFlight,
           run: () => performAction({ do: 'drop', message }),
         },
         {
           label: 'Reorder',
           hint: 'Or drag it past another message',
-          disabled: !flying,
+          disabled: !isInFlight,
           run: () => startDrag({ message }),
         },
         { label: 'Why was it sent?', run: () => askWhy({ step: record.sentStep }) },

@@ -5,7 +5,7 @@ import styles from './MoreActions.module.css'
 import { Popup } from './Popup.tsx'
 
 /** The buttons and forms of a lab beyond its three primary actions. */
-export function MoreActions({ children }: { children: ReactNode }) {
+export function MoreActionsMenu({ children }: { children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
   // A form is anchored to its button, so the menu stays open until the form has been submitted.
   const closeAfterAction = ({ target, currentTarget }: MouseEvent<HTMLElement>) => {
@@ -26,10 +26,10 @@ export function MoreActions({ children }: { children: ReactNode }) {
       aria-label="More actions"
       onClick={closeAfterAction}
     >
-      <CloseMoreActions value={() => setOpen(false)}>{children}</CloseMoreActions>
+      <CloseMoreActionsContext value={() => setOpen(false)}>{children}</CloseMoreActionsContext>
     </Popup>
   )
 }
 
 /** Lets a form inside the menu close it once its action has been accepted. */
-export const CloseMoreActions = createContext<(() => void) | undefined>(undefined)
+export const CloseMoreActionsContext = createContext<(() => void) | undefined>(undefined)

@@ -2,20 +2,20 @@ import { createContext, useContext } from 'react'
 import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../engine/kernel/role.ts'
 import { segmentToMention } from '../scene/mention.ts'
 import styles from './Narration.module.css'
-import { NodeId, type NodeTone } from './NodeId.tsx'
-import { Terms } from './pointing/Terms.tsx'
-import { useNodeTone } from './useNodeTone.ts'
+import { NodeChip, type NodeChipStyle } from './NodeId.tsx'
+import { GlossaryText } from './pointing/Terms.tsx'
+import { useNodeChipStyle } from './useNodeTone.ts'
 
 /**
  * Describes the current step in at most two sentences. The first mention of a node is drawn as a chip. A live region
  * gives screen readers the same sentence as plain text.
  */
 export function Narration({ sentence, isLive = true }: { sentence: Sentence; isLive?: boolean }) {
-  const toneOf = useNodeTone()
+  const toneOf = useNodeChipStyle()
   return (
     <>
       <p className={classOf(sentence)} data-testid="narration" aria-hidden="true">
-        <Pieces sentence={sentence} toneOf={toneOf} />
+        <SentenceSegments sentence={sentence} toneOf={toneOf} />
       </p>
       <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'}>
         {sentenceToText(sentence)}
@@ -25,48 +25,59 @@ export function Narration({ sentence, isLive = true }: { sentence: Sentence; isL
 }
 
 /** The lecture's headline for the current page, if a lecture is running. */
-export const PageClaim = createContext<Sentence | undefined>(undefined)
+export const LectureClaimContext = createContext<Sentence | undefined>(undefined)
 
 /** The narration of a lab page. During a lecture, the lecture's headline replaces it. */
 export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive?: boolean }) {
-  return <Narration sentence={useContext(PageClaim) ?? sentence} {...(isLive !== undefined && { isLive })} />
+  return <Narration sentence={useContext(LectureClaimContext) ?? sentence} {...(isLive !== undefined && { isLive })} />
 }
 
 /** Narration without a live region, for a sentence that never changes or is one of several. */
-export function QuietNarration({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeTone }) {
+export function StaticNarration({
+  sentence,
+  toneOf,
+}: {
+  sentence: Sentence
+  toneOf: (address: Address) => NodeChipStyle
+}) {
   return (
     <p className={classOf(sentence)}>
-      <Pieces sentence={sentence} toneOf={toneOf} />
+      <SentenceSegments sentence={sentence} toneOf={toneOf} />
     </p>
   )
 }
 
 /** The maximum length of a sentence at normal font size, in characters. Only long names exceed it. */
-const LONGEST = 150
+const MAX_SENTENCE_LENGTH = 150
 
 const classOf = (sentence: Sentence) =>
-  `${styles.voice} ${sentenceToText(sentence).length > LONGEST ? styles.long : ''}`
+  `${styles.voice} ${sentenceToText(sentence).length > MAX_SENTENCE_LENGTH ? styles.long : ''}`
 
-function Pieces({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeTone }) {
+function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: (address: Address) => NodeChipStyle }) {
   const mentioned = new Set<Address>()
   return sentence.map((segment, i) => {
     const first = isFirstMention(segment, mentioned)
     if (typeof segment === 'string')
-      return <Terms key={i} text={withShortWords(isNode(sentence[i - 1]) ? segment.replace(MARK, '') : segment)} />
+      return (
+        <GlossaryText
+          key={i}
+          text={truncateLongWords(isNode(sentence[i - 1]) ? segment.replace(LEADING_PUNCTUATION, '') : segment)}
+        />
+      )
     const next = sentence[i + 1]
     const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} />
     if (!isNode(segment) || typeof next !== 'string') return piece
     return (
       <span key={i} className={styles.unbroken}>
         {piece}
-        {MARK.exec(next)?.[0]}
+        {LEADING_PUNCTUATION.exec(next)?.[0]}
       </span>
     )
   })
 }
 
 /** Browsers may break a line between a node chip and the punctuation after it, so both are wrapped in one element. */
-const MARK = /^[.,:;)]+/
+const LEADING_PUNCTUATION = /^[.,:;)]+/
 
 const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'object' && 'node' in segment
 
@@ -77,12 +88,13 @@ function isFirstMention(segment: SentenceSegment, mentioned: Set<Address>): bool
 }
 
 /** The number of characters that fit in one line on a phone. The message list shows a longer call in full. */
-const LONGEST_LINE = 36
+const MAX_LINE_LENGTH = 36
 
-const shortened = (call: string) => (call.length <= LONGEST_LINE ? call : `${call.slice(0, LONGEST_LINE - 1)}…`)
+const truncateCall = (call: string) =>
+  call.length <= MAX_LINE_LENGTH ? call : `${call.slice(0, MAX_LINE_LENGTH - 1)}…`
 
 /** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
-const withShortWords = (text: string) => text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, '$1…')
+const truncateLongWords = (text: string) => text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, '$1…')
 
 function Piece({
   segment,
@@ -91,20 +103,20 @@ function Piece({
 }: {
   segment: Exclude<SentenceSegment, string>
   first: boolean
-  toneOf: (address: Address) => NodeTone
+  toneOf: (address: Address) => NodeChipStyle
 }) {
   const { kind, text } = segmentToMention(segment)
   const mention = { 'data-mention': kind, 'data-text': text }
   if ('node' in segment)
     return first ? (
-      <NodeId isMention address={segment.node} label={segment.label} tone={toneOf(segment.node)} />
+      <NodeChip isMention address={segment.node} label={segment.label} tone={toneOf(segment.node)} />
     ) : (
-      <bdi {...mention}>{withShortWords(segment.label ?? String(segment.node))}</bdi>
+      <bdi {...mention}>{truncateLongWords(segment.label ?? String(segment.node))}</bdi>
     )
   if ('call' in segment)
     return (
-      <code {...mention} dir="auto" title={segment.call.length > LONGEST_LINE ? segment.call : undefined}>
-        {shortened(segment.call)}
+      <code {...mention} dir="auto" title={segment.call.length > MAX_LINE_LENGTH ? segment.call : undefined}>
+        {truncateCall(segment.call)}
       </code>
     )
   if ('key' in segment)
@@ -120,8 +132,8 @@ function Piece({
       </strong>
     )
   return (
-    <mark {...mention} dir="auto" className={segment.change.length > LONGEST_LINE ? styles.wraps : undefined}>
-      {withShortWords(segment.change)}
+    <mark {...mention} dir="auto" className={segment.change.length > MAX_LINE_LENGTH ? styles.wraps : undefined}>
+      {truncateLongWords(segment.change)}
     </mark>
   )
 }

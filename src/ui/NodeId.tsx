@@ -2,10 +2,10 @@ import type { Address } from '../engine/kernel/role.ts'
 import styles from './NodeId.module.css'
 
 /** The style that shows a node's status: joining nodes are dashed, and failed nodes are struck through. */
-export type NodeTone = 'plain' | 'joining' | 'down' | 'faint'
+export type NodeChipStyle = 'plain' | 'joining' | 'down' | 'faint'
 
 /** Draws a node as a chip inside a sentence, a table or the listing. The selected node has a second ring. */
-export function NodeId({
+export function NodeChip({
   address,
   label,
   tone = 'plain',
@@ -15,7 +15,7 @@ export function NodeId({
   address: Address
   /** Text to show in place of the address. */
   label?: string | undefined
-  tone?: NodeTone
+  tone?: NodeChipStyle
   selected?: boolean
   /** Whether the chip is in a sentence, where hovering over it highlights the node. */
   isMention?: boolean

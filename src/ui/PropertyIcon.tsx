@@ -2,10 +2,10 @@ import { Check, CircleDashed, X } from 'lucide-react'
 import type { InvariantStatus } from '../scene/invariantStatus.ts'
 import styles from './PropertyIcon.module.css'
 
-export const STATUS_ICONS = { holds: Check, violated: X, pending: CircleDashed } as const
+export const INVARIANT_STATUS_ICONS = { holds: Check, violated: X, pending: CircleDashed } as const
 
 /** Shows a check mark if an invariant holds, a cross if it is violated, or a dashed circle if it is pending. */
-export function PropertyIcon({ state }: { state: InvariantStatus }) {
-  const Icon = STATUS_ICONS[state]
+export function InvariantStatusIcon({ state }: { state: InvariantStatus }) {
+  const Icon = INVARIANT_STATUS_ICONS[state]
   return <Icon className={`${styles.icon} ${styles[state]}`} size={17} aria-hidden="true" />
 }

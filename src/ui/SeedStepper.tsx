@@ -1,13 +1,13 @@
 import { editScenario } from '../store/editScenario.ts'
 import { useSession } from '../store/session.ts'
-import { Stepper } from './Stepper.tsx'
+import { NumberStepper } from './Stepper.tsx'
 
 /** Changes the random seed of the open scenario. */
 export function SeedStepper() {
   const seed = useSession((session) => session.opened?.scenario.seed)
   if (seed === undefined) return null
   return (
-    <Stepper
+    <NumberStepper
       label="Seed"
       title="Random seed: the same seed always produces the same run"
       value={seed}

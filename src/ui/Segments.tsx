@@ -1,7 +1,7 @@
 import styles from './Segments.module.css'
 
 /** A row of buttons that selects one of a few values. */
-export function Segments<V extends string>({
+export function SegmentedControl<V extends string>({
   label,
   options,
   value,
@@ -14,9 +14,9 @@ export function Segments<V extends string>({
 }) {
   return (
     <div className={styles.segments} role="group" aria-label={label}>
-      {(Object.entries(options) as [V, string][]).map(([name, words]) => (
+      {(Object.entries(options) as [V, string][]).map(([name, text]) => (
         <button key={name} type="button" aria-pressed={name === value} onClick={() => onChange(name)}>
-          {words}
+          {text}
         </button>
       ))}
     </div>

@@ -2,10 +2,10 @@ import type { CSSProperties } from 'react'
 import styles from './Slider.module.css'
 
 /** A slider with more values than this has no tick marks. */
-const MOST_TICKS = 16
+const MAX_TICKS = 16
 
 /** A slider for an integer parameter, labeled with the parameter's letter and a description. */
-export function Slider({
+export function ParameterSlider({
   letter,
   description,
   value,
@@ -29,7 +29,7 @@ export function Slider({
       <b>{letter}</b>
       <span>{description}</span>
       <span className={styles.control}>
-        {max - min < MOST_TICKS && (
+        {max - min < MAX_TICKS && (
           <span className={styles.ticks} aria-hidden="true">
             {Array.from({ length: max - min + 1 }, (_, i) => (
               <i key={i} />

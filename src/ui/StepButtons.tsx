@@ -4,12 +4,12 @@ import type { PageStepHandlers, TimelineMove } from '../store/pageSteps.ts'
 import { Button } from './Button.tsx'
 import styles from './StepButtons.module.css'
 
-const BEFORE = [
+const BACKWARD_BUTTONS = [
   { move: 'toStart', label: 'Go to start', key: 'Home', Icon: SkipBack },
   { move: 'previousMilestone', label: 'Previous', key: '[', Icon: StepBack },
   { move: 'back', label: 'Step back', key: '←', Icon: ChevronLeft },
 ] as const
-const AFTER = [
+const FORWARD_BUTTONS = [
   { move: 'forward', label: 'Step forward', key: '→', Icon: ChevronRight },
   { move: 'nextMilestone', label: 'Next', key: ']', Icon: StepForward },
   { move: 'toEnd', label: 'Go to end', key: 'End', Icon: SkipForward },
@@ -27,16 +27,16 @@ export function StepButtons({
   /** The content between the backward and the forward buttons. */
   children?: ReactNode
 }) {
-  const button = ({ move, label, key, Icon }: (typeof BEFORE | typeof AFTER)[number]) => {
+  const button = ({ move, label, key, Icon }: (typeof BACKWARD_BUTTONS | typeof FORWARD_BUTTONS)[number]) => {
     const isJump = (['toStart', 'toEnd'] as TimelineMove[]).includes(move)
-    const words = move.endsWith('Milestone') ? `${label} ${milestone}` : label
+    const fullLabel = move.endsWith('Milestone') ? `${label} ${milestone}` : label
     return (
       <Button
         key={move}
         className={`${styles.button} ${isJump ? styles.jump : ''}`}
         weight={move === 'back' || move === 'forward' ? 'plain' : 'quiet'}
-        aria-label={words}
-        title={`${words} (${key})`}
+        aria-label={fullLabel}
+        title={`${fullLabel} (${key})`}
         disabled={moves[move] === undefined}
         onClick={() => moves[move]?.()}
       >
@@ -46,9 +46,9 @@ export function StepButtons({
   }
   return (
     <div className={styles.buttons} role="group" aria-label="Playback">
-      {BEFORE.map(button)}
+      {BACKWARD_BUTTONS.map(button)}
       {children}
-      {AFTER.map(button)}
+      {FORWARD_BUTTONS.map(button)}
     </div>
   )
 }

@@ -2,7 +2,7 @@ import { Minus, Plus } from 'lucide-react'
 import styles from './Stepper.module.css'
 
 /** An input for a small integer parameter, with a minus and a plus button. */
-export function Stepper({
+export function NumberStepper({
   label,
   title,
   value,

@@ -4,12 +4,12 @@ import type { DrawnMessage } from './MessageLayer.tsx'
 import styles from './ThumbnailParts.module.css'
 
 /** Hides the text of a figure, which would be unreadable at thumbnail size. */
-export function Wordless({ children }: { children: ReactNode }) {
+export function WithoutLabels({ children }: { children: ReactNode }) {
   return <g className={styles.wordless}>{children}</g>
 }
 
 /** Draws each message of a thumbnail as a dot on its path. */
-export function MessageDots({
+export function ThumbnailMessages({
   messages,
 }: {
   messages: readonly Pick<DrawnMessage<TravelPath>, 'id' | 'curve' | 'rest'>[]

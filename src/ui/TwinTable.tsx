@@ -2,12 +2,12 @@ import type { ReactNode } from 'react'
 import styles from './TwinTable.module.css'
 
 /** A scrollable container for the tables that replace a figure in the table view. */
-export function TwinTables({ className = '', children }: { className?: string | undefined; children: ReactNode }) {
+export function TableView({ className = '', children }: { className?: string | undefined; children: ReactNode }) {
   return <div className={`${styles.scroll} ${className}`}>{children}</div>
 }
 
 /** One table of a table view. `children` are its rows. */
-export function TwinTable({
+export function DataTable({
   caption,
   titles,
   children,
@@ -37,7 +37,7 @@ export function TwinTable({
 }
 
 /** A table of plain strings and numbers. Renders nothing if there are no rows. */
-export function PlainTable({
+export function PlainDataTable({
   rows,
   ...head
 }: {
@@ -47,7 +47,7 @@ export function PlainTable({
 }) {
   return (
     rows.length > 0 && (
-      <TwinTable {...head}>
+      <DataTable {...head}>
         {rows.map(([first, ...cells], row) => (
           <tr key={row}>
             <th scope="row">{first}</th>
@@ -56,7 +56,7 @@ export function PlainTable({
             ))}
           </tr>
         ))}
-      </TwinTable>
+      </DataTable>
     )
   )
 }

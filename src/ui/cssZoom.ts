@@ -1,7 +1,7 @@
 /** The product of the CSS `zoom` of an element and of its ancestors. WebKit has no `currentCSSZoom`. */
-export function cssZoomOf(element: Element | null): number {
+export function getCssZoom(element: Element | null): number {
   if (element === null) return 1
-  return (Number(getComputedStyle(element).zoom) || 1) * cssZoomOf(element.parentElement)
+  return (Number(getComputedStyle(element).zoom) || 1) * getCssZoom(element.parentElement)
 }
 
 let dividesRects: boolean | undefined
@@ -18,8 +18,8 @@ function dividesRectsByZoom(): boolean {
 }
 
 /** Returns an element's client rectangle in viewport pixels (the unit of pointer events), even under CSS `zoom`. */
-export function viewportRect(element: Element, rect: DOMRect = element.getBoundingClientRect()): DOMRect {
-  const zoom = cssZoomOf(element)
+export function getViewportRect(element: Element, rect: DOMRect = element.getBoundingClientRect()): DOMRect {
+  const zoom = getCssZoom(element)
   if (zoom === 1 || !dividesRectsByZoom()) return rect
   return new DOMRect(rect.x * zoom, rect.y * zoom, rect.width * zoom, rect.height * zoom)
 }

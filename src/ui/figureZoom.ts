@@ -2,9 +2,9 @@ import { createContext, useContext } from 'react'
 import { usePresenterZoom } from '../store/zoom.ts'
 
 /** The scale factor of a figure. If undefined, the figure uses the page's zoom. */
-export const FigureZoom = createContext<number | undefined>(undefined)
+export const FigureZoomContext = createContext<number | undefined>(undefined)
 
 export function useFigureZoom(): number {
-  const ofPage = usePresenterZoom()
-  return useContext(FigureZoom) ?? ofPage
+  const pageZoom = usePresenterZoom()
+  return useContext(FigureZoomContext) ?? pageZoom
 }

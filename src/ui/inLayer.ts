@@ -6,4 +6,4 @@ import type { MenuItem } from './Menu.tsx'
  * Provided when a lab draws one layer of another lab's run. That run does not support the drawing lab's actions and
  * parameters.
  */
-export const InLayer = createContext<{ menuOf(node: Address): readonly MenuItem[] } | undefined>(undefined)
+export const StackLayerContext = createContext<{ menuOf(node: Address): readonly MenuItem[] } | undefined>(undefined)

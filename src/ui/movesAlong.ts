@@ -1,7 +1,7 @@
 import type { PageStepHandlers } from '../store/pageSteps.ts'
 
 /** Returns the navigation callbacks, for buttons and keys, at a position on a timeline that several runs share. */
-export function movesAlong(
+export function createTimelineMoves(
   length: number,
   milestones: readonly number[],
   position: number,

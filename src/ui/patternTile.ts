@@ -2,6 +2,6 @@
  * The attributes of a square `<pattern>` tile. Under the CSS `zoom` of presenter mode, Firefox enlarges the tile but not
  * its content, unless the tile has a `viewBox`.
  */
-export function patternTile(size: number) {
+export function patternTileAttributes(size: number) {
   return { width: size, height: size, viewBox: `0 0 ${size} ${size}`, patternUnits: 'userSpaceOnUse' }
 }

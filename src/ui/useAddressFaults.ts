@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { useNotices } from '../store/notices.ts'
 
 /** Shows an error notice if the URL contains values that are invalid for the page. */
-export function useAddressFaults(
+export function useUrlErrorNotice(
   rest: string,
   read: (rest: string) => { readonly faults: readonly string[] },
   advice = 'The rest of the link was used as usual.',

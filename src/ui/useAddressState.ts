@@ -1,40 +1,40 @@
 import { useEffect, useRef, useState } from 'react'
 
 /** Browsers reject more than about 100 URL updates in 30 seconds. */
-const WRITE_EVERY_ms = 350
+const MIN_WRITE_INTERVAL_ms = 350
 
 /**
  * State that is stored in the URL. It is parsed on mount and after each navigation. Changes are written back to the URL
  * at a throttled rate.
  */
-export function useAddressState<T>(
+export function useUrlState<T>(
   rest: string,
-  keep: (rest: string) => void,
-  read: (rest: string) => T,
+  writeUrl: (rest: string) => void,
+  parse: (rest: string) => T,
   format: (state: T) => string,
 ): [T, (change: (state: T) => T) => void] {
-  const [state, setState] = useState(() => read(rest))
-  const known = useRef(rest)
+  const [state, setState] = useState(() => parse(rest))
+  const syncedText = useRef(rest)
   const writtenAt = useRef(Number.NEGATIVE_INFINITY)
-  const keepNow = useRef(keep)
+  const latestWriteUrl = useRef(writeUrl)
   useEffect(() => {
-    keepNow.current = keep
+    latestWriteUrl.current = writeUrl
   })
   useEffect(() => {
-    if (rest === known.current) return
-    known.current = rest
-    setState(read(rest))
-  }, [rest, read])
+    if (rest === syncedText.current) return
+    syncedText.current = rest
+    setState(parse(rest))
+  }, [rest, parse])
   useEffect(() => {
     const text = format(state)
     // The default state does not need to be written to the URL.
-    if (text === known.current || (known.current === '' && text === format(read('')))) return
+    if (text === syncedText.current || (syncedText.current === '' && text === format(parse('')))) return
     const write = () => {
-      known.current = text
+      syncedText.current = text
       writtenAt.current = performance.now()
-      keepNow.current(text)
+      latestWriteUrl.current(text)
     }
-    const wait_ms = writtenAt.current + WRITE_EVERY_ms - performance.now()
+    const wait_ms = writtenAt.current + MIN_WRITE_INTERVAL_ms - performance.now()
     if (wait_ms <= 0) return write()
     const timer = setTimeout(write, wait_ms)
     window.addEventListener('pagehide', write)
@@ -42,6 +42,6 @@ export function useAddressState<T>(
       clearTimeout(timer)
       window.removeEventListener('pagehide', write)
     }
-  }, [state, format, read])
+  }, [state, format, parse])
   return [state, setState]
 }

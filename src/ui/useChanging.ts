@@ -6,10 +6,10 @@ import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../st
  * Calls `write` on every animation frame, outside React, with the progress (0 to 1) of the step's state change. Passes
  * 1 when no change is being animated.
  */
-export function useChanging(write: (t: number) => void): void {
+export function useChangeAnimation(write: (t: number) => void): void {
   useLayoutEffect(() => {
-    const place = ({ phase, progress }: StepAnimation) => write(phase === 'changing' ? easeInOut(progress) : 1)
-    place(currentStepAnimation())
-    return onStepAnimation(place)
+    const update = ({ phase, progress }: StepAnimation) => write(phase === 'changing' ? easeInOut(progress) : 1)
+    update(currentStepAnimation())
+    return onStepAnimation(update)
   })
 }

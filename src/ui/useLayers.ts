@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { useView } from '../store/view.ts'
 
 /** Returns whether each layer of a figure is visible: the user's setting, or else the layer's default. */
-export function useLayers<N extends string>(
+export function useLayerVisibility<N extends string>(
   layers: readonly { readonly name: N; readonly on: boolean }[],
 ): Readonly<Record<N, boolean>> {
   const switches = useView((view) => view.layers)

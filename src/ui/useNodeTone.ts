@@ -2,13 +2,13 @@ import { createContext, use, useCallback } from 'react'
 import type { Address } from '../engine/kernel/role.ts'
 import type { LaneSource } from '../scene/spaceTime.ts'
 import { useSession } from '../store/session.ts'
-import type { NodeTone } from './NodeId.tsx'
+import type { NodeChipStyle } from './NodeId.tsx'
 
 /** The current lab's `LaneSource`, which reports the status of its nodes. The page provides it. */
 export const LaneSourceContext = createContext<LaneSource | undefined>(undefined)
 
 /** Returns a function that gives the chip style for a node's status in the current frame. */
-export function useNodeTone(): (address: Address) => NodeTone {
+export function useNodeChipStyle(): (address: Address) => NodeChipStyle {
   const source = use(LaneSourceContext)
   const frame = useSession((session) => session.opened?.frame)
   return useCallback(

@@ -1,9 +1,9 @@
 import type { PageStepHandlers } from '../store/pageSteps.ts'
-import { usePlaying } from './usePlaying.ts'
+import { useAutoplay } from './usePlaying.ts'
 import { useStepKeys } from './useStepKeys.ts'
 
 /** The timeline of a page, from 0 to `last`. `stops` and `milestones` are in ascending order. */
-interface Line {
+interface PageTimeline {
   readonly stops: readonly number[]
   readonly milestones: readonly number[]
   readonly now: number
@@ -14,13 +14,13 @@ interface Line {
  * Returns the navigation callbacks for a page's timeline and binds them to the step keys. Any manual move stops
  * playback.
  */
-export function usePlayback(
-  { stops, milestones, now, last }: Line,
-  rest_ms: number,
+export function usePagePlayback(
+  { stops, milestones, now, last }: PageTimeline,
+  interval_ms: number,
   onGo: (to: number) => void,
 ): { moves: Required<PageStepHandlers>; playing: boolean; goTo(target: number): void } {
   const next = stops.find((stop) => stop > now)
-  const [playing, play] = usePlaying(rest_ms, () => {
+  const [playing, play] = useAutoplay(interval_ms, () => {
     if (next !== undefined) onGo(next)
     return next !== undefined
   })

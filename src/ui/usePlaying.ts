@@ -4,18 +4,18 @@ import { useEffect, useEffectEvent, useState } from 'react'
  * Calls `advance` at a fixed interval while playing, until it returns false. For pages that do not show a run; runs use
  * the player store.
  */
-export function usePlaying(
-  every_ms: number,
-  goOn: () => boolean,
+export function useAutoplay(
+  interval_ms: number,
+  advance: () => boolean,
 ): readonly [playing: boolean, play: (on: boolean) => void] {
   const [playing, setPlaying] = useState(false)
   const next = useEffectEvent(() => {
-    if (!goOn()) setPlaying(false)
+    if (!advance()) setPlaying(false)
   })
   useEffect(() => {
     if (!playing) return
-    const timer = setInterval(() => next(), every_ms)
+    const timer = setInterval(() => next(), interval_ms)
     return () => clearInterval(timer)
-  }, [playing, every_ms])
+  }, [playing, interval_ms])
   return [playing, setPlaying]
 }

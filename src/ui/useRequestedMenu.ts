@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { type MenuRequest, requestMenu, useMenuRequest } from '../store/menuRequest.ts'
 
 /** Time for the page to draw the step first, because a menu opens next to its node or message. */
-const LAYOUT_ms = 80
+const LAYOUT_DELAY_ms = 80
 
 /** Passes each request for a menu to `open`, which returns whether it has opened the menu. */
 export function useRequestedMenu(open: (request: MenuRequest) => boolean): void {
@@ -13,7 +13,7 @@ export function useRequestedMenu(open: (request: MenuRequest) => boolean): void 
   })
   useEffect(() => {
     if (request === undefined) return
-    const timer = setTimeout(() => latest.current(request) && requestMenu(undefined), LAYOUT_ms)
+    const timer = setTimeout(() => latest.current(request) && requestMenu(undefined), LAYOUT_DELAY_ms)
     return () => clearTimeout(timer)
   }, [request])
 }

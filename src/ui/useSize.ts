@@ -2,14 +2,14 @@ import { type RefObject, useLayoutEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 
 /** Size of an element in CSS pixels. */
-export interface Size {
+export interface ElementSize {
   readonly width: number
   readonly height: number
 }
 
 /** Returns the element's size and updates it on resize. Returns undefined before the first layout. */
-export function useSize(ref: RefObject<HTMLElement | null>): Size | undefined {
-  const [size, setSize] = useState<Size>()
+export function useElementSize(ref: RefObject<HTMLElement | null>): ElementSize | undefined {
+  const [size, setSize] = useState<ElementSize>()
   useLayoutEffect(() => {
     const element = ref.current
     if (element === null) return

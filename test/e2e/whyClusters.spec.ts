@@ -6,7 +6,7 @@ import { rentBeats } from '../../src/labs/tiers/rent/beats.ts'
 import { costsOf } from '../../src/labs/tiers/rent/costs.ts'
 import { breakEvenText, loadSentence, moneyText, shareText } from '../../src/labs/tiers/rent/words.ts'
 import { partOf } from '../../src/labs/tiers/stacks/parts.ts'
-import { bytesText, timeText } from '../../src/ui/amounts.ts'
+import { formatByteSize, formatHumanDuration } from '../../src/ui/amounts.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { dataGrowth, rent, stacks } from './locators/tiers.ts'
@@ -93,11 +93,11 @@ test('S1: a faster disk delays the year in which a scan exceeds a day, and more 
   await dataGrowth.diskRate(page).press('ArrowRight')
   await expectNarration(page, sentenceOf(faster))
   await dataGrowth.machines(page).press('ArrowRight')
-  await expect(dataGrowth.clusterScanTime(page, 200)).toHaveText(timeText(4.2 * 60))
+  await expect(dataGrowth.clusterScanTime(page, 200)).toHaveText(formatHumanDuration(4.2 * 60))
   await dataGrowth.size(page).click()
   await common.tableViewToggle(page).check()
   await expect(
-    page.getByRole('row', { name: ['2010', ...[500e9, 1e12, 200e12].map(bytesText)].join(' ') }),
+    page.getByRole('row', { name: ['2010', ...[500e9, 1e12, 200e12].map(formatByteSize)].join(' ') }),
   ).toBeVisible()
   await expect(page).toHaveURL(/show=size.*machines=200/)
 })

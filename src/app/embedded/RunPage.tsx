@@ -7,11 +7,11 @@ import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
-import { FigureDefs } from '../../ui/FigureDefs.tsx'
-import { Beats, Progress } from '../../ui/timeline/PresenterBar.tsx'
-import { grouped } from '../../ui/timeline/words.ts'
+import { SharedSvgDefs } from '../../ui/FigureDefs.tsx'
+import { CompactScrubber, RunKeyStepTrack } from '../../ui/timeline/PresenterBar.tsx'
+import { formatGroupedNumber } from '../../ui/timeline/words.ts'
 import { LaneSourceContext } from '../../ui/useNodeTone.ts'
-import { Voice } from '../../ui/Voice.tsx'
+import { StepNarration } from '../../ui/Voice.tsx'
 import { useInertWhileAwaited } from '../asked.ts'
 import { Notices } from '../Notices.tsx'
 import { useTheme } from '../useTheme.ts'
@@ -58,9 +58,9 @@ function Run({ opened, views, home }: { opened: OpenRun; views: LabViews; home: 
     <LaneSourceContext value={views}>
       <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
         <h1 className="visually-hidden">{scenario.title}</h1>
-        <FigureDefs />
+        <SharedSvgDefs />
         <div className={styles.voice}>
-          <Voice opened={opened} />
+          <StepNarration opened={opened} />
         </div>
         <div className={styles.figure}>
           <views.Stage />
@@ -80,14 +80,14 @@ function Run({ opened, views, home }: { opened: OpenRun; views: LabViews; home: 
             <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
           </Button>
           {beats.length > 0 ? (
-            <Beats beats={beats} cursor={cursor} />
+            <RunKeyStepTrack beats={beats} cursor={cursor} />
           ) : (
             <>
-              <p className={styles.count} style={{ '--digits': grouped(length).length } as CSSProperties}>
+              <p className={styles.count} style={{ '--digits': formatGroupedNumber(length).length } as CSSProperties}>
                 {/* If only background events remain, show the last step number, because there is nothing more to see. */}
-                <b>{grouped(isOver ? length : cursor)}</b> of {grouped(length)}
+                <b>{formatGroupedNumber(isOver ? length : cursor)}</b> of {formatGroupedNumber(length)}
               </p>
-              <Progress opened={opened} look={LOOK} />
+              <CompactScrubber opened={opened} look={LOOK} />
             </>
           )}
           {home}

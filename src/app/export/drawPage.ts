@@ -1,4 +1,4 @@
-import { cssZoomOf, viewportRect } from '../../ui/cssZoom.ts'
+import { getCssZoom, getViewportRect } from '../../ui/cssZoom.ts'
 import { colourOf, copyDrawing, draw } from './standAlone.ts'
 
 /** The viewport position of the image's top left corner. */
@@ -20,7 +20,7 @@ export function drawPage(element: Element, origin: Origin): SVGElement {
   const style = getComputedStyle(element)
   if (style.display === 'none' || element.matches(NO_PICTURE)) return group
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity)
-  const { left, top, width, height } = viewportRect(element)
+  const { left, top, width, height } = getViewportRect(element)
   const [x, y] = [left - origin.left, top - origin.top]
   if (element instanceof SVGSVGElement) {
     const copy = copyDrawing(element)
@@ -35,7 +35,7 @@ export function drawPage(element: Element, origin: Origin): SVGElement {
     if (width > 0) group.append(draw('image', { x, y, width, height, href: element.toDataURL() }))
   } else {
     if (style.visibility === 'visible')
-      for (const box of element.getClientRects()) group.append(...drawBox(viewportRect(element, box), style, origin))
+      for (const box of element.getClientRects()) group.append(...drawBox(getViewportRect(element, box), style, origin))
     group.append(...drawMark(element, style, origin))
     for (const child of element.childNodes) {
       if (child instanceof Element) group.append(drawPage(child, origin))
@@ -150,7 +150,7 @@ function linesOf(text: Text, parent: Element): TextLine[] {
     // For the first word of a line, WebKit also reports an empty rectangle at the end of the line before.
     const [first, ...others] = [...range.getClientRects()].filter(({ width }) => width > 0)
     if (first === undefined) continue
-    const { left, right, top, height } = viewportRect(parent, first)
+    const { left, right, top, height } = getViewportRect(parent, first)
     const isComplete = others.length === 0
     const line = lines.at(-1)
     if (line === undefined || Math.abs(line.top - top) >= 2) {
@@ -181,7 +181,7 @@ function drawWords(text: Text, parent: Element, style: CSSStyleDeclaration, orig
         y: top - origin.top + (height * above) / (above + below),
         fill: colourOf(style.color),
         'font-family': style.fontFamily,
-        'font-size': `${Number.parseFloat(style.fontSize) * cssZoomOf(parent)}px`,
+        'font-size': `${Number.parseFloat(style.fontSize) * getCssZoom(parent)}px`,
         // Another viewer may shape the letters differently, so fix the line's width to make it meet the next part. Skip
         // single words, because WebKit rounds their width up, which would swallow the following space.
         ...(isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? { textLength: right - left } : {}),

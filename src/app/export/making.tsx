@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import { Button } from '../../ui/Button.tsx'
-import { download } from '../../ui/download.ts'
+import { downloadFile } from '../../ui/download.ts'
 import { fileName } from '../files.ts'
 import styles from './TakeAlong.module.css'
 import { type Work, workUntil } from './work.ts'
@@ -36,7 +36,7 @@ export function useMaking() {
       const parts = await partsOf(workUntil(signal, setShare))
       signal.throwIfAborted()
       const name = fileName(title, extension)
-      download(name, type, ...parts)
+      downloadFile(name, type, ...parts)
       setSays(`Exported ${name}.`)
     } catch (error) {
       if (!signal.aborted) setSays(`Export failed: ${(error as Error).message}`)

@@ -1,4 +1,4 @@
-import { svgFile } from '../../ui/xml.ts'
+import { serializeSvg } from '../../ui/xml.ts'
 import { drawPage } from './drawPage.ts'
 import { fontFaces, opticalSizeRules } from './fonts.ts'
 import { colourOf, definitionsFor, draw } from './standAlone.ts'
@@ -42,7 +42,7 @@ export async function pictureOfStage(title: string, withSentence: boolean): Prom
     draw('rect', { width, height, fill: colourOf(backgroundColor) }),
     drawing,
   )
-  return { svg: svgFile(svg), width, height }
+  return { svg: serializeSvg(svg), width, height }
 }
 
 /** Draws an SVG image on a canvas, with `scale` canvas pixels per CSS pixel. */

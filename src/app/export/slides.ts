@@ -1,5 +1,5 @@
 import PptxGenJS from 'pptxgenjs'
-import { withoutControls } from '../../ui/xml.ts'
+import { stripControlCharacters } from '../../ui/xml.ts'
 import { type BeatPage, fitInto } from './beatPage.ts'
 
 /** The slide size in inches, the unit that the library uses. */
@@ -14,7 +14,7 @@ const QUESTION_HEIGHT = 0.6
  */
 export async function slidesOf(title: string, pages: readonly BeatPage[]): Promise<Uint8Array<ArrayBuffer>> {
   const file = new PptxGenJS()
-  file.title = withoutControls(title)
+  file.title = stripControlCharacters(title)
   file.layout = 'LAYOUT_WIDE'
   const width = SLIDE.width - 2 * EDGE
   file.defineSlideMaster({
@@ -44,18 +44,18 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
   const bottom = SLIDE.height - 0.2 - QUESTION_HEIGHT
   for (const { claim, question, notes, picture } of pages) {
     const slide = file.addSlide({ masterName: 'Key step' })
-    slide.addText(withoutControls(claim), { placeholder: 'claim' })
+    slide.addText(stripControlCharacters(claim), { placeholder: 'claim' })
     const size = fitInto(picture, { width, height: bottom - top })
     slide.addImage({
       data: `data:image/png;base64,${base64(picture.png)}`,
-      altText: withoutControls(claim),
+      altText: stripControlCharacters(claim),
       x: (SLIDE.width - size.width) / 2,
       y: top,
       w: size.width,
       h: size.height,
     })
     if (question !== undefined)
-      slide.addText(withoutControls(question), {
+      slide.addText(stripControlCharacters(question), {
         x: EDGE,
         y: bottom,
         w: width,
@@ -67,7 +67,7 @@ export async function slidesOf(title: string, pages: readonly BeatPage[]): Promi
       })
     // Repeat the question in the speaker notes, because the notes may answer it.
     const said = [question, notes].filter((words) => words !== undefined)
-    if (said.length > 0) slide.addNotes(withoutControls(said.join(' ')))
+    if (said.length > 0) slide.addNotes(stripControlCharacters(said.join(' ')))
   }
   return (await file.write({ outputType: 'uint8array' })) as Uint8Array<ArrayBuffer>
 }

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react'
 import { usePlayer } from '../../store/player.ts'
 import { Button } from '../../ui/Button.tsx'
-import { TOUCH, useMedia } from '../../ui/timeline/useMedia.ts'
+import { TOUCH_MEDIA_QUERY, useMediaQuery } from '../../ui/timeline/useMedia.ts'
 import './firstMinute.css'
 import { endFirstMinute, useFirstMinute, watchFirstMinute } from './firstMinute.ts'
 import { PARTS } from './parts.ts'
@@ -13,7 +13,7 @@ export function FirstMinute() {
   const { reached, fresh } = useFirstMinute()
   const shown = reached === undefined ? undefined : PARTS.filter(({ at }) => at <= reached)
   const names = shown?.map(({ name }) => name).join(' ')
-  const isTouch = useMedia(TOUCH)
+  const isTouch = useMediaQuery(TOUCH_MEDIA_QUERY)
   useLayoutEffect(() => {
     const { dataset } = document.documentElement
     if (names === undefined) delete dataset.firstMinute

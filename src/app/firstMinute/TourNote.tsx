@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
-import { useMedia } from '../../ui/timeline/useMedia.ts'
+import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
 import type { Part } from './parts.ts'
 
 /** The layout that shows the panes as tabs. tour.css has the same query. */
@@ -12,7 +12,7 @@ const EDGES = ['top', 'right', 'bottom', 'left'] as const
  */
 export function TourNote({ part }: { part: Part }) {
   const note = useRef<HTMLParagraphElement>(null)
-  const isTabbed = useMedia(TABBED_LAYOUT)
+  const isTabbed = useMediaQuery(TABBED_LAYOUT)
   const selector = (isTabbed && part.tabAnchor) || part.anchor
   useLayoutEffect(() => {
     const measure = () => {

@@ -1,7 +1,7 @@
 import pictures from 'virtual:home-pictures'
 import { Play } from 'lucide-react'
 import { TOPICS } from '../../labs/topics.ts'
-import { FigureDefs } from '../../ui/FigureDefs.tsx'
+import { SharedSvgDefs } from '../../ui/FigureDefs.tsx'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { lectures } from '../lecture/lectures.ts'
 import { manualUrl } from '../manualUrl.ts'
@@ -25,7 +25,7 @@ export function Home() {
   useStepKeys(STEPS)
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-home>
-      <FigureDefs />
+      <SharedSvgDefs />
       <section className={styles.top}>
         <div className={styles.hero}>
           <h1>

@@ -3,7 +3,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { LayerLens } from '../../store/lens.ts'
 import { performAction } from '../../store/perform.ts'
 import { SessionOverride, useSession } from '../../store/session.ts'
-import { InLayer } from '../../ui/inLayer.ts'
+import { StackLayerContext } from '../../ui/inLayer.ts'
 
 /** Makes its children see only one layer of the session's run. Without a `lens`, they see the whole run. */
 export function Through({ lens, children }: { lens: LayerLens | undefined; children: ReactNode }) {
@@ -24,7 +24,7 @@ export function Through({ lens, children }: { lens: LayerLens | undefined; child
   )
   return (
     <SessionOverride value={given?.session}>
-      <InLayer value={given}>{children}</InLayer>
+      <StackLayerContext value={given}>{children}</StackLayerContext>
     </SessionOverride>
   )
 }

@@ -3,7 +3,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import type { LayerLens } from '../../store/lens.ts'
 import { SessionOverride } from '../../store/session.ts'
 import { useView, ViewOverride } from '../../store/view.ts'
-import { Checks } from '../../ui/Checks.tsx'
+import { InvariantsPane } from '../../ui/Checks.tsx'
 import { LaneSourceContext } from '../../ui/useNodeTone.ts'
 
 /**
@@ -43,7 +43,7 @@ export function layerViews(lens: LayerLens, own: LabViews, whole: LabViews) {
         showsInPresenterMode: true,
         Content: () => (
           <Whole>
-            <Checks hidden={lens.hidden} />
+            <InvariantsPane hidden={lens.hidden} />
           </Whole>
         ),
       },

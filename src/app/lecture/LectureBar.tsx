@@ -10,7 +10,7 @@ import {
 } from '../../store/lecture.ts'
 import { usePlayer } from '../../store/player.ts'
 import { Button } from '../../ui/Button.tsx'
-import { BeatTrack } from '../../ui/timeline/BeatTrack.tsx'
+import { KeyStepTrack } from '../../ui/timeline/BeatTrack.tsx'
 import styles from './LectureBar.module.css'
 
 /**
@@ -30,7 +30,11 @@ export function LectureBar() {
       </Button>
       <span>{before}</span>
       {page ? (
-        <BeatTrack claims={page.beats.map(({ claim }) => claim)} currentIndex={page.now} onSelect={goToPageKeyStep} />
+        <KeyStepTrack
+          claims={page.beats.map(({ claim }) => claim)}
+          currentIndex={page.now}
+          onSelect={goToPageKeyStep}
+        />
       ) : (
         <strong>{stops[at]?.question}</strong>
       )}

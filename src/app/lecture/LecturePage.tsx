@@ -2,7 +2,7 @@ import pictures from 'virtual:lecture-pictures'
 import { Play, Search } from 'lucide-react'
 import { formatCount } from '../../engine/explore/answer.ts'
 import { useLecture } from '../../store/lecture.ts'
-import { FigureDefs } from '../../ui/FigureDefs.tsx'
+import { SharedSvgDefs } from '../../ui/FigureDefs.tsx'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { useDialogs } from '../dialogs.ts'
 import { STOP_PICTURE } from '../home/pictures.ts'
@@ -22,7 +22,7 @@ export function LecturePage({ id }: { id: string }) {
   const now = stops.indexOf(reached as Stop)
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id}>
-      <FigureDefs />
+      <SharedSvgDefs />
       <section className={styles.opening}>
         <p>
           {lecture.title}: {lecture.about}

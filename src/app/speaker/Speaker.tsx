@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { parseClaim } from '../../scene/beats.ts'
 import { LECTURE_END_TITLE } from '../../store/lecture.ts'
 import { Button } from '../../ui/Button.tsx'
-import { QuietNarration } from '../../ui/Narration.tsx'
+import { StaticNarration } from '../../ui/Narration.tsx'
 import { Keys } from '../Keys.tsx'
 import { commandFor, watchPointing } from '../keys.ts'
 import { QrCode } from '../QrCode.tsx'
@@ -112,7 +112,7 @@ const plainTone = () => 'plain' as const
 /** The headline of an upcoming key step. */
 function Claim({ words }: { words: string }) {
   const nodes = Array.from(words.matchAll(/\[([^\]]+)\]/g), ([, node = '']) => node)
-  return <QuietNarration sentence={parseClaim(words, nodes)} toneOf={plainTone} />
+  return <StaticNarration sentence={parseClaim(words, nodes)} toneOf={plainTone} />
 }
 
 function Notes({ shown }: { shown: Shown }) {
@@ -120,7 +120,7 @@ function Notes({ shown }: { shown: Shown }) {
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
       {beat?.question && <p className={styles.ask}>Ask the class: {beat.question}</p>}
-      {shown.claim && <QuietNarration sentence={shown.claim} toneOf={plainTone} />}
+      {shown.claim && <StaticNarration sentence={shown.claim} toneOf={plainTone} />}
       {beat?.notes && <p className={styles.say}>{beat.notes}</p>}
     </section>
   )

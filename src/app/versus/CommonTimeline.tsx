@@ -2,11 +2,11 @@ import { Link, Monitor } from 'lucide-react'
 import type { RunPairing } from '../../scene/versus/pairing.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
-import { movesAlong } from '../../ui/movesAlong.ts'
+import { createTimelineMoves } from '../../ui/movesAlong.ts'
 import { PlayButton } from '../../ui/PlayButton.tsx'
 import { StepButtons } from '../../ui/StepButtons.tsx'
-import { grouped } from '../../ui/timeline/words.ts'
-import { usePlaying } from '../../ui/usePlaying.ts'
+import { formatGroupedNumber } from '../../ui/timeline/words.ts'
+import { useAutoplay } from '../../ui/usePlaying.ts'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { copyPageLink } from '../useLink.ts'
 import styles from './CommonTimeline.module.css'
@@ -27,7 +27,7 @@ interface Props {
 export function CommonTimeline({ pairing, position, revealedUntil, onSeek }: Props) {
   const { length } = pairing.alignment
   const presenting = useView((view) => view.presenting)
-  const [playing, setPlaying] = usePlaying(STEP_ms, () => {
+  const [playing, setPlaying] = useAutoplay(STEP_ms, () => {
     onSeek(Math.min(length, position + 1))
     return position + 1 < length
   })
@@ -40,7 +40,7 @@ export function CommonTimeline({ pairing, position, revealedUntil, onSeek }: Pro
     setPlaying(!playing)
   }
   const stops = [...pairing.divergences.map(({ from }) => from), ...pairing.actions.map((action) => action.position)]
-  const moves = movesAlong(
+  const moves = createTimelineMoves(
     length,
     stops.sort((a, b) => a - b),
     position,
@@ -54,8 +54,8 @@ export function CommonTimeline({ pairing, position, revealedUntil, onSeek }: Pro
           <PlayButton playing={playing} onClick={play} />
         </StepButtons>
       </div>
-      <p className={styles.count} style={{ width: `${2 * grouped(length).length + 7}ch` }}>
-        <b>Step {grouped(position)}</b> of {grouped(length)}
+      <p className={styles.count} style={{ width: `${2 * formatGroupedNumber(length).length + 7}ch` }}>
+        <b>Step {formatGroupedNumber(position)}</b> of {formatGroupedNumber(length)}
       </p>
       <Track pairing={pairing} position={position} revealedUntil={revealedUntil} onSeek={go} />
       <div className={styles.tools}>

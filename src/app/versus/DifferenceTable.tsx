@@ -1,6 +1,6 @@
 import { formatNodeName } from '../../scene/nodeName.ts'
 import type { ComparedInvariantStatus, FrameDifferences } from '../../scene/versus/differences.ts'
-import { PropertyIcon } from '../../ui/PropertyIcon.tsx'
+import { InvariantStatusIcon } from '../../ui/PropertyIcon.tsx'
 import styles from './DifferenceTable.module.css'
 
 /**
@@ -63,7 +63,7 @@ export function DifferenceTable({
 function Check({ standing }: { standing: ComparedInvariantStatus }) {
   return (
     <td data-state={standing.state}>
-      <PropertyIcon state={standing.state} /> {standing.words}
+      <InvariantStatusIcon state={standing.state} /> {standing.words}
     </td>
   )
 }

@@ -3,7 +3,7 @@ import { undoSnapshots } from '../../store/deeds.ts'
 import { useSession } from '../../store/session.ts'
 import { formatRunStartPath } from '../../store/versus/address.ts'
 import menu from '../../ui/Menu.module.css'
-import { BranchItems } from '../../ui/timeline/BranchItems.tsx'
+import { BranchMenuItems } from '../../ui/timeline/BranchItems.tsx'
 import type { Side } from './useSide.ts'
 
 /** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
@@ -34,7 +34,7 @@ export function RunItems({
   return (
     <>
       {branched && (
-        <BranchItems
+        <BranchMenuItems
           opened={branched}
           chosen={branched === side.opened ? branched.branch : undefined}
           onChoose={(branch) => onChoose(formatRunStartPath({ ...branched, branch }))}

@@ -5,9 +5,9 @@ import { frameCaption, openingCaption } from '../../scene/caption.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import type { CompareSideName } from '../../store/versus/side.ts'
 import { useView, ViewOverride } from '../../store/view.ts'
-import { FigureZoom } from '../../ui/figureZoom.ts'
-import { QuietNarration } from '../../ui/Narration.tsx'
-import { LaneSourceContext, useNodeTone } from '../../ui/useNodeTone.ts'
+import { FigureZoomContext } from '../../ui/figureZoom.ts'
+import { StaticNarration } from '../../ui/Narration.tsx'
+import { LaneSourceContext, useNodeChipStyle } from '../../ui/useNodeTone.ts'
 import styles from './Side.module.css'
 import { useNodeBoxes } from './useNodeBoxes.ts'
 
@@ -35,9 +35,9 @@ export function SideStage({ name, views, opened, waits, marked }: Props) {
         <div className={styles.figure}>
           {/* The figure is inert, because its actions would apply to the session's run instead of this side. */}
           <div ref={stage} className={styles.stage} inert>
-            <FigureZoom value={1}>
+            <FigureZoomContext value={1}>
               <views.Stage />
-            </FigureZoom>
+            </FigureZoomContext>
           </div>
           {boxes.map(({ node, ...place }) => (
             <span key={node} className={styles.differs} style={place} data-differs={node} aria-hidden="true" />
@@ -53,7 +53,7 @@ function Sentence({ name, opened, waits }: Pick<Props, 'name' | 'opened' | 'wait
   return (
     <>
       <div className={styles.voice} data-waits={waits} aria-hidden="true">
-        <QuietNarration sentence={sentence} toneOf={useNodeTone()} />
+        <StaticNarration sentence={sentence} toneOf={useNodeChipStyle()} />
       </div>
       <p className="visually-hidden" aria-live="polite">{`${name}: ${sentenceToText(sentence)}`}</p>
     </>

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import type { RunPairing } from '../../scene/versus/pairing.ts'
-import { useSize } from '../../ui/useSize.ts'
+import { useElementSize } from '../../ui/useSize.ts'
 import styles from './CommonTimeline.module.css'
 
 const MIDDLE = 13
@@ -24,7 +24,7 @@ export function Track({
   onSeek(position: number): void
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const width = useSize(box)?.width ?? 0
+  const width = useElementSize(box)?.width ?? 0
   const { length } = pairing.alignment
   const unit = Math.max(0, width - 2 * EDGE) / Math.max(1, length)
   const xOf = (at: number) => EDGE + at * unit

@@ -13,8 +13,8 @@ import {
 } from '../../store/versus/address.ts'
 import { COMPARE_SIDES } from '../../store/versus/side.ts'
 import { Button } from '../../ui/Button.tsx'
-import { grouped } from '../../ui/timeline/words.ts'
-import { useAddressState } from '../../ui/useAddressState.ts'
+import { formatGroupedNumber } from '../../ui/timeline/words.ts'
+import { useUrlState } from '../../ui/useAddressState.ts'
 import { Comparison } from './Comparison.tsx'
 import { useSide } from './useSide.ts'
 import styles from './VersusPage.module.css'
@@ -27,7 +27,7 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
   const [usual] = useState(() => runs ?? ofSession(lab))
   const read = useCallback((text: string) => parseCompareUrlState(text, usual ?? [`/${lab}`, `/${lab}`]), [usual, lab])
   const format = useCallback((state: CompareUrlState) => formatCompareUrlState(state, runs), [runs])
-  const [versus, change] = useAddressState(urlState, saveUrlState, read, format)
+  const [versus, change] = useUrlState(urlState, saveUrlState, read, format)
   // Write the runs to the URL, because someone who opens the link has a different session.
   const nameRuns = useEffectEvent(() => (usual ? saveUrlState(format(read(''))) : sayTooLarge()))
   useEffect(() => {
@@ -70,7 +70,7 @@ export function VersusPage({ lab, urlState, saveUrlState, runs }: PageProps) {
       {!sides && !progress && <p className={styles.progress}>Loading both runs…</p>}
       {progress && (
         <p className={styles.progress}>
-          Simulating: {grouped(progress.steps)} steps
+          Simulating: {formatGroupedNumber(progress.steps)} steps
           <Button onClick={() => mapBothSides([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
         </p>
       )}

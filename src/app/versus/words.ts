@@ -1,8 +1,8 @@
 import type { FrameDifferences } from '../../scene/versus/differences.ts'
 import type { BothSides, RunPairing } from '../../scene/versus/pairing.ts'
 import { findParameterChanges, serializeRunParameters } from '../../store/editedWords.ts'
-import { branchWords } from '../../ui/timeline/BranchItems.tsx'
-import { grouped } from '../../ui/timeline/words.ts'
+import { describeBranch } from '../../ui/timeline/BranchItems.tsx'
+import { formatGroupedNumber } from '../../ui/timeline/words.ts'
 import type { Side } from './useSide.ts'
 
 const originalOf = ({ opened }: Side) => opened.source.builtIn ?? opened.scenario.basedOn ?? opened.scenario.title
@@ -11,7 +11,7 @@ const originalOf = ({ opened }: Side) => opened.source.builtIn ?? opened.scenari
 export function titleOf(side: Side, other: Side): string {
   const { opened, scenario, protocol, lab } = side
   const branch =
-    opened.tree.branches.length > 1 ? [`Branch ${opened.branch + 1}, ${branchWords(opened, opened.branch)}`] : []
+    opened.tree.branches.length > 1 ? [`Branch ${opened.branch + 1}, ${describeBranch(opened, opened.branch)}`] : []
   if (lab.id !== other.lab.id) return [`${lab.title}: ${scenario.title}`, ...branch].join(', ')
   if (originalOf(side) !== originalOf(other)) return [scenario.title, ...branch].join(', ')
   const values = findParameterChanges(protocol, scenario, other.scenario).map(({ now }) => now)
@@ -39,7 +39,7 @@ export function summaryOf(
   const now = counts === '' ? none : `At the current step, ${counts} ${verb}.`
   const differsBeforeParting = counts !== '' && foretells && parting !== undefined && position < parting
   const state = differsBeforeParting
-    ? `Both runs have the same events before step ${grouped(parting)}, but their states are not the same: ${counts} already ${verb}.`
+    ? `Both runs have the same events before step ${formatGroupedNumber(parting)}, but their states are not the same: ${counts} already ${verb}.`
     : `${partingWords(parting, position, foretells)} ${now}`
   const cut = sides.every(({ recording }) => recording.complete)
     ? ''
@@ -57,12 +57,12 @@ function conclusionOf(checks: FrameDifferences['checks']): string {
 
 function partingWords(parting: number | undefined, position: number, foretells: boolean): string {
   if (parting === position) return 'The runs diverge here.'
-  if (parting !== undefined && parting < position) return `The runs diverged at step ${grouped(parting)}.`
+  if (parting !== undefined && parting < position) return `The runs diverged at step ${formatGroupedNumber(parting)}.`
   if (!foretells) return 'Both runs have had the same events so far.'
   return parting === undefined
     ? 'Both runs have the same events.'
-    : `The runs will diverge at step ${grouped(parting)}.`
+    : `The runs will diverge at step ${formatGroupedNumber(parting)}.`
 }
 
 const counted = (count: number, word: string) =>
-  count === 0 ? [] : [`${grouped(count)} ${word}${count === 1 ? '' : 's'}`]
+  count === 0 ? [] : [`${formatGroupedNumber(count)} ${word}${count === 1 ? '' : 's'}`]

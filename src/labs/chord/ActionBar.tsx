@@ -5,10 +5,10 @@ import type { ChordOperation } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
-import { InLayer } from '../../ui/inLayer.ts'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { useKept } from '../../ui/useKept.ts'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { StackLayerContext } from '../../ui/inLayer.ts'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
+import { useStableValue } from '../../ui/useKept.ts'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import { DhtForms, latestLookup } from '../dht/DhtForms.tsx'
 import { maintainAll } from '../dht/maintenance.ts'
 import { identifierField, performNamed, typed } from '../dht/names.ts'
@@ -32,9 +32,9 @@ export function ActionBar({
   frame: Frame<unknown>
   selected: DhtId | undefined
 }) {
-  const live = useKept(joinedNodes(frame), isSameList)
-  const control = useOneOpen()
-  if (use(InLayer)) return <LayerMenu layers={layersOf(config.routing)} />
+  const live = useStableValue(joinedNodes(frame), isSameList)
+  const control = useExclusiveOpen()
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={layersOf(config.routing)} />
   return (
     <div className={styles.bar}>
       {live.length === 0 ? (
@@ -67,7 +67,7 @@ export function ActionBar({
           </Button>
         </DhtForms>
       )}
-      <LayerMenu layers={layersOf(config.routing)} />
+      <PhoneViewMenu layers={layersOf(config.routing)} />
     </div>
   )
 }

@@ -1,13 +1,13 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { MAX_BITS, minRingBits, resizeRing } from './ownRing.ts'
 
 /** Sets m, the number of bits in an identifier. */
 export function BitsStepper({ scenario, onChanged }: { scenario: Scenario; onChanged?: (bits: number) => void }) {
   return (
-    <Stepper
+    <NumberStepper
       label="m"
       title="Number of bits in an identifier. Identifiers range from 0 to 2^m − 1."
       value={(scenario.config as ChordConfig).bits}

@@ -8,10 +8,10 @@ import { currentBranchScenario } from '../../store/explore/bending.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { Figure } from '../../ui/Figure.tsx'
+import { StageFigure } from '../../ui/Figure.tsx'
 import { isAtEndOfRun, SummarySlot } from '../../ui/SummarySlot.tsx'
-import { useLayers } from '../../ui/useLayers.ts'
-import { useSize } from '../../ui/useSize.ts'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
+import { useElementSize } from '../../ui/useSize.ts'
 import { ZoomButtons } from '../../ui/ZoomButtons.tsx'
 import { ActionBar } from './ActionBar.tsx'
 import styles from './ChordStage.module.css'
@@ -64,9 +64,9 @@ function Stage({ opened }: { opened: OpenRun }) {
   const clicked = useView((view) => view.selected) as DhtId | undefined
   const inspected = useInspectedNode()
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const offered = layersOf(config.routing)
-  const layers = useLayers(offered)
+  const layers = useLayerVisibility(offered)
   const [shownPaths] = useShownPaths()
   const comparison = useMemo(() => shownComparison(frame, config), [frame, config])
   const wrong = useMemo(() => wrongAnswerAt(frame), [frame])
@@ -177,7 +177,7 @@ function Stage({ opened }: { opened: OpenRun }) {
   )
   const rightOfRing = side ? width - side.bounds.right : 0
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       figureClass={`${hasSidePanel ? '' : styles.figure} ${ring.movable ? styles.movable : ''} ${scene?.box ? styles.zoomed : ''}`}
@@ -298,6 +298,6 @@ function Stage({ opened }: { opened: OpenRun }) {
           <ZoomButtons />
         </div>
       )}
-    </Figure>
+    </StageFigure>
   )
 }

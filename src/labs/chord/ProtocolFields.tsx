@@ -1,7 +1,7 @@
 import { type ChordConfig, MAX_SUCCESSOR_LIST_LENGTH } from '../../protocols/chord/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import { Choice } from '../../ui/Choice.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 
 const VARIANTS = {
   lecture: 'Lecture slides',
@@ -23,7 +23,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
   const fewest = variant === 'corrected' ? 2 : 1
   return (
     <>
-      <Choice
+      <LabeledSelect
         label="Protocol"
         options={VARIANTS}
         value={variant}
@@ -35,19 +35,19 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
           }))
         }
       />
-      <Choice
+      <LabeledSelect
         label="Routing"
         options={ROUTINGS}
         value={config.routing}
         onChange={(routing) => edit('the routing', () => ({ routing }))}
       />
-      <Choice
+      <LabeledSelect
         label="Lookup style"
         options={MODES}
         value={config.mode}
         onChange={(mode) => edit('the lookup style', () => ({ mode }))}
       />
-      <Stepper
+      <NumberStepper
         label="Successor list"
         title="Number of successors that each node keeps"
         value={successors}
@@ -61,7 +61,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
           }))
         }
       />
-      <Stepper
+      <NumberStepper
         label="Replicas"
         title="Number of nodes that store each key"
         value={replicas}
@@ -70,7 +70,7 @@ export function ProtocolFields({ config }: { config: ChordConfig }) {
         onChange={(count) => edit('replicas', () => ({ replicas: count }))}
       />
       {'count' in nodes && (
-        <Stepper
+        <NumberStepper
           label="Virtual nodes"
           title="Number of virtual nodes (identifiers) per machine"
           value={virtualNodes}

@@ -5,8 +5,8 @@ import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { type FrameFocus, findFocusedChange } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
-import { Diff } from '../../ui/Diff.tsx'
-import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { ValueDiff } from '../../ui/Diff.tsx'
+import { DataTable, TableView } from '../../ui/TwinTable.tsx'
 import { shownRows } from '../dht/shownRows.ts'
 import { fingerRows, startText } from './picture/fingers.ts'
 import { standingsOf } from './picture/ground.ts'
@@ -36,8 +36,8 @@ export function RingTable({
   const standings = standingsOf(frame, shown)
   const hasLists = (config?.successors ?? 1) > 1
   return (
-    <TwinTables className={styles.beside}>
-      <TwinTable
+    <TableView className={styles.beside}>
+      <DataTable
         data-ring-table
         caption={captionOf(shown.length, ids.length)}
         titles={[
@@ -64,11 +64,11 @@ export function RingTable({
             </tr>
           )
         })}
-      </TwinTable>
+      </DataTable>
       {selected !== undefined && config?.routing === 'finger' && (
         <Fingers id={selected} world={world} focus={focus} bits={config.bits} />
       )}
-    </TwinTables>
+    </TableView>
   )
 }
 
@@ -83,7 +83,7 @@ function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordStat
   const state = world.state(id)
   if (state === undefined) return null
   return (
-    <TwinTable caption={`Finger table of node ${id}`} titles={['Finger', 'Start', 'Interval', 'Node']}>
+    <DataTable caption={`Finger table of node ${id}`} titles={['Finger', 'Start', 'Interval', 'Node']}>
       {fingerRows(id, state, focus, bits).map((row) => (
         <tr key={row.i} data-twin-finger={row.i}>
           <th scope="row">{row.i}</th>
@@ -97,12 +97,12 @@ function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordStat
             {row.before === row.after ? (
               (row.after ?? 'not set')
             ) : (
-              <Diff before={row.before ?? 'none'} after={row.after ?? 'none'} />
+              <ValueDiff before={row.before ?? 'none'} after={row.after ?? 'none'} />
             )}
           </td>
         </tr>
       ))}
-    </TwinTable>
+    </DataTable>
   )
 }
 
@@ -110,11 +110,11 @@ function Fingers({ id, world, focus, bits }: { id: DhtId; world: World<ChordStat
 function rest(id: DhtId, state: ChordState, focus: FrameFocus) {
   const { before, after } = successorLists(id, state, focus)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]
-  return old === now ? now : <Diff before={old || 'nil'} after={now || 'nil'} />
+  return old === now ? now : <ValueDiff before={old || 'nil'} after={now || 'nil'} />
 }
 
 function pointer(state: ChordState, focus: FrameFocus, id: DhtId, field: 'successor' | 'predecessor') {
   const change = findFocusedChange(focus, id, field)
   if (change === undefined) return state[field] ?? 'nil'
-  return <Diff before={pointerText(change.before)} after={pointerText(change.after)} />
+  return <ValueDiff before={pointerText(change.before)} after={pointerText(change.after)} />
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { frameFocus } from '../../scene/focus.ts'
-import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { ringMarks } from './drawing/marks.ts'
 import { RingFigure } from './figure/RingFigure.tsx'
@@ -44,10 +44,10 @@ function RingThumbnail({
   }, [frame, bits, width, height])
   return (
     <>
-      <Wordless>
+      <WithoutLabels>
         <RingFigure marks={marks} />
-      </Wordless>
-      <MessageDots messages={marks.messages} />
+      </WithoutLabels>
+      <ThumbnailMessages messages={marks.messages} />
     </>
   )
 }

@@ -6,8 +6,8 @@ import { isRingDense } from '../../scene/ringNodes.ts'
 import { CompareSideContext } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
-import { InLayer } from '../../ui/inLayer.ts'
-import type { Size } from '../../ui/useSize.ts'
+import { StackLayerContext } from '../../ui/inLayer.ts'
+import type { ElementSize } from '../../ui/useSize.ts'
 import { type SidePanel, sidePanelLayout } from './drawing/sidePanelLayout.ts'
 import { MEDIUM, stageLayout, summaryWidth, withLetters } from './drawing/stageLayout.ts'
 
@@ -23,7 +23,7 @@ export interface StagePlan {
 const PHONE_ZOOM = 0.88
 
 export function useStagePlan(
-  size: Size | undefined,
+  size: ElementSize | undefined,
   { bits, virtualNodes }: ChordConfig,
   hasSidePanel: boolean,
   nodeCount: number,
@@ -32,7 +32,10 @@ export function useStagePlan(
   const pageZoom = useFigureZoom()
   // A dense ring needs the width for its zoom buttons.
   const hasSummary =
-    !isRingDense(nodeCount) && use(CompareSideContext) === undefined && use(InLayer) === undefined && !presenting
+    !isRingDense(nodeCount) &&
+    use(CompareSideContext) === undefined &&
+    use(StackLayerContext) === undefined &&
+    !presenting
   return useMemo(() => {
     if (size === undefined) return undefined
     const zoom = size.width < MEDIUM ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom

@@ -1,6 +1,6 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { NodeTone } from '../../ui/NodeId.tsx'
+import type { NodeChipStyle } from '../../ui/NodeId.tsx'
 import type { Standing } from './picture/ground.ts'
 
 /** Formats the range of keys between a node's predecessor and the node, such as "45 to 58" (CS162 slide 10). */
@@ -11,7 +11,7 @@ export function ownedWords(id: DhtId, state: ChordState, size: number): string {
   return first === id ? `${id}` : `${first} to ${id}`
 }
 
-export function toneOfStanding(standing: Standing): NodeTone {
+export function toneOfStanding(standing: Standing): NodeChipStyle {
   if (standing === 'left') return 'faint'
   return standing === 'member' ? 'plain' : standing
 }

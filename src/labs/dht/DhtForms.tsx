@@ -3,10 +3,10 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { DhtOperation } from '../../protocols/dht/answers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
-import type { ActionField } from '../../ui/ActionForm.tsx'
+import type { ActionFormField } from '../../ui/ActionForm.tsx'
 import { ActionForm } from '../../ui/ActionForm.tsx'
-import { MoreActions } from '../../ui/MoreActions.tsx'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import { failPart } from './halfFailure.ts'
 import { identifierField, nameOfNode, performNamed, typed, useNames } from './names.ts'
 
@@ -34,7 +34,7 @@ export function DhtForms({
    * The routing field, if the lab has several routing methods. The action includes the method only if it is not the
    * default.
    */
-  routingChoice?: { readonly field: ActionField; readonly defaultValue: string }
+  routingChoice?: { readonly field: ActionFormField; readonly defaultValue: string }
   /** The lab's own entries in the "More actions" menu. */
   children?: ReactNode
 }) {
@@ -55,7 +55,7 @@ export function DhtForms({
     [live, names],
   )
   const ask = options.length > MOST_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
-  const control = useOneOpen()
+  const control = useExclusiveOpen()
   return (
     <>
       <ActionForm
@@ -92,7 +92,7 @@ export function DhtForms({
         ]}
         onSubmit={({ node, via }) => performNamed({ do: 'join', node: typed(node), via: typed(via) }, bits, node)}
       />
-      <MoreActions>
+      <MoreActionsMenu>
         <ActionForm
           {...control('get')}
           label="Read a key"
@@ -131,7 +131,7 @@ export function DhtForms({
           onSubmit={({ percent, seed }) => failPart(Number(percent), Number(seed))}
         />
         {children}
-      </MoreActions>
+      </MoreActionsMenu>
     </>
   )
 }

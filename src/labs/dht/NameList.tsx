@@ -1,6 +1,6 @@
 import pane from '../../ui/Inspector.module.css'
-import { Field } from '../../ui/Inspector.tsx'
-import { NodeId } from '../../ui/NodeId.tsx'
+import { InspectorField } from '../../ui/Inspector.tsx'
+import { NodeChip } from '../../ui/NodeId.tsx'
 import styles from './NameList.module.css'
 import { useNames } from './names.ts'
 
@@ -12,7 +12,7 @@ export function NameList() {
   const names = useNames()
   if (names.length === 0) return null
   return (
-    <Field
+    <InspectorField
       title="Hashed names"
       name="names"
       hint="The nodes and keys that have names, with their identifiers. An identifier is the first bits of the SHA-1 hash of the name."
@@ -24,11 +24,11 @@ export function NameList() {
             <bdi>{name}</bdi>
             <span aria-hidden="true"> → </span>
             <span className="visually-hidden"> hashes to {kind} </span>
-            {kind === 'node' ? <NodeId address={identifier} /> : <span className={pane.key}>{identifier}</span>}
+            {kind === 'node' ? <NodeChip address={identifier} /> : <span className={pane.key}>{identifier}</span>}
           </li>
         ))}
         {names.length > MOST && <li>and {names.length - MOST} more</li>}
       </ul>
-    </Field>
+    </InspectorField>
   )
 }

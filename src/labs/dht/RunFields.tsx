@@ -1,14 +1,14 @@
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 
 /** Controls for the settings that do not belong to the protocol: message delay and random seed. */
 export function RunFields({ latency }: { latency: LatencyDistribution }) {
   return (
     <>
       {typeof latency === 'number' && (
-        <Stepper
+        <NumberStepper
           label="Delay (ms)"
           title="One-way delay of every message"
           value={latency}

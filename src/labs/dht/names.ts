@@ -6,7 +6,7 @@ import { isNumeral, isPrefixedNumber } from '../../protocols/dht/naming.ts'
 import { currentBranchScenario } from '../../store/explore/bending.ts'
 import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
-import type { FieldQuestion } from '../../ui/ActionForm.tsx'
+import type { FieldClarification } from '../../ui/ActionForm.tsx'
 import { identifierQuestion } from './identifierQuestion.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
@@ -27,7 +27,7 @@ export const identifierField = (bits: number) =>
   }) as const
 
 /** A name that the scenario already uses was confirmed before, or caused a warning when its file was opened. */
-function askUnlessKnown(text: string, bits: number): FieldQuestion | undefined {
+function askUnlessKnown(text: string, bits: number): FieldClarification | undefined {
   const { opened } = useSession.getState()
   const scenario = opened && currentBranchScenario(opened)
   if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined

@@ -1,5 +1,5 @@
 import { type Experiment, type ExperimentResult, seriesLabel } from '../../experiments/experiment.ts'
-import { numberText } from '../../ui/chart/picture.ts'
+import { formatChartNumber } from '../../ui/chart/picture.ts'
 import { deviation, type Published, publishedFor } from './comparison.ts'
 import styles from './Figures.module.css'
 import { parameterTitle } from './words.ts'
@@ -41,13 +41,13 @@ export function Figures({ experiment, result }: { experiment: Experiment; result
                       <small>{meaning}</small>
                     </th>
                     <td className={styles.number} rowSpan={Math.max(1, published.length)}>
-                      {numberText(value)}
+                      {formatChartNumber(value)}
                     </td>
                   </>
                 )}
                 {compares && (
                   <>
-                    <td className={styles.number}>{one && numberText(one.value)}</td>
+                    <td className={styles.number}>{one && formatChartNumber(one.value)}</td>
                     <td className={styles.number}>{one && (deviation(value, one.value) ?? '–')}</td>
                     <td className={styles.source}>{one && sourceWords(one)}</td>
                   </>

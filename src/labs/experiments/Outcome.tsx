@@ -6,11 +6,11 @@ import type { Experiment } from '../../experiments/experiment.ts'
 import { useNotices } from '../../store/notices.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
-import { ChartFigure } from '../../ui/chart/ChartFigure.tsx'
-import { sourceLines } from '../../ui/chart/picture.ts'
-import { download } from '../../ui/download.ts'
-import { useMedia } from '../../ui/timeline/useMedia.ts'
-import { useSize } from '../../ui/useSize.ts'
+import { ChartPanel } from '../../ui/chart/ChartFigure.tsx'
+import { formatChartSources } from '../../ui/chart/picture.ts'
+import { downloadFile } from '../../ui/download.ts'
+import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
+import { useElementSize } from '../../ui/useSize.ts'
 import { useStepKeys } from '../../ui/useStepKeys.ts'
 import { Figures } from './Figures.tsx'
 import styles from './Outcome.module.css'
@@ -37,7 +37,7 @@ export function Outcome({
   /** The content below the charts, which is the list of runs. */
   children: ReactNode
 }) {
-  const tall = useMedia(TALL)
+  const tall = useMediaQuery(TALL)
   const presenting = useView((view) => view.presenting)
   const pictures = useMemo(() => picturesOf(experiment, shown, compared), [experiment, shown, compared])
   // Presenter mode shows one chart at a time.
@@ -45,9 +45,9 @@ export function Outcome({
   const at = Math.min(turn, pictures.length - 1)
   const projected = presenting ? pictures.slice(at, at + 1) : pictures
   const charts = useRef<HTMLDivElement>(null)
-  const room = useSize(charts)?.height ?? CHART_HEIGHT_px
+  const room = useElementSize(charts)?.height ?? CHART_HEIGHT_px
   const height = presenting
-    ? room - (projected.some((picture) => sourceLines(picture).length > 0) ? SOURCES_px : 0)
+    ? room - (projected.some((picture) => formatChartSources(picture).length > 0) ? SOURCES_px : 0)
     : tall && pictures.length === 1
       ? TALL_CHART_HEIGHT_px
       : CHART_HEIGHT_px
@@ -61,7 +61,7 @@ export function Outcome({
       {pictures.length > 0 && (
         <div ref={charts} className={styles.charts}>
           {projected.map((picture, i) => (
-            <ChartFigure
+            <ChartPanel
               key={picture.title}
               chart={picture}
               height={height}
@@ -75,7 +75,7 @@ export function Outcome({
         {shown.sweep === undefined && result?.note && <p className={styles.note}>{result.note}</p>}
         {shown.sweep === undefined && result && <Figures experiment={experiment} result={result} />}
         <div className={styles.files}>
-          <Button onClick={() => download(`${file}.csv`, 'text/csv', csvOf(experiment, shown))}>
+          <Button onClick={() => downloadFile(`${file}.csv`, 'text/csv', csvOf(experiment, shown))}>
             <Download size={16} aria-hidden="true" />
             Download CSV
           </Button>

@@ -9,7 +9,7 @@ import type {
 import { validateSweepPoints } from '../../experiments/sweeps.ts'
 import { defaultParameterValues, validateParameters } from '../../experiments/values.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { isStandard } from './address.ts'
 import styles from './ParameterForm.module.css'
 import { boundsText, faultLine, faultText, named, parameterTitle } from './words.ts'
@@ -138,7 +138,7 @@ function Field({
   return (
     <div className={styles.field} data-parameter={parameter.name} data-aside={isMain ? undefined : true}>
       {parameter.name === 'seed' && parameter.kind === 'number' ? (
-        <Stepper
+        <NumberStepper
           label={title}
           title={parameter.meaning}
           value={Number(draft)}

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Experiment, ParameterValue } from '../../experiments/experiment.ts'
 import { defaultParameterValues, validateCliParameters } from '../../experiments/values.ts'
 import { useNotices } from '../../store/notices.ts'
-import { useMedia } from '../../ui/timeline/useMedia.ts'
+import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
 import type { PageProps } from '../lab.ts'
 import { addressOf, askedBy, isStandard, slugOf } from './address.ts'
 import styles from './ExperimentsPage.module.css'
@@ -46,7 +46,7 @@ export function Workbench({
   useEffect(() => {
     if (isUnchanged) useRuns.getState().autoStart(experiment)
   }, [experiment, isUnchanged])
-  const narrow = useMedia(NARROW)
+  const narrow = useMediaQuery(NARROW)
   const result = useRef<HTMLDivElement>(null)
   const run = (sweep?: number) => {
     const checked = validateCliParameters(experiment, drafts)

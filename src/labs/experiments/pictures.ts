@@ -7,14 +7,14 @@ import {
   seriesLabel,
 } from '../../experiments/experiment.ts'
 import { sweepCurves } from '../../experiments/sweeps.ts'
-import { type Curve, type Picture, TONES } from '../../ui/chart/picture.ts'
+import { type ChartCurve, type ChartModel, CURVE_TONES } from '../../ui/chart/picture.ts'
 import type { Entry } from './runs.ts'
 
 /** At most this many earlier runs are drawn behind the current run. */
 export const MOST_COMPARED = 4
 
 /** Builds the charts for a run or sweep, with the compared runs drawn behind it. */
-export function picturesOf(experiment: Experiment, shown: Entry, compared: readonly Entry[]): readonly Picture[] {
+export function picturesOf(experiment: Experiment, shown: Entry, compared: readonly Entry[]): readonly ChartModel[] {
   if (shown.sweep !== undefined) {
     const sweep = experiment.sweeps?.[shown.sweep]
     return sweep === undefined ? [] : [pictureOfSweep(sweep, shown, compared)]
@@ -22,7 +22,7 @@ export function picturesOf(experiment: Experiment, shown: Entry, compared: reado
   return experiment.charts.map((chart) => pictureOfRun(chart, shown, compared))
 }
 
-function pictureOfRun(chart: ExperimentChartSpec, shown: Entry, compared: readonly Entry[]): Picture {
+function pictureOfRun(chart: ExperimentChartSpec, shown: Entry, compared: readonly Entry[]): ChartModel {
   const of = <S extends ExperimentSeries>(all: readonly S[] = []) =>
     all.filter(({ name }) => chart.shows.includes(name))
   const series = of(shown.results[0]?.series)
@@ -32,7 +32,7 @@ function pictureOfRun(chart: ExperimentChartSpec, shown: Entry, compared: readon
   return assemble(chart, series, references, earlier, shape)
 }
 
-function pictureOfSweep(sweep: ParameterSweep, shown: Entry, compared: readonly Entry[]): Picture {
+function pictureOfSweep(sweep: ParameterSweep, shown: Entry, compared: readonly Entry[]): ChartModel {
   const xs = sweep.values.map(Number)
   // Fix the range of the axis, so that it does not change while points are added.
   const x = { ...sweep.x, from: sweep.x.from ?? Math.min(...xs), to: sweep.x.to ?? Math.max(...xs) }
@@ -66,19 +66,19 @@ function cutOffLine(sweep: ParameterSweep, { results }: Entry): ReferenceSeries[
 }
 
 function assemble(
-  { title, x, y }: Pick<Picture, 'title' | 'x' | 'y'>,
+  { title, x, y }: Pick<ChartModel, 'title' | 'x' | 'y'>,
   series: readonly ExperimentSeries[],
   references: readonly ReferenceSeries[],
   earlier: readonly { readonly entry: Entry; readonly series: readonly ExperimentSeries[] }[],
-  shape: Curve['shape'],
-): Picture {
-  const toneOf = (i: number) => TONES[i % TONES.length] as Curve['tone']
+  shape: ChartCurve['shape'],
+): ChartModel {
+  const toneOf = (i: number) => CURVE_TONES[i % CURVE_TONES.length] as ChartCurve['tone']
   const measured = series
     .map(labeled)
-    .map(({ name, points }, i): Curve => ({ name, points, shape, tone: toneOf(i), mark: i }))
+    .map(({ name, points }, i): ChartCurve => ({ name, points, shape, tone: toneOf(i), mark: i }))
   const names = new Set(measured.map(({ name }) => name))
   const published = references.map(labeled).map(
-    ({ name, points, source }, i): Curve => ({
+    ({ name, points, source }, i): ChartCurve => ({
       // A measured curve and its published curve often have the same name.
       name: distinct(names.has(name) ? `${name}, ${shortSource(source)}` : name, names),
       points,
@@ -90,7 +90,7 @@ function assemble(
   )
   const before = earlier.flatMap(({ entry, series: old }) =>
     old.map(labeled).map(
-      ({ name, points }, i): Curve => ({
+      ({ name, points }, i): ChartCurve => ({
         name: distinct(old.length === 1 ? titleOf(entry) : `${name}, ${titleOf(entry)}`, names),
         points,
         shape: 'line',

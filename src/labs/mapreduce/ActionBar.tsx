@@ -11,10 +11,10 @@ import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
-import { InLayer } from '../../ui/inLayer.ts'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { MoreActions } from '../../ui/MoreActions.tsx'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { StackLayerContext } from '../../ui/inLayer.ts'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
 import { FunctionsMenu } from './functions/FunctionsMenu.tsx'
 import { useStageLayers } from './layers.ts'
@@ -35,13 +35,13 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
   const scenario = useSession((session) => session.opened?.scenario)
   const hasResult = hasJob && client.phase === 'done'
   const { layers } = useStageLayers()
-  const control = useOneOpen()
+  const control = useExclusiveOpen()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
-  if (use(InLayer))
+  if (use(StackLayerContext))
     return (
       <div className={styles.bar}>
         <WordMenu />
-        <LayerMenu layers={layers} />
+        <PhoneViewMenu layers={layers} />
       </div>
     )
   const faults = first !== undefined && (
@@ -98,7 +98,7 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
           Show the result
         </Button>
       )}
-      <MoreActions>
+      <MoreActionsMenu>
         {isChallenge ? <WordMenu /> : faults}
         {files.length > 0 && (
           <ActionForm
@@ -135,8 +135,8 @@ export function ActionBar({ world, selected }: { world: World<MapReduceState>; s
           />
         )}
         {hasJob && <FunctionsMenu />}
-      </MoreActions>
-      <LayerMenu layers={layers} />
+      </MoreActionsMenu>
+      <PhoneViewMenu layers={layers} />
     </div>
   )
 }

@@ -3,7 +3,7 @@ import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Popup } from '../../ui/Popup.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import styles from './Menus.module.css'
 
 const PARTITIONERS: readonly { value: Partitioner; words: string; hint: string }[] = [
@@ -63,7 +63,7 @@ export function JobMenu() {
           />
           Start backup tasks for stragglers
         </label>
-        <Stepper
+        <NumberStepper
           label="Start reducers at (% of maps done)"
           title="The percentage of map tasks that must finish before the reducers start to fetch"
           value={Math.round(config.slowstart * 100)}
@@ -72,7 +72,7 @@ export function JobMenu() {
           step={25}
           onChange={(percent) => edit('slowstart', { slowstart: percent / 100 })}
         />
-        <Stepper
+        <NumberStepper
           label="Replicas per block"
           title="The number of datanodes that store each block"
           value={config.replication}
@@ -80,7 +80,7 @@ export function JobMenu() {
           max={10}
           onChange={(replication) => edit('replicas', { replication })}
         />
-        <Stepper
+        <NumberStepper
           label="Heartbeat interval (s)"
           title="How often the master pings each worker to check that it is alive"
           value={config.heartbeat_s}

@@ -5,11 +5,11 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } fro
 import { frameFocus } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { Figure } from '../../ui/Figure.tsx'
+import { StageFigure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
-import { useLayers } from '../../ui/useLayers.ts'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { useSize } from '../../ui/useSize.ts'
+import { useElementSize } from '../../ui/useSize.ts'
 import { ActionBar } from './ActionBar.tsx'
 import type { Content } from './drawing/columnWidths.ts'
 import { drawJob } from './drawing/drawing.ts'
@@ -38,12 +38,12 @@ function contentOf({ job, input }: MapReduceConfig): Content {
 export function JobStage() {
   const opened = useSession((session) => session.opened)
   const { layers } = useStageLayers()
-  const { table: asTable, nodes: hasNodes } = useLayers(layers)
+  const { table: asTable, nodes: hasNodes } = useLayerVisibility(layers)
   const presenting = useView((view) => view.presenting)
   const selected = useSelectedNode()
   const selectedByUser = useView((view) => view.selected)
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const zoom = useFigureZoom()
   const frame = opened?.frame
   const config = opened?.scenario.config as MapReduceConfig | undefined
@@ -94,7 +94,7 @@ export function JobStage() {
     (id) => world.status(id) !== undefined,
   )
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       figureClass={styles.figure}
@@ -124,6 +124,6 @@ export function JobStage() {
           ))}
         </div>
       )}
-    </Figure>
+    </StageFigure>
   )
 }

@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode } from 'react'
 import type { KeyValuePair } from '../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../protocols/mapreduce/words.ts'
-import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { DataTable, TableView } from '../../ui/TwinTable.tsx'
 import type { MapPicture } from './picture/maps.ts'
 import type { JobPicture } from './picture/picture.ts'
 import { type ReducePicture, valuesOfRow } from './picture/reduces.ts'
@@ -15,8 +15,8 @@ const MOST_ROWS = 200
 export function JobTable({ picture }: { picture: JobPicture }) {
   const { splits, maps, reduces, outputs } = picture
   return (
-    <TwinTables>
-      <TwinTable
+    <TableView>
+      <DataTable
         caption={<>Map tasks{rest(maps.length)}</>}
         titles={['Map task', 'Split stored on', 'Status', 'Worker', 'Pairs emitted', 'Partitions']}
       >
@@ -30,8 +30,8 @@ export function JobTable({ picture }: { picture: JobPicture }) {
             <td>{partitionsOf(map)}</td>
           </tr>
         ))}
-      </TwinTable>
-      <TwinTable
+      </DataTable>
+      <DataTable
         caption={<>Reducers{rest(reduces.length)}</>}
         titles={['Reducer', 'Keys', 'Status', 'Worker', 'Values received', 'Output']}
       >
@@ -47,8 +47,8 @@ export function JobTable({ picture }: { picture: JobPicture }) {
             </td>
           </tr>
         ))}
-      </TwinTable>
-    </TwinTables>
+      </DataTable>
+    </TableView>
   )
 }
 

@@ -4,7 +4,7 @@ import { jobInputFiles } from '../../protocols/mapreduce/input.ts'
 import { getCachedBuiltIn } from '../../store/builtIn.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { HdfsParameters } from './hdfs/HdfsParameters.tsx'
 import { JobMenu } from './JobMenu.tsx'
 import { splitBytesFor, splitBytesOf, splitsOf } from './sizes.ts'
@@ -21,7 +21,7 @@ export function MapReduceParameters() {
   return (
     <>
       <Mappers scenario={scenario} />
-      <Stepper
+      <NumberStepper
         label="Reducers"
         title="The number of reducers. Each writes one output file."
         value={config.reducers}
@@ -46,7 +46,7 @@ function Mappers({ scenario }: { scenario: Scenario }) {
   const more = fixed ? undefined : splitBytesFor(files, mappers + 1, 'more')
   const fewer = fixed ? undefined : splitBytesFor(files, mappers - 1, 'fewer')
   return (
-    <Stepper
+    <NumberStepper
       label="Mappers"
       title={
         fixed

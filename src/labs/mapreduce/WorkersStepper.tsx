@@ -1,7 +1,7 @@
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { fewestWorkers, withWorkers } from './sizes.ts'
 
 /** Sets the number of workers. */
@@ -9,7 +9,7 @@ export function WorkersStepper() {
   const scenario = useSession((session) => session.opened?.scenario)
   if (scenario === undefined) return null
   return (
-    <Stepper
+    <NumberStepper
       label="Workers"
       title="The number of worker machines. Each runs tasks and stores HDFS blocks."
       value={workerConfigsOf(scenario.config as MapReduceConfig).length}

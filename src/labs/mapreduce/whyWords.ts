@@ -11,7 +11,7 @@ import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { encodeUtf8 } from '../../protocols/mapreduce/text.ts'
 import type { JobPipeline } from '../../protocols/mapreduce/wordCount.ts'
 import type { CausalLink } from '../../scene/why/story.ts'
-import type { Explaining } from '../../ui/why/explaining.ts'
+import type { LabExplanations } from '../../ui/why/explaining.ts'
 import { keysOf } from './picture/keys.ts'
 import { sentenceOf } from './picture/touchWords.ts'
 import { type TouchKind, trailOf } from './picture/trail.ts'
@@ -28,7 +28,7 @@ const NEXT: Partial<Record<TouchKind, TouchKind>> = {
  * Explains why a word ends up at its reducer. It lists the partitioner's rule first, then the word's steps in reverse
  * order.
  */
-export const whyWords: NonNullable<Explaining['wordTracing']> = {
+export const whyWords: NonNullable<LabExplanations['wordTracing']> = {
   listWords({ recording, length, scenario, frame }) {
     const config = scenario.config as MapReduceConfig
     if (config.input === undefined) return []

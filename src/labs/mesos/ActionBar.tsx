@@ -7,12 +7,12 @@ import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { type ActionField, ActionForm, type Option } from '../../ui/ActionForm.tsx'
+import { type ActionFieldOption, ActionForm, type ActionFormField } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
-import { InLayer } from '../../ui/inLayer.ts'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { MoreActions } from '../../ui/MoreActions.tsx'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { StackLayerContext } from '../../ui/inLayer.ts'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
 import { beginAnswer } from './answer/draft.ts'
 import { LAYERS } from './layers.ts'
@@ -23,13 +23,13 @@ import { freeFrameworkName, freeName } from './picture/names.ts'
 const amount = { kind: 'integer', min: 1, max: 1000 } as const
 const seconds = { kind: 'integer', min: 1, max: MESOS_LIMITS.seconds } as const
 /** The form fields for a task's resources and duration. */
-const TASK: readonly ActionField[] = [
+const TASK: readonly ActionFormField[] = [
   { name: 'cpus', label: 'CPUs per task', ...amount, initial: '2' },
   { name: 'mem_gb', label: 'Memory per task (GB)', ...amount, initial: '4' },
   { name: 'duration_s', label: 'Task duration (s)', ...seconds, initial: '5' },
 ]
 /** The scheduling policies with which a framework can answer offers. */
-const POLICIES: readonly Option[] = [
+const POLICIES: readonly ActionFieldOption[] = [
   { value: 'greedy', text: 'Greedy: use any offer that fits' },
   { value: 'delay', text: 'Delay: wait for data locality' },
   { value: 'manual', text: 'Manual: you answer the offers' },
@@ -62,13 +62,13 @@ export function AnswerButtons({ world }: { world: World<MesosState> }) {
  */
 export function ActionBar({ children }: { children?: ReactNode }) {
   const opened = useSession((session) => session.opened)
-  const control = useOneOpen()
+  const control = useExclusiveOpen()
   if (opened === undefined) return null
   const world = opened.frame as World<MesosState>
   const { agents, frameworks } = castOf(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)
-  if (use(InLayer)) return <LayerMenu layers={LAYERS} />
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={LAYERS} />
   // While an offer is open, its two buttons replace the agent actions among the primary actions.
   const isAnswering = children !== undefined && openAnswers(world).length > 0
   const agentActions = (
@@ -127,7 +127,7 @@ export function ActionBar({ children }: { children?: ReactNode }) {
         />
       )}
       {!isAnswering && agentActions}
-      <MoreActions>
+      <MoreActionsMenu>
         {isAnswering && agentActions}
         <ActionForm
           {...control('framework')}
@@ -158,8 +158,8 @@ export function ActionBar({ children }: { children?: ReactNode }) {
         {world.status(mesosLeaderOf(world)) === 'up' && (
           <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>
         )}
-      </MoreActions>
-      <LayerMenu layers={LAYERS} />
+      </MoreActionsMenu>
+      <PhoneViewMenu layers={LAYERS} />
     </div>
   )
 }
@@ -181,7 +181,7 @@ function taskOf({ count, cpus, mem_gb, duration_s }: Values) {
   return { count: Number(count), cpus: Number(cpus), mem_gb: Number(mem_gb), duration_s: Number(duration_s) }
 }
 
-function preferredField(agents: readonly string[]): ActionField[] {
+function preferredField(agents: readonly string[]): ActionFormField[] {
   return agents.length === 0 || agents.length > MOST_LISTED
     ? []
     : [{ name: 'prefers', label: 'Agents that store the input', kind: 'set', options: agents, initial: '' }]

@@ -3,8 +3,8 @@ import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { type AllocatorName, MESOS_LIMITS, type MesosConfig } from '../../protocols/mesos/config.ts'
 import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 import { useSession } from '../../store/session.ts'
-import { Choice } from '../../ui/Choice.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { editConfig } from './editConfig.ts'
 import { QuotaParameters } from './QuotaParameters.tsx'
 import { withAgents, withFrameworks } from './sizes.ts'
@@ -20,7 +20,7 @@ export function MesosParameters() {
   const config = scenario.config as MesosConfig
   return (
     <>
-      <Stepper
+      <NumberStepper
         label="Agents"
         title="Number of agents (machines) in the cluster"
         value={toAgentSpecs(config.agents).length}
@@ -28,7 +28,7 @@ export function MesosParameters() {
         max={MESOS_LIMITS.agents}
         onChange={(count) => editConfig('agents', (old) => withAgents(old, count))}
       />
-      <Stepper
+      <NumberStepper
         label="Frameworks"
         title="Number of frameworks that share the cluster"
         value={config.frameworks.length}
@@ -45,7 +45,7 @@ export function MesosParameters() {
 function MasterParameters({ config }: { config: MesosConfig }) {
   return (
     <>
-      <Choice
+      <LabeledSelect
         label="Allocation module"
         options={ALLOCATOR_TITLES}
         value={config.allocator}
@@ -67,7 +67,7 @@ function Interval({ config, onChange }: { config: MesosConfig; onChange(seconds:
   const { allocation_interval_s: seconds } = config
   if (fromSeconds(seconds) % fromSeconds(1) !== 0) return null
   return (
-    <Stepper
+    <NumberStepper
       label="Interval (s)"
       title="How often the master offers free resources to the frameworks, in seconds"
       value={seconds}

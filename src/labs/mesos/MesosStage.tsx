@@ -6,13 +6,13 @@ import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
 import { frameFocus } from '../../scene/focus.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { Figure } from '../../ui/Figure.tsx'
+import { StageFigure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
 import { MessageMenu } from '../../ui/MessageMenu.tsx'
 import { SummarySlot } from '../../ui/SummarySlot.tsx'
-import { useLayers } from '../../ui/useLayers.ts'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { useSize } from '../../ui/useSize.ts'
+import { useElementSize } from '../../ui/useSize.ts'
 import bar from './ActionBar.module.css'
 import { ActionBar, AnswerButtons } from './ActionBar.tsx'
 import { AgentCount, AgentFrames, AgentGround, nodeUnder } from './agents/onStage.tsx'
@@ -66,11 +66,11 @@ function ClusterStage() {
   const selected = useSelectedNode()
   const chosen = useView((view) => view.selected)
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const zoom = useFigureZoom()
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
   const frame = opened?.frame
-  const layers = useLayers(LAYERS)
+  const layers = useLayerVisibility(LAYERS)
   const focus = useMemo(() => frame && frameFocus(frame), [frame])
   const layout = useMemo(() => {
     if (frame === undefined || size === undefined) return undefined
@@ -93,7 +93,7 @@ function ClusterStage() {
   const ids = [...frameworks, leader, ...agents.map(({ name }) => name)]
   const squares = layout?.map
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       label={`Mesos cluster with ${agents.length} agents and ${frameworks.length} frameworks`}
@@ -141,6 +141,6 @@ function ClusterStage() {
         </div>
       )}
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}
-    </Figure>
+    </StageFigure>
   )
 }

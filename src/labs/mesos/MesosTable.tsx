@@ -2,7 +2,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES } from '../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
-import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { DataTable, TableView } from '../../ui/TwinTable.tsx'
 import { castOf } from './picture/cast.ts'
 
 /** The cluster as tables, for screen readers and for reading exact values. */
@@ -14,8 +14,8 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
     return state?.role === 'framework' && Object.values(state.tasks).some(({ job }) => job !== null)
   })
   return (
-    <TwinTables>
-      <TwinTable
+    <TableView>
+      <DataTable
         caption={'Agents, as recorded by the master'}
         titles={['Agent', 'Status', 'Capacity', 'Allocated', 'Offered', 'Free', 'Tasks']}
       >
@@ -34,8 +34,8 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
             </tr>
           )
         })}
-      </TwinTable>
-      <TwinTable
+      </DataTable>
+      <DataTable
         caption={'Tasks of each framework'}
         titles={['Framework', 'Task', ...(hasJobs ? ['Job'] : []), 'Resources', 'State', 'Agent']}
       >
@@ -53,7 +53,7 @@ export function MesosTable({ world }: { world: World<MesosState> }) {
             </tr>
           ))
         })}
-      </TwinTable>
-    </TwinTables>
+      </DataTable>
+    </TableView>
   )
 }

@@ -3,7 +3,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { frameFocus } from '../../scene/focus.ts'
-import { Wordless } from '../../ui/ThumbnailParts.tsx'
+import { WithoutLabels } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { mesosMarks } from './drawing/marks.ts'
 import { thumbnailLayout } from './drawing/thumbnailLayout.ts'
@@ -29,13 +29,13 @@ function MesosThumbnail({ frame, width, height }: { frame: Frame<unknown>; width
   const track = { x: master.x + 26, width: master.width - 40, height: 7 }
   return (
     <>
-      <Wordless>
+      <WithoutLabels>
         <g className={styles.tagless}>
           {marks.agents.map((agent) => (
             <AgentBars key={agent.name} mark={agent} layout={layout} />
           ))}
         </g>
-      </Wordless>
+      </WithoutLabels>
       <rect className={styles.master} {...master} rx={6} />
       {marks.rows.slice(0, 2).map(({ identity, share }, i) => {
         const y = master.y + 13 + i * 17

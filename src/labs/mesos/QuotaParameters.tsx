@@ -9,7 +9,7 @@ import {
 } from '../../protocols/mesos/resources.ts'
 import { toAgentSpecs } from '../../protocols/mesos/specs.ts'
 import { useSession } from '../../store/session.ts'
-import { Choice } from '../../ui/Choice.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
 import { changeQuota, quotasOf } from './frameworkSettings.ts'
 
 const EIGHTHS = [1, 2, 3, 4, 5, 6, 7, 8]
@@ -29,13 +29,13 @@ export function QuotaParameters() {
   const choices = new Map([undefined, quota.kept, ...eighths].map((kept) => [optionValue(kept), kept]))
   return (
     <>
-      <Choice
+      <LabeledSelect
         label="Role for the quota"
         options={Object.fromEntries(quotas.map(({ role }) => [role, role]))}
         value={quota.role}
         onChange={choose}
       />
-      <Choice
+      <LabeledSelect
         label="Quota"
         options={Object.fromEntries(
           [...choices].map(([value, kept]) => [value, kept === undefined ? 'none' : formatResources(kept)]),

@@ -5,7 +5,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import type { MesosState } from '../../protocols/mesos/state.ts'
 import { nodeOfStep } from '../../scene/laneFolding.ts'
-import { Checks } from '../../ui/Checks.tsx'
+import { InvariantsPane } from '../../ui/Checks.tsx'
 import type { LabViews } from '../lab.ts'
 import { hasManualFramework } from './frameworkSettings.ts'
 import { glossary } from './glossary.ts'
@@ -38,7 +38,7 @@ export const mesosViews: LabViews = {
     },
     { id: 'Shares', label: 'Shares', Content: SharesPane, kind: 'state', tabbed: true },
     { id: 'State', label: 'State', Content: MesosInspector, kind: 'state', tabbed: true },
-    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', showsInPresenterMode: true },
+    { id: 'Checks', label: 'Invariants', Content: InvariantsPane, kind: 'state', showsInPresenterMode: true },
   ],
   glossary,
   legend: mesosSigns,

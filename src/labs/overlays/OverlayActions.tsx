@@ -1,5 +1,5 @@
 import { Button } from '../../ui/Button.tsx'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { DhtForms } from '../dht/DhtForms.tsx'
 import { maintainAll } from '../dht/maintenance.ts'
 import { LAYERS } from './layers.ts'
@@ -27,7 +27,7 @@ export function OverlayActions({ picture: { frame, ids, rules, focusedNode, requ
           </Button>
         </DhtForms>
       )}
-      <LayerMenu layers={LAYERS[rules.overlay]} />
+      <PhoneViewMenu layers={LAYERS[rules.overlay]} />
     </div>
   )
 }

@@ -3,8 +3,8 @@ import type { OverlayConfig, OverlayName } from '../../protocols/overlays/config
 import { OVERLAY_NAMES } from '../../protocols/overlays/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
-import { Choice } from '../../ui/Choice.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { fewestBits } from '../dht/fewestBits.ts'
 import { RunFields } from '../dht/RunFields.tsx'
 import { hasDigits, nodeCount, withNodes, withValues } from './edits.ts'
@@ -47,7 +47,7 @@ export function OverlayParameters() {
   const config = scenario.config as OverlayConfig
   const count = nodeCount(config)
   const [first, ...others] = OWN[config.overlay].map((name) => (
-    <Stepper
+    <NumberStepper
       key={name}
       {...NUMBERS[name]}
       value={config[name]}
@@ -57,20 +57,20 @@ export function OverlayParameters() {
   return (
     <>
       {first}
-      <Choice
+      <LabeledSelect
         label="DHT"
         options={TITLES}
         value={config.overlay}
         onChange={(overlay) => edit('the DHT', { overlay })}
       />
-      <Choice
+      <LabeledSelect
         label="Nodes"
         options={Object.fromEntries([...COUNTS, count].map((one) => [one, one.toLocaleString('en')]))}
         value={String(count)}
         onChange={(chosen) => editScenario('nodes', (old) => withNodes(old, Number(chosen)))}
       />
       {others}
-      <Stepper
+      <NumberStepper
         label="ID bits"
         title="Number of bits in an ID"
         value={config.bits}

@@ -3,11 +3,11 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { OVERLAYS_BY_NAME } from '../../protocols/overlays/byName.ts'
 import type { PixelRect } from '../../scene/geometry.ts'
 import { useView } from '../../store/view.ts'
-import { Figure } from '../../ui/Figure.tsx'
+import { StageFigure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
-import { useLayers } from '../../ui/useLayers.ts'
-import type { Size } from '../../ui/useSize.ts'
-import { useSize } from '../../ui/useSize.ts'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
+import type { ElementSize } from '../../ui/useSize.ts'
+import { useElementSize } from '../../ui/useSize.ts'
 import { pointedAt } from './drawing/plan.ts'
 import { capsuleMarks, coveredBy, hopMarks } from './drawing/traffic.ts'
 import { FIGURES } from './figure/figures.tsx'
@@ -27,7 +27,7 @@ export function OverlayStage() {
 }
 
 /** Returns the part of the stage that remains after the action bar and the page margins, in pixels before zoom. */
-function roomOf({ width, height }: Size, zoom: number, presenting: boolean): PixelRect {
+function roomOf({ width, height }: ElementSize, zoom: number, presenting: boolean): PixelRect {
   const isPhone = width < 560
   const left = isPhone ? 12 : width < 860 && !presenting ? 20 : 32
   const right = presenting && width >= 860 ? 64 : left
@@ -49,7 +49,7 @@ function Stage({ picture }: { picture: Picture }) {
   } = picture
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const pageZoom = useFigureZoom()
   // On a small stage, showing the whole figure matters more than large text. A large stage has space for both.
   const zoom = size
@@ -62,7 +62,7 @@ function Stage({ picture }: { picture: Picture }) {
         ),
       )
     : 1
-  const layers = useLayers(LAYERS[overlay])
+  const layers = useLayerVisibility(LAYERS[overlay])
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
     const figure = FIGURES[picture.rules.overlay](picture, roomOf(size, zoom, presenting), layers)
@@ -70,7 +70,7 @@ function Stage({ picture }: { picture: Picture }) {
     return { ...figure, hops, messages: capsuleMarks(picture, figure.plan, hops, zoom) }
   }, [picture, size, zoom, presenting, layers])
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       label={`${OVERLAYS_BY_NAME[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}

@@ -4,7 +4,7 @@ import { OVERLAYS_BY_NAME } from '../../protocols/overlays/byName.ts'
 import { formatOverlayTask } from '../../protocols/overlays/messages.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { getPeerKeys } from '../../protocols/overlays/peer.ts'
-import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { PlainDataTable, TableView } from '../../ui/TwinTable.tsx'
 import { shownRows } from '../dht/shownRows.ts'
 import { entriesOf, whereabouts } from './picture/entries.ts'
 import type { Picture } from './picture/picture.ts'
@@ -22,19 +22,19 @@ export function OverlayTables({ picture: { frame, rules, ids, request, focusedNo
   const own = frame.state(focusedNode) as OverlayPeer
   const progress = request && progressOf(request, rules)
   return (
-    <TwinTables>
+    <TableView>
       {request && progress && (
-        <PlainTable
+        <PlainDataTable
           caption={`Progress of ${formatOverlayTask(request.task)}, started by node ${request.origin}`}
           {...progress}
         />
       )}
-      <PlainTable
+      <PlainDataTable
         caption={`Routing state of node ${focusedNode}`}
         titles={['Entry', 'Nodes']}
         rows={entriesOf(own).map(({ label, nodes }) => [label, nodes.join(', ')])}
       />
-      <PlainTable
+      <PlainDataTable
         caption={
           shown.length === ids.length
             ? 'All nodes'
@@ -53,6 +53,6 @@ export function OverlayTables({ picture: { frame, rules, ids, request, focusedNo
           ]
         })}
       />
-    </TwinTables>
+    </TableView>
   )
 }

@@ -1,8 +1,8 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import type { PixelRect } from '../../scene/geometry.ts'
-import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
-import type { Size } from '../../ui/useSize.ts'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
+import type { ElementSize } from '../../ui/useSize.ts'
 import type { Thumbnail } from '../lab.ts'
 import { canPlan } from './drawing/canPlan.ts'
 import { kademliaPlan } from './drawing/kademliaPlan.ts'
@@ -59,7 +59,7 @@ function bare(picture: Picture, room: PixelRect): Composition {
 }
 
 /** Draws a frame at a small size and without text. */
-function OverlayThumbnail({ frame, width, height }: Size & { frame: Frame<unknown> }) {
+function OverlayThumbnail({ frame, width, height }: ElementSize & { frame: Frame<unknown> }) {
   const picture = pictureOf(frame as Frame<OverlayPeer>)
   const { plan, background } = bare(picture, {
     x: 16,
@@ -69,14 +69,14 @@ function OverlayThumbnail({ frame, width, height }: Size & { frame: Frame<unknow
   })
   return (
     <>
-      <Wordless>
+      <WithoutLabels>
         <g transform={`scale(${ZOOM})`}>
           {background}
           <Hops hops={hopMarks(picture, plan).map((hop) => ({ ...hop, at: undefined }))} />
           <Peers picture={picture} plan={plan} badges={picture.rules.overlay !== 'can'} />
         </g>
-      </Wordless>
-      <MessageDots messages={capsuleMarks(picture, plan, [], ZOOM).filter(({ tone }) => tone === 'told')} />
+      </WithoutLabels>
+      <ThumbnailMessages messages={capsuleMarks(picture, plan, [], ZOOM).filter(({ tone }) => tone === 'told')} />
     </>
   )
 }

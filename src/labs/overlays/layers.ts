@@ -1,10 +1,10 @@
 import type { OverlayName } from '../../protocols/overlays/config.ts'
-import type { Layer } from '../../ui/LayerSwitches.tsx'
+import type { FigureLayer } from '../../ui/LayerSwitches.tsx'
 
 /** The visibility of each optional layer of the figure. `contacts` shows the nodes that the focused node knows. */
 export type Layers = Readonly<Record<'contacts' | 'keys' | 'route' | 'table', boolean>>
 
-type Switch = Layer & { readonly name: keyof Layers }
+type Switch = FigureLayer & { readonly name: keyof Layers }
 
 const switches = (route: string, contacts?: string): readonly Switch[] => [
   ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),

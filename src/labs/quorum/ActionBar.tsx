@@ -9,9 +9,9 @@ import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
-import { InLayer } from '../../ui/inLayer.ts'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { StackLayerContext } from '../../ui/inLayer.ts'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import styles from './ActionBar.module.css'
 import { CutAction } from './CutAction.tsx'
 import { LAYERS } from './layers.ts'
@@ -22,7 +22,7 @@ import { sideFields } from './sideField.ts'
 /** The actions that the user can perform at any step: write, read and partition. */
 export function ActionBar() {
   const opened = useSession((session) => session.opened)
-  const control = useOneOpen()
+  const control = useExclusiveOpen()
   if (opened === undefined) return null
   const { frame, scenario } = opened
   const config = scenario.config as QuorumConfig
@@ -43,7 +43,7 @@ export function ActionBar() {
     return false
   }
   const puts = frame.operations.filter(({ description }) => (description as { do: string }).do === 'put').length
-  if (use(InLayer)) return <LayerMenu layers={LAYERS} />
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={LAYERS} />
   return (
     <div className={styles.bar}>
       <ActionForm
@@ -82,7 +82,7 @@ export function ActionBar() {
         }}
       />
       <CutAction {...control('cut')} frame={frame} config={config} />
-      <LayerMenu layers={LAYERS} />
+      <PhoneViewMenu layers={LAYERS} />
     </div>
   )
 }

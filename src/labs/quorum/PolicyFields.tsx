@@ -1,6 +1,6 @@
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
-import { Choice } from '../../ui/Choice.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
 import { withConfig } from './sizes.ts'
 
 const READS = {
@@ -35,7 +35,7 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
   const { scheme, read, versions, sloppy, hintedHandoff, unreachable } = config
   return (
     <>
-      <Choice
+      <LabeledSelect
         label="Replication"
         options={SCHEMES}
         value={scheme}
@@ -49,19 +49,19 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
       />
       {scheme === 'quorum' && (
         <>
-          <Choice
+          <LabeledSelect
             label="Versions"
             options={VERSIONS}
             value={versions}
             onChange={(chosen) => edit('the kind of versions', { versions: chosen })}
           />
-          <Choice
+          <LabeledSelect
             label="Read repair"
             options={READS}
             value={read}
             onChange={(chosen) => edit('the read repair policy', { read: chosen })}
           />
-          <Choice
+          <LabeledSelect
             label="Quorum type"
             options={QUORUMS}
             value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
@@ -72,7 +72,7 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
               })
             }
           />
-          <Choice
+          <LabeledSelect
             label="Without a quorum"
             options={UNREACHABLE}
             value={unreachable}
@@ -81,7 +81,7 @@ export function PolicyFields({ config }: { config: QuorumConfig }) {
         </>
       )}
       {scheme === 'leader' && (
-        <Choice
+        <LabeledSelect
           label="Leader replies"
           options={{ 0: 'Immediately', ...afterFollowers(config.n) }}
           value={String(config.ackAfter)}

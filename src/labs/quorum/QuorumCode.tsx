@@ -1,8 +1,8 @@
 import { useSession } from '../../store/session.ts'
 import { CodePane } from '../../ui/CodePane.tsx'
-import type { Standing } from '../../ui/Listing.tsx'
+import type { NodesAtLine } from '../../ui/Listing.tsx'
 
-const NO_RUNNING_LINE: Standing = new Map()
+const NO_RUNNING_LINE: NodesAtLine = new Map()
 
 /**
  * Shows the pseudocode of the current step. Before the first step, shows the whole listing, which begins with put().

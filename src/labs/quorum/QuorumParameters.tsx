@@ -4,7 +4,7 @@ import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { PolicyFields } from './PolicyFields.tsx'
 
 /**
@@ -68,7 +68,7 @@ export function QuorumParameters() {
     <>
       <PolicyFields config={config} />
       {delay && (
-        <Stepper
+        <NumberStepper
           label={delay.label}
           title={delay.title}
           value={delay.value}

@@ -7,13 +7,13 @@ import { isEmbedded } from '../../store/embedded.ts'
 import { useSession } from '../../store/session.ts'
 import { CompareSideContext } from '../../store/versus/side.ts'
 import { useView } from '../../store/view.ts'
-import { Figure } from '../../ui/Figure.tsx'
+import { StageFigure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
-import { InLayer } from '../../ui/inLayer.ts'
-import { useMedia } from '../../ui/timeline/useMedia.ts'
-import { useLayers } from '../../ui/useLayers.ts'
+import { StackLayerContext } from '../../ui/inLayer.ts'
+import { useMediaQuery } from '../../ui/timeline/useMedia.ts'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { type Size, useSize } from '../../ui/useSize.ts'
+import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
 import { ActionBar } from './ActionBar.tsx'
 import { LOW_SCREEN, layOut, type StageLayout } from './drawing/layout.ts'
 import { quorumMarks } from './drawing/marks.ts'
@@ -43,13 +43,13 @@ export function QuorumStage() {
   // Only a node that the user selected gets a double ring. The inspector also follows the current event.
   const chosen = useView((view) => view.selected)
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const zoom = useFigureZoom()
-  const asTabs = useMedia(TABS)
-  const isLow = useMedia(LOW_SCREEN)
+  const asTabs = useMediaQuery(TABS)
+  const isLow = useMediaQuery(LOW_SCREEN)
   const frame = opened?.frame
   const scenario = opened?.scenario
-  const layers = useLayers(LAYERS)
+  const layers = useLayerVisibility(LAYERS)
   const focus = useMemo(() => frame && frameFocus(frame), [frame])
   const shown = useMemo(() => {
     if (frame === undefined || scenario === undefined) return undefined
@@ -160,7 +160,7 @@ export function QuorumStage() {
     </p>
   )
   const hold =
-    marks && placed && config.scheme !== 'leader' && !layers.table && !use(InLayer)
+    marks && placed && config.scheme !== 'leader' && !layers.table && !use(StackLayerContext)
       ? readSetHold(shown, placed, marks.layout)
       : undefined
   const answers = (
@@ -169,7 +169,7 @@ export function QuorumStage() {
     </div>
   )
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}.`}
@@ -231,7 +231,7 @@ export function QuorumStage() {
         </div>
       )}
       {marks && !layers.table && <CutGesture layout={marks.layout} />}
-    </Figure>
+    </StageFigure>
   )
 }
 
@@ -250,7 +250,7 @@ const ROOMY = 860
 const CORNER = { margin: 36, letter: 7.4, letters: 14 } as const
 
 /** Whether the upper right corner, which shows the key, is free of client boxes. */
-function isCornerFree({ boxes, height }: StageLayout, { width }: Size, key = ''): boolean {
+function isCornerFree({ boxes, height }: StageLayout, { width }: ElementSize, key = ''): boolean {
   const words = (CORNER.letters + cut(key, LONGEST_KEY).length) * CORNER.letter
   return [...boxes.values()].every(
     ({ at, width: wide }) => at.y > height / 2 || at.x + wide / 2 < width - CORNER.margin - words,
@@ -258,13 +258,13 @@ function isCornerFree({ boxes, height }: StageLayout, { width }: Size, key = '')
 }
 
 /** Returns the height reserved below the figure for the explanation of a wrong result. */
-function stripHeight({ width }: Size): number {
+function stripHeight({ width }: ElementSize): number {
   if (width >= ROOMY) return 0
   return width < WIDE ? 70 : 44
 }
 
 /** Returns the height of the figure: the space above the code, or above the replies in presenter mode. */
-function figureHeight({ width, height }: Size, zoom: number, presenting: boolean, asTabs: boolean): number {
+function figureHeight({ width, height }: ElementSize, zoom: number, presenting: boolean, asTabs: boolean): number {
   if (width < WIDE) return height
   if (presenting) return height - 110 * zoom
   if (asTabs) return height - 70

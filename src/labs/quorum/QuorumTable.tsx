@@ -7,7 +7,7 @@ import {
   type QuorumState,
 } from '../../protocols/quorum/messages.ts'
 import { formatQuorumCount } from '../../protocols/quorum/words.ts'
-import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { DataTable, TableView } from '../../ui/TwinTable.tsx'
 import { ComparisonTable } from './merkle/ComparisonTable.tsx'
 import type { ShownComparison } from './merkle/comparison.ts'
 import { schemeNotes } from './picture/schemeNotes.ts'
@@ -49,8 +49,8 @@ export function QuorumTable({
   ]
   const [inWrite, inRead] = [writeSet(put), readSet(get)]
   return (
-    <TwinTables className={styles.above}>
-      <TwinTable
+    <TableView className={styles.above}>
+      <DataTable
         caption={key === undefined ? 'Replicas' : `Replicas of key ${key}`}
         titles={['Replica', 'Status', 'Value', 'Freshness', 'In write quorum', 'In read quorum', ...extra]}
       >
@@ -78,8 +78,8 @@ export function QuorumTable({
             </tr>
           )
         })}
-      </TwinTable>
-      <TwinTable caption={'Client operations'} titles={['Client', 'Operation', 'Waits for', 'Received', 'Result']}>
+      </DataTable>
+      <DataTable caption={'Client operations'} titles={['Client', 'Operation', 'Waits for', 'Received', 'Result']}>
         {put && (
           <tr>
             <th scope="row">{put.client}</th>
@@ -103,8 +103,8 @@ export function QuorumTable({
             </td>
           </tr>
         )}
-      </TwinTable>
+      </DataTable>
       {comparison && <ComparisonTable shown={comparison} />}
-    </TwinTables>
+    </TableView>
   )
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { frameFocus } from '../../scene/focus.ts'
-import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { layOut } from './drawing/layout.ts'
 import { quorumMarks } from './drawing/marks.ts'
@@ -36,10 +36,10 @@ function QuorumThumbnail({
   }, [frame, config, width, height])
   return (
     <>
-      <Wordless>
+      <WithoutLabels>
         <QuorumFigure marks={marks} zoom={ZOOM} />
-      </Wordless>
-      <MessageDots messages={marks.messages} />
+      </WithoutLabels>
+      <ThumbnailMessages messages={marks.messages} />
     </>
   )
 }

@@ -1,6 +1,6 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import type { ActionField } from '../../ui/ActionForm.tsx'
+import type { ActionFormField } from '../../ui/ActionForm.tsx'
 import { sidesOf } from './picture/sides.ts'
 
 /** Further names are shown only as a count. */
@@ -11,7 +11,7 @@ const MOST = 4
  * option is a side that has replicas, and its value is one of those replicas. The default is a side without clients,
  * because only a new client can send requests there.
  */
-export function sideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): ActionField[] {
+export function sideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): ActionFormField[] {
   const sides = sidesOf(frame).flatMap(({ letter, members }) => {
     const replicas = members.filter((name) => nodes.includes(name))
     const [first] = replicas

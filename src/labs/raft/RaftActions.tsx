@@ -1,17 +1,22 @@
 import { findRaftLeader } from '../../protocols/raft/cluster.ts'
 import { partitionNodes } from '../../store/cutOff.ts'
 import { performAction } from '../../store/perform.ts'
-import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
+import { ActionForm, type ActionFormField } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { MoreActions } from '../../ui/MoreActions.tsx'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import { LAYERS } from './layers.ts'
 import { comeBack, nextValue, stop, timeActions } from './menus.ts'
 import styles from './panes/panes.module.css'
 import type { Picture, Seen } from './picture/picture.ts'
 
-const choice = (name: string, words: string, options: readonly string[], initial = options[0] ?? ''): ActionField => ({
+const choice = (
+  name: string,
+  words: string,
+  options: readonly string[],
+  initial = options[0] ?? '',
+): ActionFormField => ({
   name,
   label: words,
   kind: 'choice',
@@ -25,10 +30,10 @@ const choice = (name: string, words: string, options: readonly string[], initial
  */
 export function RaftActions({ picture }: { picture: Picture }) {
   const { frame, config, servers } = picture
-  const opening = useOneOpen()
+  const opening = useExclusiveOpen()
   const form = (
     words: string,
-    fields: ActionField[],
+    fields: ActionFormField[],
     onSubmit: (values: Readonly<Record<string, string>>) => boolean,
     submitLabel?: (values: Readonly<Record<string, string>>) => string,
   ) => <ActionForm label={words} fields={fields} onSubmit={onSubmit} submitLabel={submitLabel} {...opening(words)} />
@@ -39,7 +44,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
     (servers[0] as Seen)
   const down = servers.find(({ isUp }) => !isUp) ?? leader
   const follower = servers.find(({ s, isUp }) => isUp && s.role !== 'leader')
-  const asking: ActionField[] = [
+  const asking: ActionFormField[] = [
     choice('client', 'Client', config.clients),
     { name: 'key', label: 'Key', kind: 'text', initial: 'x' },
   ]
@@ -69,7 +74,7 @@ export function RaftActions({ picture }: { picture: Picture }) {
           ({ side }) => partitionNodes(frame.addresses, side),
         )
       )}
-      <MoreActions>
+      <MoreActionsMenu>
         {form('Read a value', asking, doing('get'))}
         {form('Start an election', [choice('node', 'Server', config.servers, follower?.name)], doing('timeout'))}
         {form('Pause a server', [choice('node', 'Server', config.servers, leader.name)], ({ node = '' }) =>
@@ -101,8 +106,8 @@ export function RaftActions({ picture }: { picture: Picture }) {
             {item.label}
           </Button>
         ))}
-      </MoreActions>
-      <LayerMenu layers={LAYERS} />
+      </MoreActionsMenu>
+      <PhoneViewMenu layers={LAYERS} />
     </div>
   )
 }

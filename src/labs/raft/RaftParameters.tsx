@@ -2,9 +2,9 @@ import { MAX_RAFT_SERVERS, type RaftConfig } from '../../protocols/raft/config.t
 import { editScenario } from '../../store/editScenario.ts'
 import { currentBranchScenario } from '../../store/explore/bending.ts'
 import { useSession } from '../../store/session.ts'
-import { Choice } from '../../ui/Choice.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { fewestServers, withServers } from './edits.ts'
 
 const AMOUNTS = [
@@ -35,7 +35,7 @@ export function RaftParameters() {
   const config = scenario.config as RaftConfig
   return (
     <>
-      <Stepper
+      <NumberStepper
         label="Servers"
         title="The number of servers at the start of the run. You cannot remove a server that appears in the scenario’s actions. To change the voting members during the run, use “Change the members”."
         value={config.servers.length}
@@ -44,7 +44,7 @@ export function RaftParameters() {
         onChange={(count) => editScenario('servers', (old) => withServers(old, count))}
       />
       {AMOUNTS.map(([field, what, usual, words]) => (
-        <Choice
+        <LabeledSelect
           key={field}
           label={what}
           options={Object.fromEntries([...usual, config[field]].map((value) => [value, words(value)]))}
@@ -53,7 +53,7 @@ export function RaftParameters() {
         />
       ))}
       {SWITCHES.map(([field, what]) => (
-        <Choice
+        <LabeledSelect
           key={field}
           label={what}
           options={{ off: 'Off', on: 'On' }}
@@ -61,7 +61,7 @@ export function RaftParameters() {
           onChange={(value) => set(`“${what}”`, { [field]: value === 'on' })}
         />
       ))}
-      <Choice
+      <LabeledSelect
         label="Membership changes"
         options={{ joint: 'Joint consensus', single: 'One server at a time', direct: 'Direct (unsafe)' }}
         value={config.membership}

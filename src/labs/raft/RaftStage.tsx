@@ -6,10 +6,10 @@ import { formatSvgPoint } from '../../scene/geometry.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { usePresenterZoom } from '../../store/zoom.ts'
-import { Figure } from '../../ui/Figure.tsx'
-import { useLayers } from '../../ui/useLayers.ts'
+import { StageFigure } from '../../ui/Figure.tsx'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { type Size, useSize } from '../../ui/useSize.ts'
+import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
 import { type Extent, planOf } from './drawing/plan.ts'
 import { onScreen, trafficOf } from './drawing/traffic.ts'
 import { Conditions } from './figure/Conditions.tsx'
@@ -51,7 +51,7 @@ function useExtent(): Extent {
  * Returns the zoom and the space available for the figure. At a zoom of 2.1, the smallest text in presenter mode is 27
  * px.
  */
-function roomOf({ width, height }: Size, presenting: boolean, pageZoom: number) {
+function roomOf({ width, height }: ElementSize, presenting: boolean, pageZoom: number) {
   const zoom = Math.max(
     1,
     presenting ? Math.min(2.1, 1.45 * pageZoom, width / 400, height / 260) : Math.min(1.4, width / 900, height / 500),
@@ -69,14 +69,14 @@ function roomOf({ width, height }: Size, presenting: boolean, pageZoom: number) 
 
 function Stage({ picture }: { picture: Picture }) {
   const { config, frame } = picture
-  const { heartbeats, table } = useLayers(LAYERS)
+  const { heartbeats, table } = useLayerVisibility(LAYERS)
   const presenting = useView((view) => view.presenting)
   const pageZoom = usePresenterZoom()
   const extent = useExtent()
   const chosen = useView((view) => view.selected)
   const box = useRef<HTMLDivElement>(null)
   const selected = useSelectedNode()
-  const size = useSize(box)
+  const size = useElementSize(box)
   const { plan, corner, zoom, messages } = useMemo(() => {
     const room = roomOf(size ?? { width: 900, height: 500 }, presenting, pageZoom)
     const laid = planOf(picture.config, extent, room.width, room.height)
@@ -87,7 +87,7 @@ function Stage({ picture }: { picture: Picture }) {
     }
   }, [picture, size, presenting, pageZoom, extent, heartbeats])
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       label={`Servers ${config.servers.join(', ')} with their logs`}

@@ -1,5 +1,5 @@
 import { formatRaftCommand } from '../../protocols/raft/words.ts'
-import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { PlainDataTable, TableView } from '../../ui/TwinTable.tsx'
 import type { Picture, Seen } from './picture/picture.ts'
 import { machineWords, membersWords, requestsOf, roleWords } from './picture/words.ts'
 
@@ -7,8 +7,8 @@ import { machineWords, membersWords, requestsOf, roleWords } from './picture/wor
 export function RaftTables({ picture: { servers, frame } }: { picture: Picture }) {
   const length = Math.max(...servers.map(({ log }) => log.length))
   return (
-    <TwinTables>
-      <PlainTable
+    <TableView>
+      <PlainDataTable
         caption="Servers"
         titles={['Server', 'Role', 'Term', 'Voted for', 'Times out in', 'Members', 'State machine']}
         rows={servers.map((seen) => [
@@ -21,22 +21,22 @@ export function RaftTables({ picture: { servers, frame } }: { picture: Picture }
           machineWords(seen.s),
         ])}
       />
-      <PlainTable
+      <PlainDataTable
         caption="Logs"
         titles={['Index', ...servers.map(({ name }) => name)]}
         rows={Array.from({ length }, (_, i) => [i + 1, ...servers.map((seen) => entryWords(seen, i))])}
       />
-      <PlainTable
+      <PlainDataTable
         caption="Requests"
         titles={['Client', 'Request', 'Result', 'Time']}
         rows={requestsOf(frame).map(({ client, asked, answer, time }) => [client, asked, answer, time])}
       />
-      <PlainTable
+      <PlainDataTable
         caption="Network partition"
         titles={['Group', 'Nodes']}
         rows={(frame.networkPartition ?? []).map((side, i) => [i + 1, side.join(', ')])}
       />
-    </TwinTables>
+    </TableView>
   )
 }
 

@@ -1,7 +1,7 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftState } from '../../protocols/raft/state.ts'
-import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { planOf } from './drawing/plan.ts'
 import { trafficOf } from './drawing/traffic.ts'
@@ -21,13 +21,13 @@ export const thumbnail: Thumbnail = {
     const plan = planOf(picture.config, { entries, term: 1 }, width / zoom + 70, HEIGHT)
     return (
       <g transform={`scale(${zoom})`}>
-        <Wordless>
+        <WithoutLabels>
           <g transform="translate(-70 0)">
             <Logs picture={picture} plan={plan} />
           </g>
           <Nodes picture={{ ...picture, config: { ...picture.config, clients: [] } }} plan={plan} />
-        </Wordless>
-        <MessageDots messages={trafficOf(picture, plan, false)} />
+        </WithoutLabels>
+        <ThumbnailMessages messages={trafficOf(picture, plan, false)} />
       </g>
     )
   },

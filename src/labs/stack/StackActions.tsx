@@ -2,9 +2,9 @@ import { writtenWordCounts } from '../../protocols/stack/layers.ts'
 import { performAction } from '../../store/perform.ts'
 import { ActionForm } from '../../ui/ActionForm.tsx'
 import { Button } from '../../ui/Button.tsx'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { MoreActions } from '../../ui/MoreActions.tsx'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import { maySubmit, switchMachine } from './menus.ts'
 import styles from './panes/panes.module.css'
 import type { Picture } from './picture/picture.ts'
@@ -13,7 +13,7 @@ import { SWITCHES } from './switches.ts'
 /** The actions that the user can perform at any step: crash or recover a machine, read a count, and submit the job. */
 export function StackActions({ picture }: { picture: Picture }) {
   const { machines, active, frame } = picture
-  const opening = useOneOpen()
+  const opening = useExclusiveOpen()
   const ofMachine = (label: string, verb: 'crash' | 'recover') => {
     const options = machines
       .filter(({ isUp }) => isUp === (verb === 'crash'))
@@ -34,7 +34,7 @@ export function StackActions({ picture }: { picture: Picture }) {
   return (
     <div className={styles.actions}>
       {ofMachine('Crash a machine', 'crash')}
-      <MoreActions>
+      <MoreActionsMenu>
         <ActionForm
           label="Read a word count"
           fields={[{ name: 'key', label: 'Word', kind: 'text', initial: word }]}
@@ -45,8 +45,8 @@ export function StackActions({ picture }: { picture: Picture }) {
         <Button disabled={!maySubmit(picture)} onClick={() => performAction({ do: 'submit' })}>
           Submit the job
         </Button>
-      </MoreActions>
-      <LayerMenu layers={SWITCHES} />
+      </MoreActionsMenu>
+      <PhoneViewMenu layers={SWITCHES} />
     </div>
   )
 }

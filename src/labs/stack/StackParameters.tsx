@@ -2,9 +2,9 @@ import type { StackConfig } from '../../protocols/stack/config.ts'
 import type { StackPartName } from '../../protocols/stack/names.ts'
 import { editScenario } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
-import { Choice } from '../../ui/Choice.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { fewestMachines, withMachines, withPart } from './edits.ts'
 
 const setting = (what: string, part: StackPartName, field: string) => (value: number | string) =>
@@ -39,7 +39,7 @@ export function StackParameters() {
   ] as const
   return (
     <>
-      <Stepper
+      <NumberStepper
         label="Machines"
         title="Number of machines. You cannot remove a machine that an action in this scenario refers to"
         value={count}
@@ -48,7 +48,7 @@ export function StackParameters() {
         onChange={(to) => editScenario('machines', (old) => withMachines(old, to))}
       />
       {sizes.map(([what, title, part, field, value, most]) => (
-        <Stepper
+        <NumberStepper
           key={field}
           label={what}
           title={title}
@@ -59,7 +59,7 @@ export function StackParameters() {
         />
       ))}
       {clocks.map(([what, part, field, value, usual]) => (
-        <Choice
+        <LabeledSelect
           key={field}
           label={what}
           options={Object.fromEntries([...usual, value].map((s) => [s, `${s} s`]))}

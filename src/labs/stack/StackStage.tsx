@@ -3,10 +3,10 @@ import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { formatSvgPoint } from '../../scene/geometry.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { Figure } from '../../ui/Figure.tsx'
-import { useLayers } from '../../ui/useLayers.ts'
+import { StageFigure } from '../../ui/Figure.tsx'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { type Size, useSize } from '../../ui/useSize.ts'
+import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
 import { planOf } from './drawing/plan.ts'
 import { extentOf } from './drawing/tiles.ts'
 import { CAPSULE_ZOOM, trafficOf } from './drawing/traffic.ts'
@@ -22,7 +22,7 @@ import { SWITCHES } from './switches.ts'
 import { usePicture } from './usePicture.ts'
 
 /** Returns the figure's zoom, origin and size. At a zoom of 2.08, the smallest text in presenter mode is 27 px. */
-function roomOf({ width, height }: Size, presenting: boolean) {
+function roomOf({ width, height }: ElementSize, presenting: boolean) {
   const isPhone = width < 560
   const zoom = Math.max(
     1,
@@ -43,18 +43,18 @@ export function StackStage() {
   const picture = usePicture()
   const { recording, length } = useSession(({ opened }) => opened) ?? {}
   const extent = useMemo(() => extentOf(recording?.steps.slice(0, length) ?? []), [recording, length])
-  const { upkeep, table } = useLayers(SWITCHES)
+  const { upkeep, table } = useLayerVisibility(SWITCHES)
   const chosen = useView((view) => view.selected)
   const selected = useSelectedNode()
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const presenting = useView((view) => view.presenting)
   if (picture === undefined) return null
   const { config, frame, machines } = picture
   const { zoom, corner, width, height } = roomOf(size ?? { width: 1000, height: 560 }, presenting)
   const plan = planOf(config, width, height)
   return (
-    <Figure
+    <StageFigure
       label={`${machines.length} machines as columns, five layers as rows`}
       box={box}
       size={size}
@@ -81,6 +81,6 @@ export function StackStage() {
       actions={<StackActions picture={picture} />}
     >
       {!table && <Heads plan={plan} corner={corner} zoom={zoom} />}
-    </Figure>
+    </StageFigure>
   )
 }

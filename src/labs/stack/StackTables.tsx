@@ -1,5 +1,5 @@
 import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
-import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { PlainDataTable, TableView } from '../../ui/TwinTable.tsx'
 import { costsOf } from './picture/costs.ts'
 import type { Picture } from './picture/picture.ts'
 import { TITLES } from './picture/places.ts'
@@ -9,8 +9,8 @@ import { cellWords, standings } from './picture/words.ts'
 export function StackTables({ picture }: { picture: Picture }) {
   const lines = standings(picture)
   return (
-    <TwinTables>
-      <PlainTable
+    <TableView>
+      <PlainDataTable
         caption="Machines"
         titles={['Machine', ...STACK_LAYERS.map((layer) => TITLES[layer])]}
         rows={picture.machines.map((one) => [
@@ -19,7 +19,7 @@ export function StackTables({ picture }: { picture: Picture }) {
         ])}
       />
       {picture.failure && (
-        <PlainTable
+        <PlainDataTable
           caption={`Effects of the crash of ${picture.failure.machine}`}
           titles={['Layer', 'Detected after', 'Failure detection', 'Lost', 'Repair', 'Recovered after']}
           rows={costsOf(picture).map(({ layer, when, why, lost = 'nothing', repair = '–', recoveryTime = '–' }) => [
@@ -32,11 +32,11 @@ export function StackTables({ picture }: { picture: Picture }) {
           ])}
         />
       )}
-      <PlainTable
+      <PlainDataTable
         caption="Layers"
         titles={['Layer', 'Status']}
         rows={STACK_LAYERS.map((layer) => [TITLES[layer], lines[layer].join(', ')])}
       />
-    </TwinTables>
+    </TableView>
   )
 }

@@ -1,5 +1,5 @@
 import type { StackConfig } from '../../protocols/stack/config.ts'
-import { Wordless } from '../../ui/ThumbnailParts.tsx'
+import { WithoutLabels } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { planOf } from './drawing/plan.ts'
 import { Columns } from './figure/Columns.tsx'
@@ -15,13 +15,13 @@ export const thumbnail: Thumbnail = {
     const { left } = planOf(picture.config, width / zoom, HEIGHT)
     return (
       <g transform={`scale(${zoom}) translate(${-left} 0)`}>
-        <Wordless>
+        <WithoutLabels>
           <Columns
             picture={picture}
             plan={planOf(picture.config, width / zoom + left, HEIGHT)}
             extent={{ tasks: 2, blocks: 3 }}
           />
-        </Wordless>
+        </WithoutLabels>
       </g>
     )
   },

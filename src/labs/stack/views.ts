@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { Checks } from '../../ui/Checks.tsx'
+import { InvariantsPane } from '../../ui/Checks.tsx'
 import { CodePane } from '../../ui/CodePane.tsx'
 import type { LabViews, Pane } from '../lab.ts'
 import { glossary } from './glossary.ts'
@@ -32,7 +32,14 @@ export const stackViews: LabViews = {
     { ...LAYERS_PANE, tabbed: true, appliesTo: hasCrash },
     { id: 'Code', label: 'Code', Content: CodePane, kind: 'code', tabbed: true, appliesTo: hasCrash },
     { id: 'State', label: 'State', Content: StatePane, kind: 'state', onlyNarrow: true },
-    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', tabbed: true, showsInPresenterMode: true },
+    {
+      id: 'Checks',
+      label: 'Invariants',
+      Content: InvariantsPane,
+      kind: 'state',
+      tabbed: true,
+      showsInPresenterMode: true,
+    },
   ],
   lessons,
   hasOpenEndedOperations: true,

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { programSetupOf } from '../../protocols/threads/code.ts'
 import type { ThreadProgramSetup } from '../../protocols/threads/state.ts'
-import { NodeId } from '../../ui/NodeId.tsx'
+import { NodeChip } from '../../ui/NodeId.tsx'
 import { PathGrid } from './PathGrid.tsx'
 import { standingWords } from './picture.ts'
 import styles from './StatePane.module.css'
@@ -39,7 +39,7 @@ export function StatePane() {
             {survey.threads.map((seen) => (
               <tr key={seen.name}>
                 <th scope="row">
-                  <NodeId address={seen.name} tone={seen.phase === 'killed' ? 'down' : 'plain'} />
+                  <NodeChip address={seen.name} tone={seen.phase === 'killed' ? 'down' : 'plain'} />
                 </th>
                 <td>{seen.holds.join(', ')}</td>
                 <td className={survey.deadlocked.includes(seen.name) ? styles.dead : ''}>

@@ -8,9 +8,9 @@ import {
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState } from '../../protocols/threads/state.ts'
 import { editScenario, getRunBeingEdited } from '../../store/editScenario.ts'
 import { useSession } from '../../store/session.ts'
-import { Choice } from '../../ui/Choice.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
-import { Stepper } from '../../ui/Stepper.tsx'
+import { NumberStepper } from '../../ui/Stepper.tsx'
 import { turnsOf } from './picture.ts'
 
 const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
@@ -59,20 +59,20 @@ export function ThreadsParameters() {
   } = THREAD_PROGRAMS[setup.program]
   return (
     <>
-      <Choice
+      <LabeledSelect
         label="Variant"
         options={variants}
         value={setup.variant}
         onChange={(variant) => edit('the variant', (old) => ({ ...old, variant }))}
       />
-      <Choice
+      <LabeledSelect
         label="Program"
         options={TITLES}
         value={setup.program}
         onChange={(program) => edit('the program', ({ scheduler }) => ({ program, rounds: 1, scheduler }))}
       />
       {min < max && (
-        <Stepper
+        <NumberStepper
           label={noun.replace(/^./, (first) => first.toUpperCase())}
           title={`Number of ${noun}`}
           value={setup.threads}
@@ -82,7 +82,7 @@ export function ThreadsParameters() {
         />
       )}
       {ThreadProgramCode.of(setup).routines.some(({ rounds }) => rounds !== undefined) && (
-        <Stepper
+        <NumberStepper
           label="Rounds"
           title="How many times each thread repeats its work"
           value={setup.rounds}

@@ -2,13 +2,13 @@ import { useMemo, useRef } from 'react'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Figure } from '../../ui/Figure.tsx'
+import { StageFigure } from '../../ui/Figure.tsx'
 import { useFigureZoom } from '../../ui/figureZoom.ts'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
 import { isAtEndOfRun } from '../../ui/SummarySlot.tsx'
-import { useLayers } from '../../ui/useLayers.ts'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { type Size, useSize } from '../../ui/useSize.ts'
+import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
 import { capsulesOf } from './drawing/capsules.ts'
 import { planOf } from './drawing/plan.ts'
 import { Dinner } from './figure/Dinner.tsx'
@@ -29,7 +29,7 @@ export function ThreadsStage() {
 }
 
 /** Returns the figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
-function roomsOf({ width, height }: Size, pageZoom: number, presenting: boolean, hasSide: boolean) {
+function roomsOf({ width, height }: ElementSize, pageZoom: number, presenting: boolean, hasSide: boolean) {
   const zoom = Math.max(
     1,
     Math.min(presenting ? pageZoom : 1.25, height / (presenting ? 320 : 540), width / (presenting ? 400 : 1000)),
@@ -57,12 +57,12 @@ function Stage({ picture }: { picture: Picture }) {
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   const selected = useSelectedNode()
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const pageZoom = useFigureZoom()
   const isAtEnd = useSession(({ opened }) => opened !== undefined && isAtEndOfRun(opened))
   // Presenter mode has no buttons, so the list appears automatically when the run ends.
   const allLayers = useMemo(() => layersOf(presenting && isAtEnd), [presenting, isAtEnd])
-  const layers = useLayers(allLayers)
+  const layers = useLayerVisibility(allLayers)
   const showsOrders = layers.orders && !isChallenge
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
@@ -73,7 +73,7 @@ function Stage({ picture }: { picture: Picture }) {
   const switches = allLayers.filter(({ name }) => !isChallenge || name !== 'orders')
   const { ready, code } = survey
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       label={`${code.program.title}, ${code.threads.length} threads`}
@@ -125,7 +125,7 @@ function Stage({ picture }: { picture: Picture }) {
               {showsOrders ? 'Show this interleaving' : 'Show all interleavings'}
             </Button>
           )}
-          <LayerMenu layers={switches} />
+          <PhoneViewMenu layers={switches} />
         </div>
       }
     >
@@ -134,6 +134,6 @@ function Stage({ picture }: { picture: Picture }) {
           {showsOrders ? <Orders /> : <Trace picture={picture} />}
         </div>
       )}
-    </Figure>
+    </StageFigure>
   )
 }

@@ -1,12 +1,12 @@
 import type { ThreadsSnapshot } from '../../protocols/threads/survey.ts'
-import { PlainTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { PlainDataTable, TableView } from '../../ui/TwinTable.tsx'
 import { cellWords, localWords, standingWords } from './picture.ts'
 
 /** The table view of the figure, for screen readers and for reading exact values. */
 export function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
   return (
-    <TwinTables>
-      <PlainTable
+    <TableView>
+      <PlainDataTable
         caption="Threads"
         titles={['Thread', 'Next line', 'Local variables', 'Holds', 'Waits for']}
         rows={survey.threads.map((seen) => [
@@ -17,7 +17,7 @@ export function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
           survey.waitsFor(seen).join(' or '),
         ])}
       />
-      <PlainTable
+      <PlainDataTable
         caption="Shared memory"
         titles={['Name', 'Type', 'Value', 'Waiting threads']}
         rows={Object.entries(survey.code.shared).map(([name, { kind }]) => [
@@ -27,6 +27,6 @@ export function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
           survey.memory.cells[name]?.queue.join(', ') ?? '',
         ])}
       />
-    </TwinTables>
+    </TableView>
   )
 }

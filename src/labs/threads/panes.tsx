@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { invariantsOfOtherPrograms } from '../../protocols/threads/properties.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Checks } from '../../ui/Checks.tsx'
+import { InvariantsPane } from '../../ui/Checks.tsx'
 import { CodePane } from '../../ui/CodePane.tsx'
 import { Orders } from './orders/Orders.tsx'
 import { usePicture } from './usePicture.ts'
@@ -29,7 +29,7 @@ export function ThreadsChecks() {
     NoRace: `Data race on ${survey.race?.on}`,
   }
   return (
-    <Checks
+    <InvariantsPane
       hidden={invariantsOfOtherPrograms(survey.memory.setup.program)}
       formatViolation={(property) => named[property]}
     />

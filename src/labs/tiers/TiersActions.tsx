@@ -1,21 +1,21 @@
 import { TIERS_USERS, type TiersConfig } from '../../protocols/tiers/config.ts'
 import { getAllCacheReplicas } from '../../protocols/tiers/names.ts'
 import { performAction } from '../../store/perform.ts'
-import { type ActionField, ActionForm } from '../../ui/ActionForm.tsx'
-import { LayerMenu } from '../../ui/LayerSwitches.tsx'
-import { MoreActions } from '../../ui/MoreActions.tsx'
-import { useOneOpen } from '../../ui/useOneOpen.ts'
+import { ActionForm, type ActionFormField } from '../../ui/ActionForm.tsx'
+import { PhoneViewMenu } from '../../ui/LayerSwitches.tsx'
+import { MoreActionsMenu } from '../../ui/MoreActions.tsx'
+import { useExclusiveOpen } from '../../ui/useOneOpen.ts'
 import { LAYERS } from './layers.ts'
 import styles from './panes/panes.module.css'
 
 /** The actions that the user can perform at any step: request or update a page, and stall, clear or crash a replica. */
 export function TiersActions({ config }: { config: TiersConfig }) {
-  const opening = useOneOpen()
-  const asking: ActionField[] = [
+  const opening = useExclusiveOpen()
+  const asking: ActionFormField[] = [
     { name: 'key', label: 'Page', kind: 'integer', min: 1, max: config.keys, initial: '1' },
     { name: 'user', label: 'User', kind: 'choice', options: TIERS_USERS, initial: 'u2' },
   ]
-  const copy: ActionField[] = [
+  const copy: ActionFormField[] = [
     { name: 'node', label: 'Replica', kind: 'choice', options: getAllCacheReplicas(config), initial: '1a' },
   ]
   const userAction = (verb: 'request' | 'update', label: string) => (
@@ -38,12 +38,12 @@ export function TiersActions({ config }: { config: TiersConfig }) {
     <div className={styles.actions}>
       {userAction('request', 'Request a page')}
       {replicaAction('stall', 'Slow down a replica')}
-      <MoreActions>
+      <MoreActionsMenu>
         {userAction('update', 'Update a page')}
         {replicaAction('clear', 'Clear a cache')}
         {replicaAction('crash', 'Crash a replica')}
-      </MoreActions>
-      <LayerMenu layers={LAYERS} />
+      </MoreActionsMenu>
+      <PhoneViewMenu layers={LAYERS} />
     </div>
   )
 }

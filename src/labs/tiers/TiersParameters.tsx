@@ -1,5 +1,5 @@
 import { editScenario } from '../../store/editScenario.ts'
-import { Choice } from '../../ui/Choice.tsx'
+import { LabeledSelect } from '../../ui/Choice.tsx'
 import { SeedStepper } from '../../ui/SeedStepper.tsx'
 import { withValues } from './edits.ts'
 import { OtherSliders } from './panes/Sliders.tsx'
@@ -12,13 +12,13 @@ export function TiersParameters() {
     config && (
       <>
         <OtherSliders />
-        <Choice
+        <LabeledSelect
           label="Initial caches"
           options={{ warm: 'Warm (filled)', cold: 'Cold (empty)' }}
           value={config.warm ? 'warm' : 'cold'}
           onChange={(start) => editScenario('the initial caches', (old) => withValues(old, { warm: start === 'warm' }))}
         />
-        <Choice
+        <LabeledSelect
           label="Updates"
           options={{ wait: 'Wait for all replicas', background: 'In the background' }}
           value={config.updates}

@@ -2,10 +2,10 @@ import { useEffect, useMemo, useRef } from 'react'
 import { getTiersLatency } from '../../protocols/tiers/result.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
-import { Figure } from '../../ui/Figure.tsx'
-import { useLayers } from '../../ui/useLayers.ts'
+import { StageFigure } from '../../ui/Figure.tsx'
+import { useLayerVisibility } from '../../ui/useLayers.ts'
 import { useSelectedNode } from '../../ui/useSelectedNode.ts'
-import { type Size, useSize } from '../../ui/useSize.ts'
+import { type ElementSize, useElementSize } from '../../ui/useSize.ts'
 import { crowdsOf } from './crowd/asked.ts'
 import { play, stop, useWhose } from './crowd/crowds.ts'
 import { planOf } from './drawing/plan.ts'
@@ -33,7 +33,7 @@ export function TiersStage() {
  * Returns the space that remains after the margins and the action bar, before zoom. At a zoom of 2.1, the smallest text
  * in presenter mode is 27 px.
  */
-function roomOf({ width, height }: Size, presenting: boolean): Size & { zoom: number; left: number } {
+function roomOf({ width, height }: ElementSize, presenting: boolean): ElementSize & { zoom: number; left: number } {
   const zoom = Math.max(
     1,
     presenting ? Math.min(2.1, width / 520, height / 300) : Math.min(1.3, width / 930, height / 500),
@@ -68,13 +68,13 @@ function useSpan(): number {
 
 function Stage({ scenario, config, frame }: Cloud) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const chosen = useView((view) => view.selected)
   const { zoom, left, width, height } = roomOf(
     size ?? { width: 900, height: 500 },
     useView((view) => view.presenting),
   )
-  const layers = useLayers(LAYERS)
+  const layers = useLayerVisibility(LAYERS)
   const picture = useMemo(() => pictureOf(frame, config), [frame, config])
   const plan = useMemo(() => planOf(config, width, height), [config, width, height])
   const messages = useMemo(
@@ -91,7 +91,7 @@ function Stage({ scenario, config, frame }: Cloud) {
   const span_ms = useSpan()
   const xOf = (ms: number) => plan.x.waits + Math.min(1, ms / span_ms) * (width - END - plan.x.waits)
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       label={`The first and second tier of a cloud service, with ${frame.addresses.length} nodes`}

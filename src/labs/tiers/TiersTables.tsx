@@ -1,7 +1,7 @@
 import type { TiersState } from '../../protocols/tiers/messages.ts'
 import { getTiersRequest } from '../../protocols/tiers/properties.ts'
 import { SLOW_REPLY_ms } from '../../protocols/tiers/times.ts'
-import { TwinTable, TwinTables } from '../../ui/TwinTable.tsx'
+import { DataTable, TableView } from '../../ui/TwinTable.tsx'
 import { useCrowds } from './crowd/crowds.ts'
 import type { Picture } from './picture/picture.ts'
 import { FOUND_LABELS, fieldsOf, percentText, TITLES } from './picture/words.ts'
@@ -11,9 +11,9 @@ import { Row } from './Row.tsx'
 export function TiersTables({ picture: { frame, config, waits, operation } }: { picture: Picture }) {
   const tallies = useCrowds(({ own }) => own.tallies)
   return (
-    <TwinTables>
+    <TableView>
       {operation && waits.length > 0 && (
-        <TwinTable
+        <DataTable
           caption={`Replies needed for ${getTiersRequest(operation).do}(${getTiersRequest(operation).key}) from user ${operation.node}`}
           titles={['Sent to', 'Result', 'Start (ms)', 'End (ms)', 'Status']}
         >
@@ -29,9 +29,9 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
               ]}
             />
           ))}
-        </TwinTable>
+        </DataTable>
       )}
-      <TwinTable caption="Nodes" titles={['Node', 'Role', 'Status', 'State']}>
+      <DataTable caption="Nodes" titles={['Node', 'Role', 'Status', 'State']}>
         {frame.addresses.map((name) => {
           const state = frame.state(name) as TiersState
           const fields = fieldsOf(state, config).map(({ label, value }) => `${label}: ${value}`)
@@ -39,9 +39,9 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
             <Row key={name} cells={[name, TITLES[state.role], frame.status(name) ?? '', fields.join('; ') || '–']} />
           )
         })}
-      </TwinTable>
+      </DataTable>
       {tallies.length > 0 && (
-        <TwinTable
+        <DataTable
           caption="Load test"
           titles={[
             'Requests',
@@ -63,8 +63,8 @@ export function TiersTables({ picture: { frame, config, waits, operation } }: { 
               ]}
             />
           ))}
-        </TwinTable>
+        </DataTable>
       )}
-    </TwinTables>
+    </TableView>
   )
 }

@@ -1,7 +1,7 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { TiersState } from '../../protocols/tiers/messages.ts'
-import { MessageDots, Wordless } from '../../ui/ThumbnailParts.tsx'
+import { ThumbnailMessages, WithoutLabels } from '../../ui/ThumbnailParts.tsx'
 import type { Thumbnail } from '../lab.ts'
 import { planOf } from './drawing/plan.ts'
 import { capsuleMarks } from './drawing/traffic.ts'
@@ -20,11 +20,11 @@ export const thumbnail: Thumbnail = {
     const perMs = (plan.width - plan.x.waits - 20) / Math.max(60, picture.elapsed_ms)
     return (
       <g transform={`scale(${zoom})`}>
-        <Wordless>
+        <WithoutLabels>
           <Nodes picture={picture} plan={plan} />
           <Waits picture={picture} plan={plan} xOf={(ms) => plan.x.waits + ms * perMs} />
-        </Wordless>
-        <MessageDots messages={capsuleMarks(picture, plan, (point) => point, 1)} />
+        </WithoutLabels>
+        <ThumbnailMessages messages={capsuleMarks(picture, plan, (point) => point, 1)} />
       </g>
     )
   },

@@ -1,3 +1,3 @@
-import { numberText } from '../../ui/chart/picture.ts'
+import { formatChartNumber } from '../../ui/chart/picture.ts'
 
-export const machinesText = (count: number): string => `${numberText(count)} machine${count === 1 ? '' : 's'}`
+export const machinesText = (count: number): string => `${formatChartNumber(count)} machine${count === 1 ? '' : 's'}`

@@ -1,5 +1,5 @@
 import { defaultLaneSource } from '../../scene/plainLanes.ts'
-import { Checks } from '../../ui/Checks.tsx'
+import { InvariantsPane } from '../../ui/Checks.tsx'
 import type { LabViews } from '../lab.ts'
 import { glossary } from './glossary.ts'
 import { lessons } from './lessons.ts'
@@ -23,7 +23,7 @@ export const tiersViews: LabViews = {
     { id: 'State', label: 'State', Content: TiersInspector, kind: 'state', tabbed: true },
     { id: 'Tail', label: 'Latency', Content: TailPane, kind: 'state', tabbed: true, showsInPresenterMode: true },
     { id: 'Load', label: 'Load', Content: LoadPane, kind: 'state', tabbed: true, showsInPresenterMode: true },
-    { id: 'Checks', label: 'Invariants', Content: Checks, kind: 'state', showsInPresenterMode: true },
+    { id: 'Checks', label: 'Invariants', Content: InvariantsPane, kind: 'state', showsInPresenterMode: true },
   ],
   glossary,
   tryIt: { examples: { disable: 'tiers-hedged' } },

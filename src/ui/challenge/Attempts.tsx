@@ -1,13 +1,13 @@
 import type { ChallengeAttempt } from '../../store/challenge/attempts.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
-import { actionWords } from '../timeline/words.ts'
+import { describeUserAction } from '../timeline/words.ts'
 import styles from './ChallengePane.module.css'
 
 /**
  * Lists the attempts at a challenge, with a bar for the number of conditions met. Clicking an attempt opens its branch.
  */
-export function Attempts({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
+export function ChallengeAttemptList({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
   const switchTo = useSession((session) => session.switchTo)
   return (
     <div className={styles.part}>
@@ -16,17 +16,17 @@ export function Attempts({ opened, attempts }: { opened: OpenRun; attempts: read
         {attempts.map(({ branch, moves, parts, isSampleSolution }, i) => {
           const met = parts.filter((part) => part.met).length
           const recording = opened.tree.recording(branch) ?? opened.recording
-          const words = moves.map((deed) => actionWords(deed, opened.protocol, recording)).join(', ')
+          const description = moves.map((move) => describeUserAction(move, opened.protocol, recording)).join(', ')
           return (
             <li key={branch}>
               <button
                 type="button"
                 aria-current={branch === opened.branch}
-                title={words}
+                title={description}
                 onClick={() => switchTo(branch)}
               >
                 <span className={styles.number}>{i + 1}</span>
-                <span className={styles.words}>{isSampleSolution ? 'Sample solution' : words}</span>
+                <span className={styles.words}>{isSampleSolution ? 'Sample solution' : description}</span>
                 <meter className="visually-hidden" min={0} max={parts.length} value={met} />
                 <svg className={styles.bar} aria-hidden="true">
                   <rect width="100%" height="6" y="5" className={styles.track} />

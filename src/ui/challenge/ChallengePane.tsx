@@ -12,9 +12,9 @@ import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../Button.tsx'
-import { InFlight } from '../InFlight.tsx'
-import { PropertyIcon } from '../PropertyIcon.tsx'
-import { Attempts } from './Attempts.tsx'
+import { InFlightMessageList } from '../InFlight.tsx'
+import { InvariantStatusIcon } from '../PropertyIcon.tsx'
+import { ChallengeAttemptList } from './Attempts.tsx'
 import styles from './ChallengePane.module.css'
 
 /** The menu labels of the actions on a message in flight. */
@@ -36,7 +36,7 @@ export function ChallengePane() {
     if (goal !== undefined && tree !== undefined) useView.getState().showPane('Goal')
   }, [goal, tree])
   if (opened === undefined || goal === undefined) return null
-  const now = evaluateChallengeAttempt(opened, opened.branch) as ChallengeAttempt
+  const attempt = evaluateChallengeAttempt(opened, opened.branch) as ChallengeAttempt
   const attempts = listChallengeAttempts(opened)
   return (
     <section className={styles.pane} aria-label="Challenge" data-projected={presenting || undefined}>
@@ -44,30 +44,32 @@ export function ChallengePane() {
         <h2 className={styles.goal}>{goal.says}</h2>
         <p className={styles.allowed}>At the end of the run, this must be true:</p>
         <ul className={styles.conditions} aria-label="Conditions to meet by the end of the run">
-          {now.parts.map(({ says, met }) => {
-            const state = met ? 'holds' : now.isOver ? 'violated' : 'pending'
+          {attempt.parts.map(({ says, met }) => {
+            const state = met ? 'holds' : attempt.isOver ? 'violated' : 'pending'
             return (
               <li key={says} data-met={met} className={styles[state]}>
-                <PropertyIcon state={state} />
+                <InvariantStatusIcon state={state} />
                 {says}
-                <b>{WORDS[state]}</b>
+                <b>{STATUS_LABELS[state]}</b>
               </li>
             )
           })}
         </ul>
         <p className={styles.outcome} role="status">
-          {now.met ? solvedWords(now, opened.scenario) : now.isOver && 'This attempt does not reach the goal.'}
+          {attempt.met
+            ? describeSolution(attempt, opened.scenario)
+            : attempt.isOver && 'This attempt does not reach the goal.'}
         </p>
-        {!now.met && !now.isOver && <Allowed allowed={opened.scenario.allowed} presenting={presenting} />}
+        {!attempt.met && !attempt.isOver && <AllowedMoves allowed={opened.scenario.allowed} presenting={presenting} />}
       </div>
-      {attempts.length > 0 && <Attempts opened={opened} attempts={attempts} />}
-      <Help opened={opened} attempts={attempts} />
+      {attempts.length > 0 && <ChallengeAttemptList opened={opened} attempts={attempts} />}
+      <ChallengeHelp opened={opened} attempts={attempts} />
     </section>
   )
 }
 
 /** Describes the allowed moves, and lists the in-flight messages so that the user can act on them here. */
-function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; presenting: boolean }) {
+function AllowedMoves({ allowed = [], presenting }: { allowed?: Scenario['allowed']; presenting: boolean }) {
   if (allowed.length === 0) return null
   const items = allowed.flatMap(({ do: verb }) => MESSAGE_ACTIONS[verb] ?? []).map((item) => `“${item}”`)
   return (
@@ -79,7 +81,7 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
             Step forward until the message is in flight. Then click the message and choose {items.join(' or ')}.
           </p>
           <p className={styles.flying}>
-            In flight: <InFlight />
+            In flight: <InFlightMessageList />
           </p>
         </>
       )}
@@ -87,11 +89,11 @@ function Allowed({ allowed = [], presenting }: { allowed?: Scenario['allowed']; 
   )
 }
 
-const WORDS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
+const STATUS_LABELS = { holds: 'met', violated: 'not met', pending: 'needs a move' } as const
 
 /** Describes how many moves the solution took, and whether fewer moves are enough. */
-function solvedWords({ moves, isSampleSolution }: ChallengeAttempt, { solution }: Scenario): string {
-  const count = (deed: number) => (deed === 1 ? 'one move' : `${deed} moves`)
+function describeSolution({ moves, isSampleSolution }: ChallengeAttempt, { solution }: Scenario): string {
+  const count = (moveCount: number) => (moveCount === 1 ? 'one move' : `${moveCount} moves`)
   if (isSampleSolution) return `This sample solution takes ${count(moves.length)}.`
   const solved = `Solved in ${count(moves.length)}`
   if (solution === undefined) return `${solved}.`
@@ -101,7 +103,7 @@ function solvedWords({ moves, isSampleSolution }: ChallengeAttempt, { solution }
 }
 
 /** Shows the hints one at a time, and the buttons that restart the challenge or show a solution. */
-function Help({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
+function ChallengeHelp({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
   const { goal, hints = [], solution } = opened.scenario
   const name = goal?.says ?? ''
   const taken = useHintStore((state) => state.taken[name] ?? 0)

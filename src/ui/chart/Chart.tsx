@@ -1,21 +1,27 @@
 import { type KeyboardEvent, type PointerEvent, useMemo, useRef, useState } from 'react'
-import { pointIn } from '../pointIn.ts'
-import { textWidth } from '../timeline/measureText.ts'
-import { useFonts } from '../timeline/useFonts.ts'
-import { useSize } from '../useSize.ts'
+import { getPointerPosition } from '../pointIn.ts'
+import { measureTextWidth } from '../timeline/measureText.ts'
+import { useFontsLoaded } from '../timeline/useFonts.ts'
+import { useElementSize } from '../useSize.ts'
 import styles from './Chart.module.css'
-import { Drawing } from './Drawing.tsx'
-import { layOut } from './layout.ts'
-import { PAGE } from './palette.ts'
-import { describe, type Picture, valueText } from './picture.ts'
-import type { Layout } from './placed.ts'
-import { keyedReading, nearestReading, type Reading, readingsOf, readingText } from './probe.ts'
+import { ChartSvg } from './Drawing.tsx'
+import { layOutChart } from './layout.ts'
+import { THEMED_CHART_PALETTE } from './palette.ts'
+import { type ChartModel, describeChart, formatAxisValue } from './picture.ts'
+import type { ChartLayout } from './placed.ts'
+import {
+  type ChartReading,
+  findNearestReading,
+  formatChartReading,
+  getChartReadings,
+  getReadingIndexForKey,
+} from './probe.ts'
 
 /** A chart at least this wide uses a larger font, so that it is readable from the back of a lecture hall. */
-const WIDE_px = 940
+const LARGE_FONT_MIN_WIDTH_px = 940
 
 /** An x value that the user selects on the chart by dragging or with the arrow keys. */
-export interface Choice {
+export interface ChartSelection {
   /** The selected value. Must be the x of a point on a curve. */
   readonly x: number
   choose(x: number): void
@@ -27,76 +33,76 @@ export interface Choice {
  * @param height The height in pixels.
  * @param small Uses the compact style for the sidebar.
  */
-export function Chart({
+export function InteractiveChart({
   chart,
   height,
   small = false,
   choice,
 }: {
-  chart: Picture
+  chart: ChartModel
   height: number
   small?: boolean
-  choice?: Choice | undefined
+  choice?: ChartSelection | undefined
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const width = useSize(box)?.width || 640
-  const fonts = useFonts()
-  const fontSize = !small && width >= WIDE_px ? 15 : 13
+  const width = useElementSize(box)?.width || 640
+  const fonts = useFontsLoaded()
+  const fontSize = !small && width >= LARGE_FONT_MIN_WIDTH_px ? 15 : 13
   const layout = useMemo(
     () =>
-      layOut(chart, {
+      layOutChart(chart, {
         width,
         height,
         fontSize,
         small,
-        measure: (text) => textWidth(text, `600 ${fontSize}px Inter`, fonts),
+        measure: (text) => measureTextWidth(text, `600 ${fontSize}px Inter`, fonts),
       }),
     [chart, width, height, fontSize, small, fonts],
   )
   return (
     <div ref={box} className={styles.chart} style={{ height }}>
-      <svg width={width} height={height} role="img" aria-label={describe(chart)}>
-        <Drawing chart={chart} layout={layout} fontSize={fontSize} small={small} palette={PAGE} />
+      <svg width={width} height={height} role="img" aria-label={describeChart(chart)}>
+        <ChartSvg chart={chart} layout={layout} fontSize={fontSize} small={small} palette={THEMED_CHART_PALETTE} />
       </svg>
-      <Probe chart={chart} layout={layout} width={width} choice={choice} />
+      <ChartCrosshair chart={chart} layout={layout} width={width} choice={choice} />
     </div>
   )
 }
 
 /** Shows a vertical line at the nearest data point and a tooltip with the values of the curves there. */
-function Probe({
+function ChartCrosshair({
   chart,
   layout,
   width,
   choice,
 }: {
-  chart: Picture
-  layout: Layout
+  chart: ChartModel
+  layout: ChartLayout
   width: number
-  choice: Choice | undefined
+  choice: ChartSelection | undefined
 }) {
   const [at, setAt] = useState<number>()
-  const readings = useMemo(() => readingsOf(chart), [chart])
+  const readings = useMemo(() => getChartReadings(chart), [chart])
   const { area, x } = layout
   if (readings.length === 0) return null
   // Clamp the index, because the chart may have fewer points than when the index was set.
-  const index = choice ? nearestReading(readings, x.at(choice.x), x.at) : Math.min(at ?? 0, readings.length - 1)
-  const reading = readings[index] as Reading
-  const place = x.at(reading.x)
+  const index = choice ? findNearestReading(readings, x.at(choice.x), x.at) : Math.min(at ?? 0, readings.length - 1)
+  const reading = readings[index] as ChartReading
+  const crosshairX = x.at(reading.x)
 
-  const go = (to: number) => {
-    if (choice) choice.choose((readings[to] as Reading).x)
+  const selectReading = (to: number) => {
+    if (choice) choice.choose((readings[to] as ChartReading).x)
     else setAt(to)
   }
-  const point = (event: PointerEvent<HTMLElement>) => {
+  const handlePointer = (event: PointerEvent<HTMLElement>) => {
     if (choice && event.buttons === 0) return
-    go(nearestReading(readings, pointIn(event).x + area.left, x.at))
+    selectReading(findNearestReading(readings, getPointerPosition(event).x + area.left, x.at))
   }
-  const press = (event: KeyboardEvent) => {
-    const to = keyedReading(event.key, index, readings.length)
+  const handleKeyDown = (event: KeyboardEvent) => {
+    const to = getReadingIndexForKey(event.key, index, readings.length)
     if (to === undefined || event.ctrlKey || event.altKey || event.metaKey) return
     event.preventDefault()
-    go(to)
+    selectReading(to)
   }
   return (
     <>
@@ -114,34 +120,36 @@ function Probe({
         aria-valuemin={0}
         aria-valuemax={readings.length - 1}
         aria-valuenow={index}
-        aria-valuetext={readingText(chart, reading)}
-        onPointerMove={point}
-        onPointerDown={point}
+        aria-valuetext={formatChartReading(chart, reading)}
+        onPointerMove={handlePointer}
+        onPointerDown={handlePointer}
         onPointerLeave={() => setAt(undefined)}
         onFocus={() => setAt((old) => old ?? 0)}
         onBlur={() => setAt(undefined)}
-        onKeyDown={press}
+        onKeyDown={handleKeyDown}
       />
       {at !== undefined && !choice && (
         <>
           <div
             className={styles.hair}
-            style={{ left: place, top: area.top, height: Math.max(0, area.bottom - area.top) }}
+            style={{ left: crosshairX, top: area.top, height: Math.max(0, area.bottom - area.top) }}
           />
           <dl
             className={styles.tip}
             style={
-              place < width / 2 ? { left: place + 12, top: area.top } : { right: width - place + 12, top: area.top }
+              crosshairX < width / 2
+                ? { left: crosshairX + 12, top: area.top }
+                : { right: width - crosshairX + 12, top: area.top }
             }
           >
             <div>
               <dt>{chart.x.label}</dt>
-              <dd>{valueText(chart.x, reading.x)}</dd>
+              <dd>{formatAxisValue(chart.x, reading.x)}</dd>
             </div>
             {reading.values.map(({ name, y }) => (
               <div key={name}>
                 <dt>{name}</dt>
-                <dd>{valueText(chart.y, y)}</dd>
+                <dd>{formatAxisValue(chart.y, y)}</dd>
               </div>
             ))}
           </dl>

@@ -1,25 +1,25 @@
 import { Download } from 'lucide-react'
 import { useState } from 'react'
 import { Button } from '../Button.tsx'
-import { download } from '../download.ts'
-import { Chart, type Choice } from './Chart.tsx'
+import { downloadFile } from '../download.ts'
+import { type ChartSelection, InteractiveChart } from './Chart.tsx'
 import styles from './ChartFigure.module.css'
 import { ChartTable } from './ChartTable.tsx'
-import { type Picture, sourceLines } from './picture.ts'
-import { standaloneSvg } from './standalone.tsx'
+import { type ChartModel, formatChartSources } from './picture.ts'
+import { exportChartSvg } from './standalone.tsx'
 
 /** A chart with its title, its sources, a table view and an SVG download button. */
-export function ChartFigure({
+export function ChartPanel({
   chart,
   height,
   fileName,
   choice,
 }: {
-  chart: Picture
+  chart: ChartModel
   height: number
   /** The name of the downloaded file, without the extension. */
   fileName: string
-  choice?: Choice
+  choice?: ChartSelection
 }) {
   const [asTable, setAsTable] = useState(false)
   const isEmpty = chart.curves.every(({ points }) => points.length === 0)
@@ -36,23 +36,23 @@ export function ChartFigure({
           aria-label={`Download ${chart.title} as SVG`}
           title="Download as SVG"
           disabled={isEmpty}
-          onClick={() => download(`${fileName}.svg`, 'image/svg+xml', standaloneSvg(chart))}
+          onClick={() => downloadFile(`${fileName}.svg`, 'image/svg+xml', exportChartSvg(chart))}
         >
           <Download size={16} aria-hidden="true" />
           SVG
         </Button>
       </div>
       <div className={styles.body} style={{ height }}>
-        {asTable ? <ChartTable chart={chart} /> : <Chart chart={chart} height={height} choice={choice} />}
+        {asTable ? <ChartTable chart={chart} /> : <InteractiveChart chart={chart} height={height} choice={choice} />}
       </div>
-      <Sources chart={chart} />
+      <SourceCaption chart={chart} />
     </figure>
   )
 }
 
 /** Cites the sources of the dashed reference curves. */
-function Sources({ chart }: { chart: Picture }) {
-  const lines = sourceLines(chart)
+function SourceCaption({ chart }: { chart: ChartModel }) {
+  const lines = formatChartSources(chart)
   if (lines.length === 0) return null
   return <figcaption className={styles.sources}>{lines.join(' ')}</figcaption>
 }

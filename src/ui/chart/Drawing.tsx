@@ -1,44 +1,44 @@
 import { line } from 'd3-shape'
-import { dashes, markPath } from './marks.ts'
-import { FONT, type Palette } from './palette.ts'
-import type { Curve, Picture } from './picture.ts'
-import type { Label, Layout, PlacedCurve, PlacedPoint } from './placed.ts'
+import { getDashPattern, getMarkerPath } from './marks.ts'
+import { CHART_FONT_FAMILY, type ChartPalette } from './palette.ts'
+import type { ChartCurve, ChartModel } from './picture.ts'
+import type { ChartLabel, ChartLayout, PlacedChartCurve, PlacedChartPoint } from './placed.ts'
 
 /** A curve with more points has no markers, because they would hide the line. */
-const MOST_MARKS = 40
+const MAX_MARKERS = 40
 
 /** Draws a chart as SVG. All styles are attributes, so the chart looks the same in an exported file. */
-export function Drawing({
+export function ChartSvg({
   chart,
   layout,
   fontSize,
   small = false,
   palette,
 }: {
-  chart: Picture
-  layout: Layout
+  chart: ChartModel
+  layout: ChartLayout
   fontSize: number
   small?: boolean
-  palette: Palette
+  palette: ChartPalette
 }) {
   // Reference curves (published or theoretical values) are thin and dashed, and are drawn on top of the measured
   // curves.
-  const order = [...layout.curves].sort((a, b) => rank(a.curve) - rank(b.curve))
+  const order = [...layout.curves].sort((a, b) => getZOrder(a.curve) - getZOrder(b.curve))
   return (
-    <g fontFamily={FONT} fontSize={fontSize} strokeLinejoin="round" strokeLinecap="butt">
+    <g fontFamily={CHART_FONT_FAMILY} fontSize={fontSize} strokeLinejoin="round" strokeLinecap="butt">
       <Axes chart={chart} layout={layout} fontSize={fontSize} small={small} palette={palette} />
       {order.map((placed) => (
         <CurveShape key={placed.curve.name} placed={placed} layout={layout} small={small} palette={palette} />
       ))}
       {layout.labels.map((label) => (
-        <Name key={label.curve.name} label={label} palette={palette} />
+        <CurveLabel key={label.curve.name} label={label} palette={palette} />
       ))}
     </g>
   )
 }
 
 /** The drawing order, from back to front: bars, lines of earlier runs, current lines, reference lines. */
-function rank({ shape, pale, tone }: Curve): number {
+function getZOrder({ shape, pale, tone }: ChartCurve): number {
   if (shape === 'bars') return 0
   return pale ? 1 : tone === 'reference' ? 3 : 2
 }
@@ -50,11 +50,11 @@ function Axes({
   small,
   palette,
 }: {
-  chart: Picture
-  layout: Layout
+  chart: ChartModel
+  layout: ChartLayout
   fontSize: number
   small: boolean
-  palette: Palette
+  palette: ChartPalette
 }) {
   const { left, right, top, bottom } = area
   return (
@@ -95,7 +95,7 @@ function Axes({
   )
 }
 
-const path = line<PlacedPoint>()
+const path = line<PlacedChartPoint>()
   .x(({ x }) => x)
   .y(({ y }) => y)
 
@@ -105,10 +105,10 @@ function CurveShape({
   small,
   palette,
 }: {
-  placed: PlacedCurve
-  layout: Layout
+  placed: PlacedChartCurve
+  layout: ChartLayout
   small: boolean
-  palette: Palette
+  palette: ChartPalette
 }) {
   const opacity = curve.pale ? 0.45 : undefined
   if (curve.shape === 'bars') {
@@ -142,7 +142,7 @@ function CurveShape({
         y2={area.bottom}
         stroke={stroke}
         strokeWidth={1.75}
-        strokeDasharray={dashes(curve.mark)}
+        strokeDasharray={getDashPattern(curve.mark)}
         opacity={opacity}
         data-curve={curve.name}
       />
@@ -155,20 +155,28 @@ function CurveShape({
         fill="none"
         stroke={stroke}
         strokeWidth={isReference || curve.pale || curve.tone === 'plain' ? 1.75 : small ? 2.5 : 3}
-        strokeDasharray={isReference ? dashes(curve.mark) : undefined}
+        strokeDasharray={isReference ? getDashPattern(curve.mark) : undefined}
       />
-      {!small && points.length <= MOST_MARKS && <Marks curve={curve} points={points} palette={palette} />}
+      {!small && points.length <= MAX_MARKERS && <PointMarkers curve={curve} points={points} palette={palette} />}
     </g>
   )
 }
 
 /** Draws the markers of a line. Markers of earlier runs are hollow, and markers of reference curves are transparent. */
-function Marks({ curve, points, palette }: { curve: Curve; points: readonly PlacedPoint[]; palette: Palette }) {
+function PointMarkers({
+  curve,
+  points,
+  palette,
+}: {
+  curve: ChartCurve
+  points: readonly PlacedChartPoint[]
+  palette: ChartPalette
+}) {
   const fill = curve.tone === 'reference' ? 'none' : curve.pale ? palette.paper : palette.line[curve.tone]
   return points.map(({ x, y }, i) => (
     <path
       key={i}
-      d={markPath(curve.mark)}
+      d={getMarkerPath(curve.mark)}
       transform={`translate(${x} ${y})`}
       fill={fill}
       stroke={palette.line[curve.tone]}
@@ -178,11 +186,19 @@ function Marks({ curve, points, palette }: { curve: Curve; points: readonly Plac
 }
 
 /** Draws a curve's name, with a halo in the background color so that lines do not cross the text. */
-function Name({ label: { curve, x, y, anchor, swatchX, markerX }, palette }: { label: Label; palette: Palette }) {
+function CurveLabel({
+  label: { curve, x, y, anchor, swatchX, markerX },
+  palette,
+}: {
+  label: ChartLabel
+  palette: ChartPalette
+}) {
   return (
     <g>
-      {swatchX !== undefined && <Sign curve={curve} x={swatchX} y={y} palette={palette} />}
-      {markerX !== undefined && <Marks curve={curve} points={[{ x: markerX, y, point: [0, 0] }]} palette={palette} />}
+      {swatchX !== undefined && <LegendSwatch curve={curve} x={swatchX} y={y} palette={palette} />}
+      {markerX !== undefined && (
+        <PointMarkers curve={curve} points={[{ x: markerX, y, point: [0, 0] }]} palette={palette} />
+      )}
       <text
         x={x}
         y={y}
@@ -201,7 +217,7 @@ function Name({ label: { curve, x, y, anchor, swatchX, markerX }, palette }: { l
 }
 
 /** Draws a sample of a curve's style next to its name in the legend. */
-function Sign({ curve, x, y, palette }: { curve: Curve; x: number; y: number; palette: Palette }) {
+function LegendSwatch({ curve, x, y, palette }: { curve: ChartCurve; x: number; y: number; palette: ChartPalette }) {
   if (curve.shape === 'bars') {
     return (
       <rect
@@ -225,9 +241,9 @@ function Sign({ curve, x, y, palette }: { curve: Curve; x: number; y: number; pa
         y2={y}
         stroke={palette.line[curve.tone]}
         strokeWidth={1.75}
-        strokeDasharray={curve.tone === 'reference' ? dashes(curve.mark) : undefined}
+        strokeDasharray={curve.tone === 'reference' ? getDashPattern(curve.mark) : undefined}
       />
-      <Marks curve={curve} points={[{ x: x + 12, y, point: [0, 0] }]} palette={palette} />
+      <PointMarkers curve={curve} points={[{ x: x + 12, y, point: [0, 0] }]} palette={palette} />
     </g>
   )
 }

@@ -1,85 +1,90 @@
-import { type Curve, isUpright } from './picture.ts'
-import type { Area, Label, PlacedCurve, PlacedPoint, Room } from './placed.ts'
+import { type ChartCurve, isVerticalLine } from './picture.ts'
+import type { ChartLabel, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './placed.ts'
 
 /** The margins that the curve labels need, and a function that positions the labels once the curves are laid out. */
-export interface LabelPlan {
+export interface ChartLabelLayout {
   readonly margins: {
     readonly right: number
     readonly top: number
     /** The part of `top` that lies directly above the curves and below the y axis title. */
     readonly over: number
   }
-  place(curves: readonly PlacedCurve[], area: Area): readonly Label[]
+  place(curves: readonly PlacedChartCurve[], area: PlotArea): readonly ChartLabel[]
 }
 
 /** The maximum fraction of the chart's width for labels at the ends of the lines. */
-const MOST_BESIDE = 0.34
+const MAX_LABEL_SHARE = 0.34
 /** A narrow chart needs more of its width for the lines. */
-const MOST_BESIDE_NARROW = 0.26
+const MAX_LABEL_SHARE_NARROW = 0.26
 const NARROW_px = 480
 
 /** Width of a legend swatch plus the gap before its label, in pixels. */
-const SIGN = 30
+const SWATCH_WIDTH = 30
 /** Width of a marker plus the gap before its label, in pixels. */
-const MARK = 16
-const KEY_GAP = 18
+const MARKER_WIDTH = 16
+const LEGEND_GAP = 18
 
 /**
  * Places labels at the ends of their lines if they fit, and otherwise in a legend above the chart. A chart with bars
  * always uses the legend, because bars have no end and labels at line ends would overlap the bars.
  */
-export function placeLabels(curves: readonly Curve[], room: Room, left: number): LabelPlan {
-  const { width, height, fontSize, small, measure } = room
+export function placeChartLabels(
+  curves: readonly ChartCurve[],
+  options: ChartLayoutOptions,
+  left: number,
+): ChartLabelLayout {
+  const { width, height, fontSize, small, measure } = options
   const row = fontSize * 1.45
-  const named = curves.filter((curve) => !isUpright(curve) && curve.points.length > 0)
-  const uprights = curves.filter(isUpright)
+  const named = curves.filter((curve) => !isVerticalLine(curve) && curve.points.length > 0)
+  const verticalLines = curves.filter(isVerticalLine)
   const bars = named.filter(({ shape }) => shape === 'bars')
   const lines = named.filter(({ shape }) => shape === 'line')
-  const over = row * uprights.length
+  const over = row * verticalLines.length
   if (small) {
     return {
       margins: { right: 12, top: over, over },
-      place: (placed, area) => onCurves(placed, area, row, measure),
+      place: (placed, area) => placeLabelsOnCurves(placed, area, row, measure),
     }
   }
-  const beside = Math.max(0, ...lines.map(({ name }) => measure(name)))
-  const most = width < NARROW_px ? MOST_BESIDE_NARROW : MOST_BESIDE
-  const fits = bars.length === 0 && beside + MARK + 16 <= width * most && lines.length * row <= height * 0.6
-  const keyed = [...(bars.length > 1 || lines.length > 0 ? bars : []), ...(fits ? [] : lines)]
-  const key = keyRows(keyed, width - left, measure)
-  const rows = 1 + Math.max(-1, ...key.map((entry) => entry.row))
+  const widestLabel = Math.max(0, ...lines.map(({ name }) => measure(name)))
+  const maxShare = width < NARROW_px ? MAX_LABEL_SHARE_NARROW : MAX_LABEL_SHARE
+  const fits =
+    bars.length === 0 && widestLabel + MARKER_WIDTH + 16 <= width * maxShare && lines.length * row <= height * 0.6
+  const legendCurves = [...(bars.length > 1 || lines.length > 0 ? bars : []), ...(fits ? [] : lines)]
+  const legend = layOutLegend(legendCurves, width - left, measure)
+  const rows = 1 + Math.max(-1, ...legend.map((entry) => entry.row))
   return {
-    margins: { right: fits && lines.length > 0 ? beside + MARK + 16 : 14, top: over + rows * row, over },
+    margins: { right: fits && lines.length > 0 ? widestLabel + MARKER_WIDTH + 16 : 14, top: over + rows * row, over },
     place: (placed, area) => [
-      ...key.map(
-        ({ curve, x, row: at }): Label => ({
+      ...legend.map(
+        ({ curve, x, row: at }): ChartLabel => ({
           curve,
-          x: left + x + SIGN,
+          x: left + x + SWATCH_WIDTH,
           y: (at + 0.5) * row,
           anchor: 'start',
           swatchX: left + x,
         }),
       ),
-      ...(fits ? atEnds(placed, area, row) : []),
-      ...uprightNames(placed, area, row, measure),
+      ...(fits ? placeLabelsAtEnds(placed, area, row) : []),
+      ...placeVerticalLineLabels(placed, area, row, measure),
     ],
   }
 }
 
 /** Lays out the legend entries from left to right, wrapping into rows. */
-function keyRows(curves: readonly Curve[], width: number, measure: (text: string) => number) {
+function layOutLegend(curves: readonly ChartCurve[], width: number, measure: (text: string) => number) {
   let [x, row] = [0, 0]
   return curves.map((curve) => {
-    const needed = SIGN + measure(curve.name)
+    const needed = SWATCH_WIDTH + measure(curve.name)
     if (x > 0 && x + needed > width) [x, row] = [0, row + 1]
-    const place = { curve, x, row }
-    x += needed + KEY_GAP
-    return place
+    const position = { curve, x, row }
+    x += needed + LEGEND_GAP
+    return position
   })
 }
 
 /** Places each label next to the last point of its line, and moves labels apart where lines end close together. */
-function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[] {
+function placeLabelsAtEnds(placed: readonly PlacedChartCurve[], area: PlotArea, row: number): ChartLabel[] {
   const ends = placed
     .filter(({ curve, isVertical }) => !isVertical && curve.shape === 'line')
     .flatMap(({ curve, points }) => {
@@ -87,7 +92,7 @@ function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[
       return last === undefined ? [] : [{ curve, x: last.x + 10, y: last.y }]
     })
     .sort((a, b) => a.y - b.y)
-  const ys = spread(
+  const ys = spreadPositions(
     ends.map(({ y }) => y),
     row,
     area.bottom,
@@ -96,18 +101,18 @@ function atEnds(placed: readonly PlacedCurve[], area: Area, row: number): Label[
   const marked = ends.length > 2
   // A label that has a marker, or was moved near the end of another line, goes to the right edge, where it covers
   // nothing.
-  return ends.map(({ curve, x, y }, i): Label => {
+  return ends.map(({ curve, x, y }, i): ChartLabel => {
     const at = ys[i] as number
     const from = marked || Math.abs(at - y) > row ? area.right + 10 : x
     if (!marked) return { curve, x: from, y: at, anchor: 'start' }
-    return { curve, x: from + MARK, y: at, anchor: 'start', markerX: from + MARK / 2 - 3 }
+    return { curve, x: from + MARKER_WIDTH, y: at, anchor: 'start', markerX: from + MARKER_WIDTH / 2 - 3 }
   })
 }
 
 /** Moves sorted positions until they are at least `gap` apart and none is greater than `lowest`, the bottom edge. */
-export function spread(places: readonly number[], gap: number, lowest: number): number[] {
+export function spreadPositions(positions: readonly number[], gap: number, lowest: number): number[] {
   const result: number[] = []
-  for (const place of places) result.push(Math.max(place, (result.at(-1) ?? Number.NEGATIVE_INFINITY) + gap))
+  for (const position of positions) result.push(Math.max(position, (result.at(-1) ?? Number.NEGATIVE_INFINITY) + gap))
   for (let i = result.length - 1, limit = lowest; i >= 0 && (result[i] as number) > limit; i--) {
     result[i] = limit
     limit -= gap
@@ -116,11 +121,16 @@ export function spread(places: readonly number[], gap: number, lowest: number): 
 }
 
 /** Places the labels of a small chart on their curves: below the point at `labelAt`, or else above the last point. */
-function onCurves(placed: readonly PlacedCurve[], area: Area, row: number, measure: (text: string) => number): Label[] {
+function placeLabelsOnCurves(
+  placed: readonly PlacedChartCurve[],
+  area: PlotArea,
+  row: number,
+  measure: (text: string) => number,
+): ChartLabel[] {
   const names = placed
     .filter(({ isVertical }) => !isVertical)
-    .flatMap(({ curve, points }): Label[] => {
-      const at = nearest(points, curve.labelAt)
+    .flatMap(({ curve, points }): ChartLabel[] => {
+      const at = findNearestPoint(points, curve.labelAt)
       if (at === undefined) return []
       const width = measure(curve.name)
       const left = (x: number) => Math.max(area.left + 4, Math.min(area.right + 8 - width, x))
@@ -135,27 +145,27 @@ function onCurves(placed: readonly PlacedCurve[], area: Area, row: number, measu
             },
           ]
     })
-  return [...names, ...uprightNames(placed, area, row, measure)]
+  return [...names, ...placeVerticalLineLabels(placed, area, row, measure)]
 }
 
-function nearest(points: readonly PlacedPoint[], x: number | undefined): PlacedPoint | undefined {
+function findNearestPoint(points: readonly PlacedChartPoint[], x: number | undefined): PlacedChartPoint | undefined {
   if (x === undefined) return points.at(-1)
-  return points.reduce<PlacedPoint | undefined>(
+  return points.reduce<PlacedChartPoint | undefined>(
     (best, one) => (best === undefined || Math.abs(one.point[0] - x) < Math.abs(best.point[0] - x) ? one : best),
     undefined,
   )
 }
 
 /** Places the label of each vertical line above the line's top end, each in its own row. */
-function uprightNames(
-  placed: readonly PlacedCurve[],
-  area: Area,
+function placeVerticalLineLabels(
+  placed: readonly PlacedChartCurve[],
+  area: PlotArea,
   row: number,
   measure: (text: string) => number,
-): Label[] {
+): ChartLabel[] {
   return placed
     .filter(({ isVertical }) => isVertical)
-    .map(({ curve, points }, i): Label => {
+    .map(({ curve, points }, i): ChartLabel => {
       const half = measure(curve.name) / 2
       const x = Math.max(area.left + half, Math.min(area.right - half, points[0]?.x ?? area.left))
       return { curve, x, y: area.top - row * (i + 0.55), anchor: 'middle' }

@@ -1,51 +1,56 @@
-import { placeLabels } from './labels.ts'
-import { drawable, isUpright, type Picture } from './picture.ts'
-import type { Area, Layout, PlacedCurve, PlacedPoint, Room } from './placed.ts'
-import { type Ends, scaleOf } from './scales.ts'
+import { placeChartLabels } from './labels.ts'
+import { type ChartModel, filterPlottablePoints, isVerticalLine } from './picture.ts'
+import type { ChartLayout, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './placed.ts'
+import { type AxisScaleOptions, createAxisScale } from './scales.ts'
 
 /** The fraction of the distance between two consecutive integers that the bars fill. */
 const BAR_SHARE = 0.82
 
 /** Computes the pixel positions of a chart's axes, curves and labels. */
-export function layOut(picture: Picture, room: Room): Layout {
-  const { width, height, fontSize, small } = room
-  const curves = picture.curves.map((curve) => ({
+export function layOutChart(chart: ChartModel, options: ChartLayoutOptions): ChartLayout {
+  const { width, height, fontSize, small } = options
+  const curves = chart.curves.map((curve) => ({
     ...curve,
-    points: drawable(curve.points, picture.x, picture.y),
+    points: filterPlottablePoints(curve.points, chart.x, chart.y),
   }))
-  const flat = curves.filter((curve) => !isUpright(curve))
+  const nonVertical = curves.filter((curve) => !isVerticalLine(curve))
   const yCount = small ? 1 : Math.max(2, Math.floor(height / 76))
-  const yEnds: Ends = { zero: true, round: true, written: small ? 2 : undefined }
-  const ys = flat.flatMap(({ points }) => points.map(([, y]) => y))
+  const yEnds: AxisScaleOptions = { zero: true, round: true, written: small ? 2 : undefined }
+  const ys = nonVertical.flatMap(({ points }) => points.map(([, y]) => y))
   // The y tick labels do not depend on the axis length, so they can be measured first to get the left margin.
-  const yTexts = scaleOf(picture.y, ys, [1, 0], yCount, yEnds).ticks.map(({ text }) => room.measure(text))
+  const yTexts = createAxisScale(chart.y, ys, [1, 0], yCount, yEnds).ticks.map(({ text }) => options.measure(text))
   const left = Math.ceil(Math.max(16, ...yTexts)) + 10
-  const labels = placeLabels(curves, room, left)
-  const area: Area = {
+  const labels = placeChartLabels(curves, options, left)
+  const area: PlotArea = {
     left,
     right: width - labels.margins.right,
     top: labels.margins.top + (small ? fontSize : fontSize * 2),
     bottom: height - (small ? fontSize + 8 : fontSize * 2 + 18),
   }
   const bars = curves.filter(({ shape }) => shape === 'bars')
-  const most = picture.x.scale === 'linear' && bars.length === 0 ? 10 : 20
-  const xCount = small ? 4 : Math.max(2, Math.min(most, Math.floor((area.right - area.left) / (fontSize * 4.4))))
+  const maxTicks = chart.x.scale === 'linear' && bars.length === 0 ? 10 : 20
+  const xCount = small ? 4 : Math.max(2, Math.min(maxTicks, Math.floor((area.right - area.left) / (fontSize * 4.4))))
   const xs = curves.flatMap(({ points }) => points.map(([x]) => x))
   // Use integer ticks if all x values are integers, such as node counts. A bar chart uses them even before it has data.
-  const whole = xs.length + bars.length > 0 && flat.every(({ points }) => points.every(([x]) => Number.isInteger(x)))
-  const xEnds: Ends = { margin: bars.length > 0 ? 0.6 : 0, whole, written: small ? 3 : undefined }
-  const x = scaleOf(picture.x, xs, [area.left, area.right], xCount, xEnds)
-  const y = scaleOf(picture.y, ys, [area.bottom, area.top], yCount, yEnds)
+  const hasIntegerX =
+    xs.length + bars.length > 0 && nonVertical.every(({ points }) => points.every(([x]) => Number.isInteger(x)))
+  const xEnds: AxisScaleOptions = {
+    margin: bars.length > 0 ? 0.6 : 0,
+    whole: hasIntegerX,
+    written: small ? 3 : undefined,
+  }
+  const x = createAxisScale(chart.x, xs, [area.left, area.right], xCount, xEnds)
+  const y = createAxisScale(chart.y, ys, [area.bottom, area.top], yCount, yEnds)
   // On a logarithmic axis the distance between integers shrinks, so bars get a fixed width.
-  const unit = picture.x.scale === 'linear' ? x.at(1) - x.at(0) : fontSize
+  const unit = chart.x.scale === 'linear' ? x.at(1) - x.at(0) : fontSize
   const band = unit * BAR_SHARE
   const barWidth = Math.max(1, band / Math.max(1, bars.length))
-  const placed = curves.map((curve): PlacedCurve => {
+  const placed = curves.map((curve): PlacedChartCurve => {
     const all = curve.points.map((point) => ({ x: x.at(point[0]), y: y.at(point[1]), point }))
     return {
       curve,
-      points: curve.shape === 'bars' ? all : thinned(all),
-      isVertical: isUpright(curve),
+      points: curve.shape === 'bars' ? all : downsample(all),
+      isVertical: isVerticalLine(curve),
       bar: { width: barWidth, offset: bars.indexOf(curve) * barWidth - band / 2 },
     }
   })
@@ -54,12 +59,12 @@ export function layOut(picture: Picture, room: Room): Layout {
 }
 
 /** A curve with more points than this is downsampled. */
-const MANY = 1000
+const MAX_POINTS = 1000
 
 /** Keeps only the highest and the lowest point in each pixel column. The resulting line covers the same pixels. */
-function thinned(points: readonly PlacedPoint[]): readonly PlacedPoint[] {
-  if (points.length <= MANY) return points
-  const columns = new Map<number, { low: PlacedPoint; high: PlacedPoint }>()
+function downsample(points: readonly PlacedChartPoint[]): readonly PlacedChartPoint[] {
+  if (points.length <= MAX_POINTS) return points
+  const columns = new Map<number, { low: PlacedChartPoint; high: PlacedChartPoint }>()
   for (const point of points) {
     const key = Math.round(point.x)
     const column = columns.get(key)

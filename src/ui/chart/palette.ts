@@ -1,7 +1,7 @@
-import type { Tone } from './picture.ts'
+import type { CurveTone } from './picture.ts'
 
 /** The colors of a chart, as SVG attribute values. */
-export interface Palette {
+export interface ChartPalette {
   readonly paper: string
   readonly grid: string
   readonly axis: string
@@ -9,14 +9,14 @@ export interface Palette {
   readonly quiet: string
   readonly ink: string
   /** The stroke color of a curve, by tone. `fill` is the color of its bars. */
-  readonly line: Readonly<Record<Tone, string>>
-  readonly fill: Readonly<Record<Tone, string>>
+  readonly line: Readonly<Record<CurveTone, string>>
+  readonly fill: Readonly<Record<CurveTone, string>>
   /** The color of a curve's label, by tone. */
-  readonly text: Readonly<Record<Tone, string>>
+  readonly text: Readonly<Record<CurveTone, string>>
 }
 
 /** Builds a palette from the tokens in `tokens.css`. */
-function paletteOf(token: (name: string) => string): Palette {
+function createPalette(token: (name: string) => string): ChartPalette {
   const cat = (suffix: string) => ({
     'cat-2': token(`cat-2${suffix}`),
     'cat-3': token(`cat-3${suffix}`),
@@ -39,10 +39,10 @@ function paletteOf(token: (name: string) => string): Palette {
 }
 
 /** The palette that follows the page's current theme through CSS variables. */
-export const PAGE: Palette = paletteOf((name) => `var(--${name})`)
+export const THEMED_CHART_PALETTE: ChartPalette = createPalette((name) => `var(--${name})`)
 
 /** The light theme's colors, for exported charts. A test checks that they match `tokens.css`. */
-export const LIGHT_TOKENS: Readonly<Record<string, string>> = {
+export const LIGHT_THEME_COLORS: Readonly<Record<string, string>> = {
   paper: '#fff',
   line: '#dfe3e9',
   'line-2': '#b9c1cc',
@@ -60,7 +60,7 @@ export const LIGHT_TOKENS: Readonly<Record<string, string>> = {
   'cat-5-ink': '#4d4279',
 }
 
-export const LIGHT: Palette = paletteOf((name) => LIGHT_TOKENS[name] as string)
+export const LIGHT_CHART_PALETTE: ChartPalette = createPalette((name) => LIGHT_THEME_COLORS[name] as string)
 
 /** The UI font, with fallbacks for exported charts that are viewed without it. */
-export const FONT = 'Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", sans-serif'
+export const CHART_FONT_FAMILY = 'Inter, system-ui, -apple-system, "Segoe UI", Roboto, "Helvetica Neue", sans-serif'

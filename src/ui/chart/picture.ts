@@ -12,23 +12,23 @@ export interface ChartAxis {
   readonly text?: (value: number) => string
 }
 
-export type Point = readonly [x: number, y: number]
+export type ChartPoint = readonly [x: number, y: number]
 
 /**
  * The color of a curve: `now` is the accent color, `plain` is gray, and `reference` is dark and dashed. The category
  * colors are also distinguished by markers.
  */
-export type Tone = 'now' | 'plain' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'reference'
+export type CurveTone = 'now' | 'plain' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'reference'
 
 /** The tones to assign, in order, to curves that are compared in one chart. */
-export const TONES: readonly Tone[] = ['now', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
+export const CURVE_TONES: readonly CurveTone[] = ['now', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
 
-export interface Curve {
+export interface ChartCurve {
   /** The curve's label. Must be unique within the chart. */
   readonly name: string
-  readonly points: readonly Point[]
+  readonly points: readonly ChartPoint[]
   readonly shape: 'line' | 'bars'
-  readonly tone: Tone
+  readonly tone: CurveTone
   /** Selects the marker shape and, for a reference curve, the dash pattern. Can be the curve's index in the chart. */
   readonly mark: number
   /** Whether the curve comes from an earlier run and is drawn faded for comparison. */
@@ -42,32 +42,36 @@ export interface Curve {
 }
 
 /** The content of a chart: its title, axes and curves. */
-export interface Picture {
+export interface ChartModel {
   readonly title: string
   readonly x: ChartAxis
   readonly y: ChartAxis
-  readonly curves: readonly Curve[]
+  readonly curves: readonly ChartCurve[]
 }
 
 /**
  * Whether all points of a line have the same x. Such a line is drawn over the chart's full height, ignoring its y
  * values.
  */
-export function isUpright({ shape, points }: Curve): boolean {
+export function isVerticalLine({ shape, points }: ChartCurve): boolean {
   const [first] = points
   return shape === 'line' && first !== undefined && points.length > 1 && points.every(([x]) => x === first[0])
 }
 
 /** Returns the points that the axes can show: finite values, and only positive values on a logarithmic axis. */
-export function drawable(points: readonly Point[], x: ChartAxis, y: ChartAxis): readonly Point[] {
-  return points.filter(([a, b]) => fits(a, x) && fits(b, y))
+export function filterPlottablePoints(
+  points: readonly ChartPoint[],
+  x: ChartAxis,
+  y: ChartAxis,
+): readonly ChartPoint[] {
+  return points.filter(([a, b]) => isPlottable(a, x) && isPlottable(b, y))
 }
 
 /** The smallest value on a logarithmic axis. Smaller values are too close to floating-point underflow. */
-const LEAST_POSITIVE = 1e-300
+const MIN_LOG_VALUE = 1e-300
 
-function fits(value: number, axis: ChartAxis): boolean {
-  return Number.isFinite(value) && (axis.scale === 'linear' || value >= LEAST_POSITIVE)
+function isPlottable(value: number, axis: ChartAxis): boolean {
+  return Number.isFinite(value) && (axis.scale === 'linear' || value >= MIN_LOG_VALUE)
 }
 
 const PLAIN = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
@@ -75,7 +79,7 @@ const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 })
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 4 })
 
 /** Formats a number for a sentence or a table: `16,384`, `0.2516`, `2e-6`. Integers are never rounded. */
-export function numberText(value: number): string {
+export function formatChartNumber(value: number): string {
   const size = Math.abs(value)
   if (!Number.isFinite(value)) return '–'
   if (size === 0) return '0'
@@ -84,21 +88,21 @@ export function numberText(value: number): string {
 }
 
 /** Formats a value for a sentence or a table, using the axis's own formatter if it has one. */
-export const valueText = ({ text = numberText }: ChartAxis, value: number): string => text(value)
+export const formatAxisValue = ({ text = formatChartNumber }: ChartAxis, value: number): string => text(value)
 
 /** Formats a number for an axis tick: `1,024`, `0.25`, `131.1K`. */
-export function tickText(value: number): string {
-  return Math.abs(value) >= 100_000 ? COMPACT.format(value) : numberText(value)
+export function formatTickLabel(value: number): string {
+  return Math.abs(value) >= 100_000 ? COMPACT.format(value) : formatChartNumber(value)
 }
 
 /** Returns a text description of a chart for screen readers. */
-export function describe({ title, x, y, curves }: Picture): string {
+export function describeChart({ title, x, y, curves }: ChartModel): string {
   const lines = curves.map((curve) => {
-    const points = drawable(curve.points, x, y)
+    const points = filterPlottablePoints(curve.points, x, y)
     const [first, last] = [points[0], points.at(-1)]
     if (first === undefined || last === undefined) return `${curve.name}: no data yet.`
-    if (isUpright(curve)) return `${curve.name}: vertical line at ${valueText(x, first[0])}.`
-    return `${curve.name}: from ${valueText(y, first[1])} at ${valueText(x, first[0])} to ${valueText(y, last[1])} at ${valueText(x, last[0])}.`
+    if (isVerticalLine(curve)) return `${curve.name}: vertical line at ${formatAxisValue(x, first[0])}.`
+    return `${curve.name}: from ${formatAxisValue(y, first[1])} at ${formatAxisValue(x, first[0])} to ${formatAxisValue(y, last[1])} at ${formatAxisValue(x, last[0])}.`
   })
   return `${title}: ${y.label} versus ${x.label}. ${lines.join(' ')}`
 }
@@ -107,7 +111,7 @@ export function describe({ title, x, y, curves }: Picture): string {
  * Returns the caption lines that cite the sources of the dashed curves. With several sources, each line names its
  * curves.
  */
-export function sourceLines({ curves }: Picture): readonly string[] {
+export function formatChartSources({ curves }: ChartModel): readonly string[] {
   const bySource = new Map<string, string[]>()
   for (const { name, source } of curves) {
     if (source !== undefined) bySource.set(source, [...(bySource.get(source) ?? []), name])

@@ -1,8 +1,8 @@
-import type { Curve, Point } from './picture.ts'
-import type { Scale } from './scales.ts'
+import type { ChartCurve, ChartPoint } from './picture.ts'
+import type { AxisScale } from './scales.ts'
 
 /** The space available to a chart, and how to measure its text. */
-export interface Room {
+export interface ChartLayoutOptions {
   readonly width: number
   readonly height: number
   /** The font size in pixels. */
@@ -14,7 +14,7 @@ export interface Room {
 }
 
 /** The rectangle between the axes. */
-export interface Area {
+export interface PlotArea {
   readonly left: number
   readonly right: number
   readonly top: number
@@ -22,35 +22,35 @@ export interface Area {
 }
 
 /** A curve with the pixel positions of its points. */
-export interface PlacedCurve {
-  readonly curve: Curve
+export interface PlacedChartCurve {
+  readonly curve: ChartCurve
   /** The points, downsampled to the chart's width. */
-  readonly points: readonly PlacedPoint[]
+  readonly points: readonly PlacedChartPoint[]
   readonly isVertical: boolean
   /** The width of each bar and the offset of its left edge from its x value, in pixels. */
   readonly bar: { readonly width: number; readonly offset: number }
 }
 
-export interface PlacedPoint {
+export interface PlacedChartPoint {
   readonly x: number
   readonly y: number
-  readonly point: Point
+  readonly point: ChartPoint
 }
 
 /** The pixel positions of everything that a chart draws. */
-export interface Layout {
-  readonly area: Area
+export interface ChartLayout {
+  readonly area: PlotArea
   /** The y coordinate of the y axis title, which is above the labels of vertical lines. */
   readonly titleY: number
-  readonly x: Scale
-  readonly y: Scale
-  readonly curves: readonly PlacedCurve[]
-  readonly labels: readonly Label[]
+  readonly x: AxisScale
+  readonly y: AxisScale
+  readonly curves: readonly PlacedChartCurve[]
+  readonly labels: readonly ChartLabel[]
 }
 
 /** The position of a curve's label. */
-export interface Label {
-  readonly curve: Curve
+export interface ChartLabel {
+  readonly curve: ChartCurve
   readonly x: number
   /** The vertical center of the label. */
   readonly y: number

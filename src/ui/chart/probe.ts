@@ -1,18 +1,18 @@
 import { bisectCenter } from 'd3-array'
-import { drawable, isUpright, type Picture, valueText } from './picture.ts'
+import { type ChartModel, filterPlottablePoints, formatAxisValue, isVerticalLine } from './picture.ts'
 
 /** The values of all curves at one x. */
-export interface Reading {
+export interface ChartReading {
   readonly x: number
   readonly values: readonly { readonly name: string; readonly y: number }[]
 }
 
 /** Returns a reading for each x at which a curve has a point, in ascending order. */
-export function readingsOf({ x, y, curves }: Picture): readonly Reading[] {
+export function getChartReadings({ x, y, curves }: ChartModel): readonly ChartReading[] {
   const byX = new Map<number, { name: string; y: number }[]>()
   for (const curve of curves) {
-    if (isUpright(curve)) continue
-    for (const [at, value] of drawable(curve.points, x, y)) {
+    if (isVerticalLine(curve)) continue
+    for (const [at, value] of filterPlottablePoints(curve.points, x, y)) {
       const values = byX.get(at) ?? []
       values.push({ name: curve.name, y: value })
       byX.set(at, values)
@@ -22,23 +22,27 @@ export function readingsOf({ x, y, curves }: Picture): readonly Reading[] {
 }
 
 /** Returns the index of the reading nearest to a pixel position, or -1 if there are no readings. */
-export function nearestReading(readings: readonly Reading[], place: number, at: (x: number) => number): number {
+export function findNearestReading(
+  readings: readonly ChartReading[],
+  pixelX: number,
+  at: (x: number) => number,
+): number {
   return readings.length === 0
     ? -1
     : bisectCenter(
         readings.map(({ x }) => at(x)),
-        place,
+        pixelX,
       )
 }
 
 /** Formats a reading for screen readers. */
-export function readingText({ x, y }: Picture, reading: Reading): string {
-  const values = reading.values.map(({ name, y: value }) => `${name} ${valueText(y, value)}`)
-  return `${x.label} ${valueText(x, reading.x)}: ${values.join(', ')} (${y.label})`
+export function formatChartReading({ x, y }: ChartModel, reading: ChartReading): string {
+  const values = reading.values.map(({ name, y: value }) => `${name} ${formatAxisValue(y, value)}`)
+  return `${x.label} ${formatAxisValue(x, reading.x)}: ${values.join(', ')} (${y.label})`
 }
 
 /** Returns the index of the reading that a key press moves to, or undefined if the key is not a navigation key. */
-export function keyedReading(key: string, index: number, count: number): number | undefined {
+export function getReadingIndexForKey(key: string, index: number, count: number): number | undefined {
   const page = Math.max(1, Math.round(count / 10))
   const moves: Readonly<Record<string, number>> = {
     ArrowRight: index + 1,

@@ -1,20 +1,20 @@
 import { scaleLinear, scaleLog } from 'd3-scale'
-import { type ChartAxis, tickText } from './picture.ts'
+import { type ChartAxis, formatTickLabel } from './picture.ts'
 
 /** Maps the values of an axis to pixels and lists the axis's ticks. */
-export interface Scale {
+export interface AxisScale {
   /** Returns the pixel position of a value. */
   at(value: number): number
-  readonly ticks: readonly Tick[]
+  readonly ticks: readonly AxisTick[]
 }
 
-export interface Tick {
+export interface AxisTick {
   readonly value: number
   readonly text: string
 }
 
 /** Controls how an axis derives its ends and ticks from the data. */
-export interface Ends {
+export interface AxisScaleOptions {
   /** Whether a linear axis includes zero. */
   readonly zero?: boolean
   /** Whether the axis is extended to round numbers. */
@@ -32,29 +32,37 @@ export interface Ends {
  * @param range The pixel positions of the axis's ends.
  * @param count The number of ticks that fit.
  */
-export function scaleOf(
+export function createAxisScale(
   axis: ChartAxis,
   values: readonly number[],
   range: readonly [number, number],
   count: number,
-  ends: Ends,
-): Scale {
-  const domain = domainOf(axis, values, ends)
+  options: AxisScaleOptions,
+): AxisScale {
+  const domain = domainOf(axis, values, options)
   const { at, written } =
-    axis.scale === 'linear' ? linearScale(axis, domain, range, count, ends) : logScale(axis, domain, range, count, ends)
+    axis.scale === 'linear'
+      ? linearScale(axis, domain, range, count, options)
+      : logScale(axis, domain, range, count, options)
   return {
     at,
     ticks: written
-      .filter((value) => !ends.whole || Number.isInteger(value))
-      .map((value) => ({ value, text: (axis.text ?? tickText)(value) })),
+      .filter((value) => !options.whole || Number.isInteger(value))
+      .map((value) => ({ value, text: (axis.text ?? formatTickLabel)(value) })),
   }
 }
 
 type Domain = readonly [low: number, high: number]
 
-function linearScale(axis: ChartAxis, domain: Domain, range: Domain, count: number, { round, written }: Ends) {
+function linearScale(
+  axis: ChartAxis,
+  domain: Domain,
+  range: Domain,
+  count: number,
+  { round, written }: AxisScaleOptions,
+) {
   const scale = scaleLinear(domain, range)
-  if (round) scale.nice(count).domain(stated(axis, scale.domain()))
+  if (round) scale.nice(count).domain(applyFixedEnds(axis, scale.domain()))
   const at = (value: number) => scale(value)
   if (written === undefined) return { at, written: scale.ticks(Math.max(1, count)) }
   if (axis.written !== undefined) return { at, written: axis.written }
@@ -62,35 +70,35 @@ function linearScale(axis: ChartAxis, domain: Domain, range: Domain, count: numb
   return { at, written: written === 2 ? [low, high] : [low, (low + high) / 2, high] }
 }
 
-function logScale(axis: ChartAxis, domain: Domain, range: Domain, count: number, { round }: Ends) {
+function logScale(axis: ChartAxis, domain: Domain, range: Domain, count: number, { round }: AxisScaleOptions) {
   const scale = scaleLog(domain, range).base(baseOf(axis))
-  if (round) scale.nice().domain(stated(axis, scale.domain()))
+  if (round) scale.nice().domain(applyFixedEnds(axis, scale.domain()))
   const [low, high] = scale.domain() as [number, number]
-  return { at: (value: number) => scale(value), written: powers(baseOf(axis), low, high, count) }
+  return { at: (value: number) => scale(value), written: getLogTicks(baseOf(axis), low, high, count) }
 }
 
 /**
  * Replaces each end with the axis's fixed end, if it has one. A logarithmic axis ignores a fixed end that is not
  * positive.
  */
-function stated({ scale, from, to }: ChartAxis, [low, high]: readonly number[]): [number, number] {
-  const isFit = (end: number | undefined) => end !== undefined && (scale === 'linear' || end > 0)
-  return [isFit(from) ? (from as number) : (low as number), isFit(to) ? (to as number) : (high as number)]
+function applyFixedEnds({ scale, from, to }: ChartAxis, [low, high]: readonly number[]): [number, number] {
+  const isValidEnd = (end: number | undefined) => end !== undefined && (scale === 'linear' || end > 0)
+  return [isValidEnd(from) ? (from as number) : (low as number), isValidEnd(to) ? (to as number) : (high as number)]
 }
 
 const baseOf = ({ scale }: ChartAxis) => (scale === 'log2' ? 2 : 10)
 
-function domainOf(axis: ChartAxis, values: readonly number[], { zero, margin = 0 }: Ends): Domain {
+function domainOf(axis: ChartAxis, values: readonly number[], { zero, margin = 0 }: AxisScaleOptions): Domain {
   const isLog = axis.scale !== 'linear'
-  let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
+  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]
   for (const value of values) {
-    least = Math.min(least, value)
-    most = Math.max(most, value)
+    min = Math.min(min, value)
+    max = Math.max(max, value)
   }
-  if (least > most) [least, most] = isLog ? [1, baseOf(axis)] : [0, 1]
-  if (zero && !isLog) [least, most] = [Math.min(0, least), Math.max(0, most)]
+  if (min > max) [min, max] = isLog ? [1, baseOf(axis)] : [0, 1]
+  if (zero && !isLog) [min, max] = [Math.min(0, min), Math.max(0, max)]
   // Fixed ends refer to data values, so the margin for bars is added outside them too.
-  const [first, last] = stated(axis, [least, most])
+  const [first, last] = applyFixedEnds(axis, [min, max])
   const [low, high] = isLog ? [first / (1 + margin), last * (1 + margin)] : [first - margin, last + margin]
   if (low < high) return [low, high]
   return isLog ? [low / 2, low * 2] : [low - (zero ? 0 : 0.5), low + (zero ? 1 : 0.5)]
@@ -100,17 +108,17 @@ function domainOf(axis: ChartAxis, values: readonly number[], { zero, margin = 0
  * Returns as many powers of the base between `low` and `high` as fit. A short base-10 axis also gets ticks at 2 and 5
  * times each power.
  */
-function powers(base: number, low: number, high: number, count: number): readonly number[] {
+function getLogTicks(base: number, low: number, high: number, count: number): readonly number[] {
   const log = (value: number) => Math.log(value) / Math.log(base)
   const [first, last] = [Math.ceil(log(low) - 1e-9), Math.floor(log(high) + 1e-9)]
-  if (base === 10 && count >= 3 * (log(high) - log(low)) + 1) return oneTwoFive(low, high)
+  if (base === 10 && count >= 3 * (log(high) - log(low)) + 1) return getOneTwoFiveTicks(low, high)
   if (last <= first) return [low, high]
   const stride = Math.max(1, Math.ceil((last - first + 1) / Math.max(1, count)))
   const length = Math.floor((last - first) / stride) + 1
   return Array.from({ length }, (_, i) => base ** (first + i * stride))
 }
 
-function oneTwoFive(low: number, high: number): readonly number[] {
+function getOneTwoFiveTicks(low: number, high: number): readonly number[] {
   const values: number[] = []
   for (let power = Math.floor(Math.log10(low)); 10 ** power <= high; power++) {
     // Dividing by a power of ten is correctly rounded, but multiplying by 0.1 adds a rounding error.

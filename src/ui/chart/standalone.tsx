@@ -1,11 +1,11 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { textWidth } from '../timeline/measureText.ts'
-import { svgFile } from '../xml.ts'
-import { Drawing } from './Drawing.tsx'
-import { layOut } from './layout.ts'
-import { FONT, LIGHT } from './palette.ts'
-import { describe, type Picture, sourceLines } from './picture.ts'
+import { measureTextWidth } from '../timeline/measureText.ts'
+import { serializeSvg } from '../xml.ts'
+import { ChartSvg } from './Drawing.tsx'
+import { layOutChart } from './layout.ts'
+import { CHART_FONT_FAMILY, LIGHT_CHART_PALETTE } from './palette.ts'
+import { type ChartModel, describeChart, formatChartSources } from './picture.ts'
 
 const WIDTH = 840
 const HEIGHT = 420
@@ -15,19 +15,19 @@ const TITLE = 44
 const SOURCE_LINE = 20
 
 /** Returns a chart as a standalone SVG file, in the light theme, with inline styles and its sources below it. */
-export function standaloneSvg(picture: Picture): string {
-  const sources = sourceLines(picture)
+export function exportChartSvg(chart: ChartModel): string {
+  const sources = formatChartSources(chart)
   const height = TITLE + HEIGHT + PAD + sources.length * SOURCE_LINE
-  const layout = layOut(picture, {
+  const layout = layOutChart(chart, {
     width: WIDTH - 2 * PAD,
     height: HEIGHT,
     fontSize: FONT_SIZE,
     small: false,
-    measure: (text) => textWidth(text, `600 ${FONT_SIZE}px Inter`, false),
+    measure: (text) => measureTextWidth(text, `600 ${FONT_SIZE}px Inter`, false),
   })
   // Render into a detached element and serialize it, so that the export uses the same component as the page.
-  const holder = document.createElement('div')
-  const root = createRoot(holder)
+  const container = document.createElement('div')
+  const root = createRoot(container)
   flushSync(() =>
     root.render(
       <svg
@@ -37,23 +37,30 @@ export function standaloneSvg(picture: Picture): string {
         viewBox={`0 0 ${WIDTH} ${height}`}
         role="img"
       >
-        <title>{picture.title}</title>
-        <desc>{describe(picture)}</desc>
-        <rect width={WIDTH} height={height} fill={LIGHT.paper} />
-        <text x={PAD} y={30} fontFamily={FONT} fontSize={17} fontWeight={600} fill={LIGHT.ink}>
-          {picture.title}
+        <title>{chart.title}</title>
+        <desc>{describeChart(chart)}</desc>
+        <rect width={WIDTH} height={height} fill={LIGHT_CHART_PALETTE.paper} />
+        <text
+          x={PAD}
+          y={30}
+          fontFamily={CHART_FONT_FAMILY}
+          fontSize={17}
+          fontWeight={600}
+          fill={LIGHT_CHART_PALETTE.ink}
+        >
+          {chart.title}
         </text>
         <g transform={`translate(${PAD} ${TITLE})`}>
-          <Drawing chart={picture} layout={layout} fontSize={FONT_SIZE} palette={LIGHT} />
+          <ChartSvg chart={chart} layout={layout} fontSize={FONT_SIZE} palette={LIGHT_CHART_PALETTE} />
         </g>
         {sources.map((text, i) => (
           <text
             key={text}
             x={PAD}
             y={TITLE + HEIGHT + 12 + i * SOURCE_LINE}
-            fontFamily={FONT}
+            fontFamily={CHART_FONT_FAMILY}
             fontSize={13}
-            fill={LIGHT.quiet}
+            fill={LIGHT_CHART_PALETTE.quiet}
           >
             {text}
           </text>
@@ -61,8 +68,8 @@ export function standaloneSvg(picture: Picture): string {
       </svg>,
     ),
   )
-  const svg = holder.querySelector('svg')
-  const text = svg === null ? '' : svgFile(svg)
+  const svg = container.querySelector('svg')
+  const text = svg === null ? '' : serializeSvg(svg)
   root.unmount()
   return text
 }

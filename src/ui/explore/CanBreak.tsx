@@ -7,14 +7,14 @@ import type { ModelCheckProgress, NarratedCounterexample } from '../../store/exp
 import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { Button } from '../Button.tsx'
-import { QuietNarration } from '../Narration.tsx'
-import { Stepper } from '../Stepper.tsx'
-import { useNodeTone } from '../useNodeTone.ts'
-import { useStepNumber } from '../useStepNumber.ts'
+import { StaticNarration } from '../Narration.tsx'
+import { NumberStepper } from '../Stepper.tsx'
+import { useNodeChipStyle } from '../useNodeTone.ts'
+import { useStepNumberFormatter } from '../useStepNumber.ts'
 import styles from './CanBreak.module.css'
-import { answerTo, progressOf } from './words.ts'
+import { formatModelCheckAnswer, formatModelCheckProgress } from './words.ts'
 
-interface Fault {
+interface FaultControl {
   readonly key: keyof FaultBudget
   readonly label: string
   readonly title: string
@@ -25,7 +25,7 @@ interface Fault {
  * The faults that the model checker can inject. Message-level faults are hidden if the search runs each operation to
  * completion.
  */
-const FAULTS: readonly Fault[] = [
+const FAULT_CONTROLS: readonly FaultControl[] = [
   {
     key: 'losses',
     label: 'Lost messages',
@@ -53,17 +53,17 @@ const FAULTS: readonly Fault[] = [
 ]
 
 /** Shows the answer to "Can this break?": a counterexample, or the assumptions under which there is none. */
-export function CanBreak() {
-  const numberOf = useStepNumber()
+export function ModelCheckPanel() {
+  const numberOf = useStepNumberFormatter()
   const { target, report, faultBudget, setFaultBudget, startCheck, stop, continueSearch } = useModelCheckStore()
   const opened = useSession((session) => session.opened)
   const property = opened?.protocol.suite.properties.find(({ name }) => name === target?.property)
   if (opened === undefined || target === undefined || property === undefined) return null
   const found = report?.kind === 'failed' ? undefined : report?.found
   const isWorking = report === undefined || report.kind === 'working'
-  const canGoOn = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
+  const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
   const { settles } = defaultSearchSettings(opened.protocol, opened.scenario, property.name)
-  const isOffered = ({ key, isMessageLevel }: Fault) =>
+  const isOffered = ({ key, isMessageLevel }: FaultControl) =>
     !(settles && isMessageLevel) &&
     !(key === 'crashes' && opened.protocol.hasMachines) &&
     (key !== 'rounds' || faultBudget.rounds > 0 || found?.waitsForTimers === true)
@@ -76,16 +76,16 @@ export function CanBreak() {
           {report?.kind === 'failed' ? (
             <b className={styles.yes}>{report.why}</b>
           ) : (
-            !isWorking && found && <Answer found={found} property={property} />
+            !isWorking && found && <ResultSummary found={found} property={property} />
           )}
         </p>
         {isWorking && <Button onClick={stop}>Stop</Button>}
-        {!isWorking && canGoOn && <Button onClick={continueSearch}>Continue search</Button>}
-        {found?.way && <StepButton way={found.way} />}
+        {!isWorking && canContinue && <Button onClick={continueSearch}>Continue search</Button>}
+        {found?.way && <CounterexampleButton way={found.way} />}
       </div>
-      {isWorking && <p className={styles.small}>{progressOf(found)}</p>}
+      {isWorking && <p className={styles.small}>{formatModelCheckProgress(found)}</p>}
       {found?.way ? (
-        <Steps way={found.way} />
+        <CounterexampleSteps way={found.way} />
       ) : (
         <p className={styles.small}>
           The model checker explores the states that the system can reach from step {numberOf(target.step)}. A state is
@@ -94,8 +94,8 @@ export function CanBreak() {
       )}
       <div className={styles.faults}>
         <span>Allow up to:</span>
-        {FAULTS.filter(isOffered).map(({ key, label, title }) => (
-          <Stepper
+        {FAULT_CONTROLS.filter(isOffered).map(({ key, label, title }) => (
+          <NumberStepper
             key={key}
             label={label}
             title={title}
@@ -109,30 +109,30 @@ export function CanBreak() {
           <Button onClick={() => startCheck(property.name)}>Check again from step {numberOf(opened.cursor)}</Button>
         )}
       </div>
-      {!isWorking && found && <Rules found={found} step={numberOf(target.step)} property={property} />}
+      {!isWorking && found && <SearchAssumptions found={found} step={numberOf(target.step)} property={property} />}
     </div>
   )
 }
 
-function Answer({ found, property }: { found: ModelCheckProgress; property: Property }) {
+function ResultSummary({ found, property }: { found: ModelCheckProgress; property: Property }) {
   return (
     <>
-      <b className={found.outcome === 'violated' ? styles.yes : undefined}>{answerTo(found, property)}</b>{' '}
+      <b className={found.outcome === 'violated' ? styles.yes : undefined}>{formatModelCheckAnswer(found, property)}</b>{' '}
       <span className={styles.bounds}>{found.bounds.text}</span>
     </>
   )
 }
 
 /** Returns the current step if the current branch is this counterexample, and undefined otherwise. */
-const useCursorOn = (way: NarratedCounterexample): number | undefined =>
+const useCounterexampleCursor = (way: NarratedCounterexample): number | undefined =>
   useSession(({ opened }) => {
     const origin = opened?.tree.branch(opened.branch).origin
     return origin?.action === way.origin.action ? opened?.cursor : undefined
   })
 
 /** The first click opens the counterexample at its first step. Each later click shows the next step. */
-function StepButton({ way }: { way: NarratedCounterexample }) {
-  const cursor = useCursorOn(way)
+function CounterexampleButton({ way }: { way: NarratedCounterexample }) {
+  const cursor = useCounterexampleCursor(way)
   const next = way.steps.find(({ step }) => cursor !== undefined && step > cursor)
   return (
     <Button
@@ -147,9 +147,9 @@ function StepButton({ way }: { way: NarratedCounterexample }) {
 }
 
 /** Lists the steps of the counterexample. While it is shown, the current step is highlighted and scrolled into view. */
-function Steps({ way }: { way: NarratedCounterexample }) {
-  const toneOf = useNodeTone()
-  const cursor = useCursorOn(way)
+function CounterexampleSteps({ way }: { way: NarratedCounterexample }) {
+  const toneOf = useNodeChipStyle()
+  const cursor = useCounterexampleCursor(way)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const row = list.current?.querySelector<HTMLElement>('[aria-current]')
@@ -162,7 +162,7 @@ function Steps({ way }: { way: NarratedCounterexample }) {
       {way.steps.map(({ step, says }, i) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>
           <span>{i + 1}</span>
-          <QuietNarration sentence={says} toneOf={toneOf} />
+          <StaticNarration sentence={says} toneOf={toneOf} />
         </li>
       ))}
     </ol>
@@ -170,7 +170,7 @@ function Steps({ way }: { way: NarratedCounterexample }) {
 }
 
 /** Lists the assumptions under which the result holds. */
-function Rules({ found, step, property }: { found: ModelCheckProgress; step: string; property: Property }) {
+function SearchAssumptions({ found, step, property }: { found: ModelCheckProgress; step: string; property: Property }) {
   return (
     <details className={styles.rules} open={found.outcome !== 'violated'}>
       <summary>Assumptions of this search (from step {step})</summary>

@@ -1,9 +1,9 @@
-import { PropertyIcon } from '../PropertyIcon.tsx'
+import { InvariantStatusIcon } from '../PropertyIcon.tsx'
 import styles from './EndMarks.module.css'
-import type { End } from './useEnds.ts'
+import type { FinalVerdictChange } from './useEnds.ts'
 
 /** The column headings for `FinalVerdictIcons`, or a note that the code change affects no invariant. */
-export function EndsHead({ isSame }: { isSame: boolean }) {
+export function FinalVerdictHeader({ isSame }: { isSame: boolean }) {
   if (isSame)
     return (
       <p className={styles.head}>
@@ -22,7 +22,7 @@ export function EndsHead({ isSame }: { isSame: boolean }) {
 }
 
 /** Shows whether a property holds at the end of the run, with the original code and with the modified code. */
-export function EndMarks({ end }: { end: End }) {
+export function FinalVerdictIcons({ end }: { end: FinalVerdictChange }) {
   return (
     <span className={styles.marks}>
       {(
@@ -30,15 +30,15 @@ export function EndMarks({ end }: { end: End }) {
           ['written', 'Original code'],
           ['changed', 'Modified code'],
         ] as const
-      ).map(([code, words]) => {
+      ).map(([code, label]) => {
         const { holds, where = [] } = end[code]
         return (
           <span key={code} className={holds ? '' : styles.broken} data-end={`${code} ${holds}`}>
             <span className="visually-hidden">
-              {words}: {holds ? 'holds' : 'does not hold'}{' '}
+              {label}: {holds ? 'holds' : 'does not hold'}{' '}
             </span>
             <span className={styles.where}>{where.slice(0, 3).join(', ')}</span>
-            <PropertyIcon state={holds ? 'holds' : 'violated'} />
+            <InvariantStatusIcon state={holds ? 'holds' : 'violated'} />
           </span>
         )
       })}

@@ -12,16 +12,16 @@ import styles from './LineForms.module.css'
  * Returns the possible mutations of a pseudocode line and its current variant, or undefined if the line cannot be
  * changed.
  */
-export function useBend(line: string): { readonly bend: CodeMutation; readonly form: LineVariant } | undefined {
+export function useLineMutation(line: string): { readonly bend: CodeMutation; readonly form: LineVariant } | undefined {
   const bend = useSession(({ opened }) => opened?.protocol.format.mutations?.find((one) => one.line === line))
   const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
   return bend === undefined || scenario === undefined ? undefined : { bend, form: getLineVariant(scenario, line) }
 }
 
 /** A menu that disables or replaces a line of pseudocode. A changed line also gets a Restore button. */
-export function LineForms({ bend, form, text }: { bend: CodeMutation; form: LineVariant; text: string }) {
+export function LineMutationMenu({ bend, form, text }: { bend: CodeMutation; form: LineVariant; text: string }) {
   const set = (next: LineVariant) => setLineVariant(bend.line, text, next)
-  const forms = Object.entries(bend.instead ?? {})
+  const alternatives = Object.entries(bend.instead ?? {})
   const [opening, setOpening] = useState<{ readonly instruction?: string }>()
   const trigger = useRef<HTMLButtonElement>(null)
   useRequestedMenu((request) => {
@@ -61,11 +61,11 @@ export function LineForms({ bend, form, text }: { bend: CodeMutation; form: Line
                 Disable this line
               </DropdownMenu.Item>
             )}
-            {forms.map(([name, words]) =>
+            {alternatives.map(([name, replacement]) =>
               typeof form === 'object' && form.as === name ? null : (
                 <DropdownMenu.Item key={name} className={menu.item} onSelect={() => set({ as: name })}>
                   Replace with
-                  <code className={menu.hint}>{words}</code>
+                  <code className={menu.hint}>{replacement}</code>
                 </DropdownMenu.Item>
               ),
             )}

@@ -6,13 +6,15 @@ import type { FinalVerdicts } from '../../store/explore/ends.ts'
 import type { OpenRun } from '../../store/opened.ts'
 
 /** The verdicts of one property at the end of the run, with the original code and with the modified code. */
-export type End = Readonly<Record<keyof FinalVerdicts, PropertyVerdict>>
+export type FinalVerdictChange = Readonly<Record<keyof FinalVerdicts, PropertyVerdict>>
 
 /**
  * Returns one entry per property, which is defined only if the user's code changes alter that property's final verdict.
  * Returns undefined if the code is unchanged or the comparison has not finished.
  */
-export function useEnds(opened: OpenRun | undefined): readonly (End | undefined)[] | undefined {
+export function useFinalVerdictChanges(
+  opened: OpenRun | undefined,
+): readonly (FinalVerdictChange | undefined)[] | undefined {
   const shown = opened && currentBranchScenario(opened)
   const scenario = shown?.without === undefined && shown?.instead === undefined ? undefined : shown
   const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: FinalVerdicts }>()

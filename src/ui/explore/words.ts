@@ -3,7 +3,7 @@ import type { Property } from '../../engine/explore/property.ts'
 import type { ModelCheckProgress } from '../../store/explore/search.ts'
 
 /** Formats the answer to "Can this break?", based on the search so far. */
-export function answerTo(found: ModelCheckProgress, { kind }: Property): string {
+export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Property): string {
   const { outcome, depth, way } = found
   if (outcome !== 'violated') return formatNoViolation(found)
   if (way === undefined)
@@ -16,7 +16,7 @@ export function answerTo(found: ModelCheckProgress, { kind }: Property): string 
     : `Yes, it can become permanently false in ${length}.`
 }
 
-export const progressOf = (found: ModelCheckProgress | undefined): string =>
+export const formatModelCheckProgress = (found: ModelCheckProgress | undefined): string =>
   found === undefined
     ? 'Searching for a counterexample…'
     : `Searching… Checked ${formatCount(found.states, 'state')}, up to ${formatCount(found.depth, 'event')} after this step`

@@ -3,16 +3,16 @@ import { laneOfNode, pointOnMessageArrow, type SpaceTimeLayout } from '../../sce
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import { useWhatIfStore } from '../../store/futures/asked.ts'
 import { useSession } from '../../store/session.ts'
-import { playheadPlace, playheadStep } from '../timeline/playhead.ts'
+import { getCursorPosition, getPlayheadStep } from '../timeline/playhead.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 import styles from './ArrivalsOnTimeline.module.css'
-import { NUMBER_RADIUS, OrderNumber } from './OrderNumber.tsx'
+import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './OrderNumber.tsx'
 
 /** Badges closer together than this would overlap. */
-const CLOSEST = 2 * NUMBER_RADIUS + 2
+const MIN_BADGE_SPACING = 2 * ARRIVAL_BADGE_RADIUS + 2
 
 /** Draws the previewed delivery order on the timeline, with each message arriving on its receiver's lane. */
-export function ArrivalsOnTimeline({
+export function OrderPreviewOverlay({
   axis,
   layout: { lanes, messages },
   trackY,
@@ -24,11 +24,11 @@ export function ArrivalsOnTimeline({
 }) {
   const opened = useSession((session) => session.opened)
   const source = use(LaneSourceContext)
-  const order = useWhatIfStore((asked) => asked.previewedOrder)
+  const order = useWhatIfStore((whatIf) => whatIf.previewedOrder)
   if (opened === undefined || order.length === 0) return null
-  const spacing = Math.max(CLOSEST, axis.spacing)
-  const now = axis.x(playheadStep(playheadPlace(opened)))
-  const next = Math.max(axis.x(opened.cursor) + spacing, now + CLOSEST)
+  const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)
+  const now = axis.x(getPlayheadStep(getCursorPosition(opened)))
+  const next = Math.max(axis.x(opened.cursor) + spacing, now + MIN_BADGE_SPACING)
   const first = Math.min(next, axis.width - (order.length - 1) * spacing)
   const arrivals = order.map((id, i) => {
     const record = opened.recording.message(id)
@@ -45,7 +45,7 @@ export function ArrivalsOnTimeline({
         ),
       )}
       {arrivals.map(({ id, x, y }, i) => (
-        <OrderNumber key={id} x={x} y={y} number={i + 1} />
+        <ArrivalOrderBadge key={id} x={x} y={y} number={i + 1} />
       ))}
     </g>
   )

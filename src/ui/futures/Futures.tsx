@@ -13,18 +13,18 @@ import { useView } from '../../store/view.ts'
 import { Button } from '../Button.tsx'
 import { LaneSourceContext } from '../useNodeTone.ts'
 import styles from './Futures.module.css'
-import { OutcomeCard } from './OutcomeCard.tsx'
-import { OutcomeTable } from './OutcomeTable.tsx'
-import { TryingProgress } from './TryingProgress.tsx'
+import { WhatIfOutcomeCard } from './OutcomeCard.tsx'
+import { WhatIfOutcomeTable } from './OutcomeTable.tsx'
+import { WhatIfProgress } from './TryingProgress.tsx'
 import { useFocusWhileOpen } from './useFocusWhileOpen.ts'
 
 /** Shows the outcomes of all orders in which the messages in flight after the current step can arrive. */
-export function Futures() {
+export function WhatIfPanel() {
   const opened = useSession((session) => session.opened)
-  return opened && <FuturesOf opened={opened} />
+  return opened && <WhatIfContent opened={opened} />
 }
 
-function FuturesOf({ opened }: { opened: OpenRun }) {
+function WhatIfContent({ opened }: { opened: OpenRun }) {
   const { tree, branch, cursor, protocol } = opened
   const { scenario } = tree.branch(branch)
   const { reordering, results, state, why, cancel } = useWhatIfSimulation({ scenario, step: cursor })
@@ -33,15 +33,15 @@ function FuturesOf({ opened }: { opened: OpenRun }) {
     () => groupByOutcome(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
     [results, protocol, lab, scenario],
   )
-  useSaid(state === 'done' ? reordering : undefined, outcomes)
+  useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
   useFocusWhileOpen(box)
-  const watch = (future: DeliveryOrderOutcome) => {
+  const watch = (result: DeliveryOrderOutcome) => {
     const player = usePlayer.getState()
     player.seek(cursor)
     player.setSteppingMode('events')
-    useSession.getState().addBranch(branchOriginForOrder(opened, future.order))
+    useSession.getState().addBranch(branchOriginForOrder(opened, result.order))
     player.play()
   }
   return (
@@ -65,10 +65,10 @@ function FuturesOf({ opened }: { opened: OpenRun }) {
           <X size={18} aria-hidden="true" />
         </Button>
       </header>
-      <TryingProgress state={state} done={results.length} total={reordering?.total} why={why} onCancel={cancel} />
+      <WhatIfProgress state={state} done={results.length} total={reordering?.total} why={why} onCancel={cancel} />
       <ul className={styles.outcomes}>
         {outcomes.map((outcome) => (
-          <OutcomeCard
+          <WhatIfOutcomeCard
             key={outcome.results[0]?.order.join()}
             outcome={outcome}
             all={outcomes}
@@ -77,7 +77,7 @@ function FuturesOf({ opened }: { opened: OpenRun }) {
           />
         ))}
       </ul>
-      {reordering && state === 'done' && <OutcomeTable outcomes={outcomes} travellers={reordering.travellers} />}
+      {reordering && state === 'done' && <WhatIfOutcomeTable outcomes={outcomes} travellers={reordering.travellers} />}
       {reordering && !presenting && (
         <p className={styles.note}>
           The simulator delivered {reordering.travellers.length} messages in every possible order. All other messages
@@ -89,7 +89,7 @@ function FuturesOf({ opened }: { opened: OpenRun }) {
 }
 
 /** Shows a summary of the outcomes above the figure while the panel is open. */
-function useSaid(tried: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
+function useOutcomeNarration(tried: ReorderingSummary | undefined, outcomes: readonly WhatIfOutcome[]): void {
   useEffect(() => {
     if (tried === undefined) return
     const { overrideNarration } = useView.getState()

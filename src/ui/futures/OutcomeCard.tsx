@@ -5,23 +5,23 @@ import { formatOrderCount, formatOutcomeHeading, type WhatIfOutcome } from '../.
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { useWhatIfStore } from '../../store/futures/asked.ts'
 import { Button } from '../Button.tsx'
-import { Choice } from '../Choice.tsx'
+import { LabeledSelect } from '../Choice.tsx'
 import styles from './OutcomeCard.module.css'
 
 interface Props {
   readonly outcome: WhatIfOutcome
   readonly all: readonly WhatIfOutcome[]
   readonly travellers: readonly ReorderedMessage[]
-  onWatch(future: DeliveryOrderOutcome): void
+  onWatch(result: DeliveryOrderOutcome): void
 }
 
 /** Describes one outcome, shows how many delivery orders lead to it, and lets the user watch one of these orders. */
-export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
+export function WhatIfOutcomeCard({ outcome, all, travellers, onWatch }: Props) {
   const { results, violated } = outcome
   const [index, setIndex] = useState(0)
-  const future = results[index] as DeliveryOrderOutcome
+  const result = results[index] as DeliveryOrderOutcome
   const total = all.reduce((sum, other) => sum + other.results.length, 0)
-  const preview = () => useWhatIfStore.getState().previewOrder(future.order)
+  const preview = () => useWhatIfStore.getState().previewOrder(result.order)
   const chooseOrder = (value: string) => {
     setIndex(Number(value))
     useWhatIfStore.getState().previewOrder((results[Number(value)] as DeliveryOrderOutcome).order)
@@ -30,7 +30,7 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (!(event.target instanceof HTMLSelectElement) || !['Enter', 'Escape'].includes(event.key)) return
     event.preventDefault()
-    if (event.key === 'Enter') onWatch(future)
+    if (event.key === 'Enter') onWatch(result)
     else useWhatIfStore.getState().close()
   }
   return (
@@ -50,26 +50,26 @@ export function OutcomeCard({ outcome, all, travellers, onWatch }: Props) {
         </p>
       ))}
       {results.length > 1 && (
-        <Choice
+        <LabeledSelect
           label="Delivery order"
           options={Object.fromEntries(results.map((_, i) => [String(i), `${i + 1} of ${results.length}`]))}
           value={String(index)}
           onChange={chooseOrder}
         />
       )}
-      <Button onClick={() => onWatch(future)}>
+      <Button onClick={() => onWatch(result)}>
         <Play size={14} fill="currentColor" aria-hidden="true" />
         Watch this outcome
       </Button>
       <details>
         <summary>Messages in this order</summary>
-        <ol data-order={future.order.join()}>
-          {future.order.map((id, i) => {
+        <ol data-order={result.order.join()}>
+          {result.order.map((id, i) => {
             const { label, from, to } = travellers.find((message) => message.id === id) as ReorderedMessage
             return (
               <li key={id}>
                 The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.
-                <small>{future.finds[i]}</small>
+                <small>{result.finds[i]}</small>
               </li>
             )
           })}

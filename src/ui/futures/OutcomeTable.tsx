@@ -1,7 +1,7 @@
 import type { DeliveryOrderOutcome, ReorderedMessage } from '../../engine/explore/futures.ts'
 import { formatOutcomeHeading, type WhatIfOutcome } from '../../scene/futures.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
-import { PlainTable } from '../TwinTable.tsx'
+import { PlainDataTable } from '../TwinTable.tsx'
 import styles from './Futures.module.css'
 
 interface Props {
@@ -10,7 +10,7 @@ interface Props {
 }
 
 /** All outcomes in one table, which is collapsed at first. */
-export function OutcomeTable({ outcomes, travellers }: Props) {
+export function WhatIfOutcomeTable({ outcomes, travellers }: Props) {
   const formatOrder = ({ order }: DeliveryOrderOutcome) =>
     order
       .flatMap((id) => travellers.filter((message) => message.id === id))
@@ -19,7 +19,7 @@ export function OutcomeTable({ outcomes, travellers }: Props) {
   return (
     <details className={styles.table}>
       <summary>Table of outcomes</summary>
-      <PlainTable
+      <PlainDataTable
         caption="Outcomes of all delivery orders"
         titles={['Outcome', 'Orders', 'Violated invariants', 'Example order']}
         rows={outcomes.map((outcome) => [

@@ -5,7 +5,7 @@ import styles from './TryingProgress.module.css'
 /**
  * Shows how many delivery orders have been simulated, or why the simulation ended early. Shows nothing when it is done.
  */
-export function TryingProgress({
+export function WhatIfProgress({
   state,
   done,
   total,

@@ -1,10 +1,10 @@
-import { Futures } from './Futures.tsx'
+import { WhatIfPanel } from './Futures.tsx'
 
 /** Replaces the sidebar while the "What if?" panel is open. */
-export const FUTURES = {
+export const WHAT_IF_PANE = {
   id: 'Futures',
   label: 'What if?',
-  Content: Futures,
+  Content: WhatIfPanel,
   kind: 'state',
   showsInPresenterMode: true,
 } as const

@@ -5,10 +5,10 @@ import { type RefObject, useEffect } from 'react'
  *
  * @param opener selects the button that opens the panel. It gets the focus if that element was unmounted.
  */
-export function useFocusWhileOpen(part: RefObject<HTMLElement | null>, opener = '[data-asks-futures]'): void {
+export function useFocusWhileOpen(panel: RefObject<HTMLElement | null>, opener = '[data-asks-futures]'): void {
   useEffect(() => {
     const before = document.activeElement
-    part.current?.focus({ preventScroll: true })
+    panel.current?.focus({ preventScroll: true })
     return () => {
       const candidates = [before, ...document.querySelectorAll(opener), document.querySelector('main')]
       candidates
@@ -16,5 +16,5 @@ export function useFocusWhileOpen(part: RefObject<HTMLElement | null>, opener = 
         .find((element) => element !== document.body && element.getClientRects().length > 0)
         ?.focus({ preventScroll: true })
     }
-  }, [part, opener])
+  }, [panel, opener])
 }

@@ -2,10 +2,10 @@ import type { Point } from '../../scene/geometry.ts'
 import styles from './Ghost.module.css'
 
 /** Estimated width of a character, in pixels before zoom. */
-const LETTER = 9
+const CHARACTER_WIDTH = 9
 
 /** A dashed preview of a dragged node or message at its new position. */
-export function GhostTag({
+export function DragGhostTag({
   at,
   text,
   zoom,
@@ -18,7 +18,7 @@ export function GhostTag({
   height?: number
   isLost?: boolean
 }) {
-  const width = Math.max(height, (text.length + 2) * LETTER)
+  const width = Math.max(height, (text.length + 2) * CHARACTER_WIDTH)
   return (
     <g className={`${styles.tag} ${isLost ? styles.lost : ''}`} transform={`translate(${at.x} ${at.y}) scale(${zoom})`}>
       <rect
@@ -38,12 +38,12 @@ export function GhostTag({
 }
 
 /** A dashed preview of a line that the drop would create. */
-export function GhostLine({ path, zoom }: { path: string; zoom: number }) {
+export function DragGhostLine({ path, zoom }: { path: string; zoom: number }) {
   return <path className={styles.line} d={path} strokeWidth={3 * zoom} strokeDasharray={`${7 * zoom} ${4 * zoom}`} />
 }
 
 /** An outline around the item that the drop would affect. */
-export function GhostRing({
+export function DragGhostRing({
   at,
   width,
   height = width,

@@ -9,16 +9,16 @@ import { performAction } from '../../store/perform.ts'
 import { useSession } from '../../store/session.ts'
 import { useView } from '../../store/view.ts'
 import type { DrawnMessage } from '../MessageLayer.tsx'
-import { useKept } from '../useKept.ts'
+import { useStableValue } from '../useKept.ts'
 import styles from './Hands.module.css'
-import { HoldBar } from './HoldBar.tsx'
-import type { Hold, HoldOf, Prospect } from './hold.ts'
-import { messageHold } from './messageHold.tsx'
-import { useDrag } from './useDrag.ts'
-import { useHoldKeys } from './useHoldKeys.ts'
+import { MoveToolbar } from './HoldBar.tsx'
+import type { DragBehavior, DragBehaviorFactory, DropPreview } from './hold.ts'
+import { createMessageDragBehavior } from './messageHold.tsx'
+import { useFigureDrag } from './useDrag.ts'
+import { useDragKeys } from './useHoldKeys.ts'
 
 /** Lets the user drag the messages of a figure and any other items that the lab makes draggable. */
-export function Hands({
+export function DragLayer({
   box,
   messages,
   zoom,
@@ -29,66 +29,70 @@ export function Hands({
   box: RefObject<HTMLElement | null>
   messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
-  getDragBehavior: HoldOf | undefined
+  getDragBehavior: DragBehaviorFactory | undefined
   nodeAt(event: PointerEvent): Address | undefined
   onDragStart(): void
 }) {
-  const held = useDragStore((hand) => hand.item)
-  const holdFor: HoldOf = (thing) => {
+  const dragged = useDragStore((drag) => drag.item)
+  const findBehavior: DragBehaviorFactory = (item) => {
     const opened = getVisibleRun()
-    return 'message' in thing ? opened && messageHold(opened, thing.message, messages, zoom) : getDragBehavior?.(thing)
+    return 'message' in item
+      ? opened && createMessageDragBehavior(opened, item.message, messages, zoom)
+      : getDragBehavior?.(item)
   }
-  useDrag(
+  useFigureDrag(
     box,
     (event) => {
-      const thing = thingOf(event.target as Element, nodeAt(event))
-      return thing && holdFor(thing) && thing
+      const item = findDraggable(event.target as Element, nodeAt(event))
+      return item && findBehavior(item) && item
     },
-    (thing, pull) => {
-      const hold = holdFor(thing)
-      letGo(hold?.preview(hold.targetAt(pull)))
+    (item, pull) => {
+      const behavior = findBehavior(item)
+      commitDrop(behavior?.preview(behavior.targetAt(pull)))
     },
   )
-  const taken = useEffectEvent(onDragStart)
+  const notifyDragStart = useEffectEvent(onDragStart)
   useEffect(() => {
-    if (held !== undefined) taken()
-  }, [held])
-  const hold = held && holdFor(held)
-  return hold && <Held key={JSON.stringify(held)} behavior={hold} box={box} />
+    if (dragged !== undefined) notifyDragStart()
+  }, [dragged])
+  const behavior = dragged && findBehavior(dragged)
+  return behavior && <ActiveDrag key={JSON.stringify(dragged)} behavior={behavior} box={box} />
 }
 
-function thingOf(target: Element, node: Address | undefined): DraggableItem | undefined {
+function findDraggable(target: Element, node: Address | undefined): DraggableItem | undefined {
   const { message, grip } = target.closest<SVGElement>('[data-message], [data-grip]')?.dataset ?? {}
   if (message !== undefined) return { message: Number(message) }
   if (grip !== undefined) return { grip }
   return node === undefined ? undefined : { node }
 }
 
-function letGo(prospect: Prospect | undefined): void {
+function commitDrop(preview: DropPreview | undefined): void {
   cancelDrag()
-  if (prospect !== undefined && prospect.actions.length > 0) performAction(prospect.actions)
+  if (preview !== undefined && preview.actions.length > 0) performAction(preview.actions)
 }
 
-function Held({ behavior, box }: { behavior: Hold; box: RefObject<HTMLElement | null> }) {
-  const pull = useDragStore((hand) => hand.gesture)
+function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: RefObject<HTMLElement | null> }) {
+  const pull = useDragStore((drag) => drag.gesture)
   const opened = useSession((session) => session.opened)
   const say = useView((view) => view.overrideNarration)
-  const [place, setPlace] = useState(behavior.start)
-  const prospect = behavior.preview(pull ? behavior.targetAt(pull) : place, pull?.to)
-  const [refusal] = opened && prospect.actions.length > 0 ? validateChallengeMoves(opened, prospect.actions) : []
-  const says = useKept(refusal ? [refusal.text] : prospect.description, isSameData)
+  const [target, setTarget] = useState(behavior.start)
+  const preview = behavior.preview(pull ? behavior.targetAt(pull) : target, pull?.to)
+  const [refusal] = opened && preview.actions.length > 0 ? validateChallengeMoves(opened, preview.actions) : []
+  const says = useStableValue(refusal ? [refusal.text] : preview.description, isSameData)
   useEffect(() => {
     say(says)
     return () => say(undefined)
   }, [say, says])
-  const move = (side: -1 | 1) => setPlace((old: unknown) => behavior.adjacentTarget(old, side))
-  useHoldKeys(move, () => letGo(prospect))
+  const move = (side: -1 | 1) => setTarget((old: unknown) => behavior.adjacentTarget(old, side))
+  useDragKeys(move, () => commitDrop(preview))
   return (
     <>
       <svg className={styles.ghost} aria-hidden="true" data-held data-refused={refusal && true}>
-        {prospect.ghost}
+        {preview.ghost}
       </svg>
-      {pull === undefined && <HoldBar title={behavior.title} box={box} onMove={move} onApply={() => letGo(prospect)} />}
+      {pull === undefined && (
+        <MoveToolbar title={behavior.title} box={box} onMove={move} onApply={() => commitDrop(preview)} />
+      )}
     </>
   )
 }

@@ -8,7 +8,7 @@ import styles from './Hands.module.css'
  * Buttons that move an item without dragging, after the move was started from a menu. When the toolbar closes, the
  * figure gets the focus.
  */
-export function HoldBar({
+export function MoveToolbar({
   title,
   box,
   onMove,

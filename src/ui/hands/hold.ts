@@ -5,7 +5,7 @@ import type { Point } from '../../scene/geometry.ts'
 import type { DragGesture, DraggableItem } from '../../store/hand.ts'
 
 /** The effect of dropping the dragged item at its current target. */
-export interface Prospect {
+export interface DropPreview {
   readonly description: Sentence
   /** The actions to perform. Empty if the item would just return to its original position. */
   readonly actions: readonly ScenarioAction[]
@@ -17,14 +17,14 @@ export interface Prospect {
  * Defines how one item is dragged. The pointer and the arrow keys reach the same drop targets, so both can do the same
  * things.
  */
-export interface Hold<Place = unknown> {
+export interface DragBehavior<Place = unknown> {
   /** Describes the operation, such as "Move 32 along the ring". */
   readonly title: string
   readonly start: Place
   targetAt(pull: DragGesture): Place
-  adjacentTarget(place: Place, side: -1 | 1): Place
-  preview(place: Place, pointer?: Point): Prospect
+  adjacentTarget(target: Place, side: -1 | 1): Place
+  preview(target: Place, pointer?: Point): DropPreview
 }
 
 /** Returns the drag behavior of an item, or undefined if the item cannot be moved now. */
-export type HoldOf = (thing: DraggableItem) => Hold | undefined
+export type DragBehaviorFactory = (thing: DraggableItem) => DragBehavior | undefined

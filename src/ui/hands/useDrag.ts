@@ -1,10 +1,10 @@
 import { type RefObject, useEffect, useEffectEvent } from 'react'
 import { distance, type Point } from '../../scene/geometry.ts'
 import { cancelDrag, type DragGesture, type DraggableItem, startDrag, useDragStore } from '../../store/hand.ts'
-import { pointIn } from '../pointIn.ts'
+import { getPointerPosition } from '../pointIn.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
-const SLACK = 8
+const DRAG_THRESHOLD = 8
 
 interface Press {
   readonly thing: DraggableItem
@@ -18,23 +18,24 @@ interface Press {
  *
  * Uses native listeners, because React's listeners run after the camera's and cannot prevent scrolling.
  */
-export function useDrag(
+export function useFigureDrag(
   box: RefObject<HTMLElement | null>,
-  thingAt: (event: PointerEvent) => DraggableItem | undefined,
-  onLetGo: (thing: DraggableItem, pull: DragGesture) => void,
+  findItem: (event: PointerEvent) => DraggableItem | undefined,
+  onDrop: (item: DraggableItem, pull: DragGesture) => void,
 ): void {
-  const find = useEffectEvent(thingAt)
-  const letGo = useEffectEvent(onLetGo)
+  const find = useEffectEvent(findItem)
+  const drop = useEffectEvent(onDrop)
   useEffect(() => {
     const figure = box.current
     if (figure === null) return
     let press: Press | undefined
     let wasDrag = false
-    const listening = new AbortController()
-    const options = { capture: true, passive: false, signal: listening.signal }
-    const on = <K extends keyof HTMLElementEventMap>(type: K, hear: (event: HTMLElementEventMap[K]) => void) =>
-      figure.addEventListener(type, hear, options)
-    const pointOf = ({ clientX, clientY }: PointerEvent) => pointIn({ currentTarget: figure, clientX, clientY })
+    const controller = new AbortController()
+    const options = { capture: true, passive: false, signal: controller.signal }
+    const on = <K extends keyof HTMLElementEventMap>(type: K, listener: (event: HTMLElementEventMap[K]) => void) =>
+      figure.addEventListener(type, listener, options)
+    const pointOf = ({ clientX, clientY }: PointerEvent) =>
+      getPointerPosition({ currentTarget: figure, clientX, clientY })
     const cancel = () => {
       press = undefined
       cancelDrag()
@@ -45,7 +46,7 @@ export function useDrag(
       const pull = { from: press.from, to: pointOf(event) }
       if (press.isDrag) {
         if (useDragStore.getState().item !== undefined) useDragStore.setState({ gesture: pull })
-      } else if (distance(pull.from, pull.to) >= SLACK) {
+      } else if (distance(pull.from, pull.to) >= DRAG_THRESHOLD) {
         press.isDrag = true
         wasDrag = true
         figure.setPointerCapture(event.pointerId)
@@ -54,15 +55,15 @@ export function useDrag(
     }
     const release = (event: PointerEvent) => {
       if (press?.isDrag && useDragStore.getState().item !== undefined)
-        letGo(press.thing, { from: press.from, to: pointOf(event) })
+        drop(press.thing, { from: press.from, to: pointOf(event) })
       press = undefined
     }
     on('pointerdown', (event) => {
       // A second finger starts a pinch, so cancel any drag in progress.
       cancel()
       wasDrag = false
-      const thing = event.isPrimary && event.button === 0 && !event.ctrlKey ? find(event) : undefined
-      press = thing && { thing, from: pointOf(event), isDrag: false }
+      const item = event.isPrimary && event.button === 0 && !event.ctrlKey ? find(event) : undefined
+      press = item && { thing: item, from: pointOf(event), isDrag: false }
     })
     // Listen on the window, because a fast drag may already be outside the figure at its first move event.
     window.addEventListener('pointermove', move, options)
@@ -76,7 +77,7 @@ export function useDrag(
       wasDrag = false
     })
     return () => {
-      listening.abort()
+      controller.abort()
       cancelDrag()
     }
   }, [box])

@@ -6,11 +6,11 @@ import { usePlayer } from '../../store/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import styles from '../Checks.module.css'
-import { AskButton } from '../explore/AskButton.tsx'
-import { EndMarks } from '../explore/EndMarks.tsx'
-import type { End } from '../explore/useEnds.ts'
-import { PropertyIcon } from '../PropertyIcon.tsx'
-import { useStepNumber } from '../useStepNumber.ts'
+import { ModelCheckButton } from '../explore/AskButton.tsx'
+import { FinalVerdictIcons } from '../explore/EndMarks.tsx'
+import type { FinalVerdictChange } from '../explore/useEnds.ts'
+import { InvariantStatusIcon } from '../PropertyIcon.tsx'
+import { useStepNumberFormatter } from '../useStepNumber.ts'
 
 const UNCHANGING = {
   holds: 'This invariant holds at every step of the run.',
@@ -34,14 +34,14 @@ export function InvariantRow({
   label: string
   verdict: PropertyVerdict
   status: InvariantStatus
-  end: End | undefined
+  end: FinalVerdictChange | undefined
   turns: readonly PropertyStatusChange[]
   cursor: number
   revealsFuture: boolean
   /** The pane that explains a violation. */
   pane: PaneId | undefined
 }) {
-  const numberOf = useStepNumber()
+  const numberOf = useStepNumberFormatter()
   const target = nextPropertyChange(turns, cursor)
   const unchanging = verdict.isUndecided ? 'This invariant has nothing to check in this run.' : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns, numberOf(target.step))
@@ -62,11 +62,15 @@ export function InvariantRow({
         data-property={property.name}
         data-holds={verdict.holds}
       >
-        <PropertyIcon state={status} />
+        <InvariantStatusIcon state={status} />
         <span className={styles.label}>{label}</span>
-        {end === undefined ? <b>{formatInvariantStatus(property, verdict, status)}</b> : <EndMarks end={end} />}
+        {end === undefined ? (
+          <b>{formatInvariantStatus(property, verdict, status)}</b>
+        ) : (
+          <FinalVerdictIcons end={end} />
+        )}
       </button>
-      <AskButton property={property} />
+      <ModelCheckButton property={property} />
       <p className={styles.meaning}>{property.meaning}</p>
     </div>
   )

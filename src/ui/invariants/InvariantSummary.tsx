@@ -3,11 +3,11 @@ import { createPortal } from 'react-dom'
 import type { PropertyVerdict } from '../../engine/explore/property.ts'
 import { countWorstStatus, type InvariantCount, type InvariantStatus } from '../../scene/invariantStatus.ts'
 import { useSidebar } from '../../store/sidebar.ts'
-import { STATUS_ICONS } from '../PropertyIcon.tsx'
+import { INVARIANT_STATUS_ICONS } from '../PropertyIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
 /** The sidebar elements that show the status of the invariants while the Invariants tab is closed. */
-export const InvariantSlots = createContext<{
+export const InvariantSlotsContext = createContext<{
   readonly badge: HTMLElement | null
   readonly alert: HTMLElement | null
 }>({ badge: null, alert: null })
@@ -22,7 +22,7 @@ interface Row {
 
 /** The count on the Invariants tab, and a warning on the other tabs while an invariant is violated. */
 export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
-  const { badge, alert } = use(InvariantSlots)
+  const { badge, alert } = use(InvariantSlotsContext)
   const violated = rows.filter(({ status }) => status === 'violated')
   const worst = countWorstStatus(rows)
   const reported = violated.length > 0 ? violated : rows.filter((row) => row.failsWithChangedCode)
@@ -52,13 +52,13 @@ export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
 }
 
 function Badge({ status, count }: InvariantCount) {
-  const Icon = STATUS_ICONS[status]
-  const words = { holds: count === 1 ? 'holds' : 'hold', violated: 'violated', pending: 'temporarily false' }
+  const Icon = INVARIANT_STATUS_ICONS[status]
+  const statusLabels = { holds: count === 1 ? 'holds' : 'hold', violated: 'violated', pending: 'temporarily false' }
   return (
     <span className={`${styles.badge} ${status === 'violated' ? styles.violated : ''}`}>
       {count}
       <Icon size={13} strokeWidth={3} aria-hidden="true" />
-      <span className="visually-hidden"> {words[status]}</span>
+      <span className="visually-hidden"> {statusLabels[status]}</span>
     </span>
   )
 }

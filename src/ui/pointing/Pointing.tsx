@@ -4,37 +4,37 @@ import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/terms.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { askWhy } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
-import { viewportRect } from '../cssZoom.ts'
-import { askAbout } from '../why/askAbout.ts'
-import { useExplaining } from '../why/explaining.ts'
-import { light, type Mark, mentionOf } from './light.ts'
+import { getViewportRect } from '../cssZoom.ts'
+import { askWhyAboutMention } from '../why/askAbout.ts'
+import { useLabExplanations } from '../why/explaining.ts'
+import { getElementMention, type HighlightElement, highlightRelated } from './light.ts'
 import styles from './Pointing.module.css'
-import { usePointed } from './usePointed.ts'
+import { useHoveredElement } from './usePointed.ts'
 
 /**
  * Highlights the hovered item everywhere on the page, shows the definition of a glossary term, and offers the "Why?"
  * actions.
  */
-export function Pointing({ opened }: { opened: OpenRun }) {
-  const { glossary } = useExplaining()
-  const { mark, isHeld } = usePointed(opened.frame.last ?? opened.recording)
+export function HoverHighlight({ opened }: { opened: OpenRun }) {
+  const { glossary } = useLabExplanations()
+  const { mark, isHeld } = useHoveredElement(opened.frame.last ?? opened.recording)
   useEffect(() => {
     const page = mark?.closest('main')
-    return mark && page ? light(page, mark, opened) : undefined
+    return mark && page ? highlightRelated(page, mark, opened) : undefined
   }, [mark, opened])
   if (!mark?.isConnected) return null
-  const mention = isHeld ? mentionOf(mark) : undefined
+  const mention = isHeld ? getElementMention(mark) : undefined
   const term = mark.dataset.term ?? splitAtGlossaryTerms(mention?.text ?? '', glossary).find((one) => one.term)?.term
   if (term === undefined && mention === undefined) return null
   return (
-    <Card beside={mark}>
+    <ExplanationCard beside={mark}>
       {term !== undefined && (
         <p>
           <b>{glossaryTermName(term)}</b> {glossary[term]}
         </p>
       )}
       {mention && (
-        <Button onClick={() => askAbout(mention, opened)}>
+        <Button onClick={() => askWhyAboutMention(mention, opened)}>
           {mention.kind === 'node' ? 'Explain this node’s state' : 'Show causes'}
         </Button>
       )}
@@ -48,13 +48,13 @@ export function Pointing({ opened }: { opened: OpenRun }) {
         </Button>
       )}
       {isHeld && !mention && <Button onClick={() => askWhy({ tab: 'terms' })}>Open the glossary</Button>}
-    </Card>
+    </ExplanationCard>
   )
 }
 
 /** A card below the hovered text, or above it if the text is in the lower half of the screen. */
-function Card({ beside, children }: { beside: Mark; children: ReactNode }) {
-  const { left, top, bottom } = viewportRect(beside)
+function ExplanationCard({ beside, children }: { beside: HighlightElement; children: ReactNode }) {
+  const { left, top, bottom } = getViewportRect(beside)
   const height = top < window.innerHeight / 2 ? { top: bottom + 6 } : { bottom: window.innerHeight - top + 6 }
   return (
     <div

@@ -1,9 +1,9 @@
 import { splitAtGlossaryTerms } from '../../scene/terms.ts'
-import { useExplaining } from '../why/explaining.ts'
+import { useLabExplanations } from '../why/explaining.ts'
 
 /** Renders a text and marks the lab's glossary terms in it, so that hovering shows their definitions. */
-export function Terms({ text }: { text: string }) {
-  return splitAtGlossaryTerms(text, useExplaining().glossary).map((piece, i) =>
+export function GlossaryText({ text }: { text: string }) {
+  return splitAtGlossaryTerms(text, useLabExplanations().glossary).map((piece, i) =>
     piece.term === undefined ? (
       piece.text
     ) : (

@@ -1,41 +1,42 @@
 import { useEffect, useState } from 'react'
-import { MARKS, type Mark } from './light.ts'
+import { type HighlightElement, MENTIONABLE_SELECTOR } from './light.ts'
 
-const WORDS = '[data-term], [data-testid="narration"] [data-mention]'
-const POINTABLE = `${WORDS}, button[data-mention], ${MARKS}`
+const PINNABLE_SELECTOR = '[data-term], [data-testid="narration"] [data-mention]'
+const HOVERABLE_SELECTOR = `${PINNABLE_SELECTOR}, button[data-mention], ${MENTIONABLE_SELECTOR}`
 
-const markAt = ({ target }: Event, selector: string) =>
-  (target instanceof Element && target.closest<Mark>(selector)) || undefined
+const findClosest = ({ target }: Event, selector: string) =>
+  (target instanceof Element && target.closest<HighlightElement>(selector)) || undefined
 
 /**
  * Returns the hovered or focused element, or the text that the user pinned with a click or tap. Resets when `resetKey`
  * changes.
  */
-export function usePointed(moment: unknown) {
-  const [over, setOver] = useState<Mark>()
-  const [held, setHeld] = useState<Mark>()
+export function useHoveredElement(resetKey: unknown) {
+  const [hovered, setHovered] = useState<HighlightElement>()
+  const [pinned, setPinned] = useState<HighlightElement>()
   // biome-ignore lint/correctness/useExhaustiveDependencies: another sentence stands under the pointer then
   useEffect(() => {
-    const listening = new AbortController()
-    const { signal } = listening
+    const controller = new AbortController()
+    const { signal } = controller
     const release = () => {
-      setOver(undefined)
-      setHeld(undefined)
+      setHovered(undefined)
+      setPinned(undefined)
     }
-    const move = (event: PointerEvent) => setOver(event.buttons === 0 ? markAt(event, POINTABLE) : undefined)
+    const move = (event: PointerEvent) =>
+      setHovered(event.buttons === 0 ? findClosest(event, HOVERABLE_SELECTOR) : undefined)
     const click = (event: MouseEvent) => {
-      const words = markAt(event, WORDS)
-      setHeld((old) => (old === words ? undefined : words))
-      setOver(words ? undefined : markAt(event, POINTABLE))
+      const clickedText = findClosest(event, PINNABLE_SELECTOR)
+      setPinned((old) => (old === clickedText ? undefined : clickedText))
+      setHovered(clickedText ? undefined : findClosest(event, HOVERABLE_SELECTOR))
     }
     document.addEventListener('pointermove', move, { signal })
     document.addEventListener('click', click, { signal })
-    document.addEventListener('focusin', (event) => setOver(markAt(event, POINTABLE)), { signal })
+    document.addEventListener('focusin', (event) => setHovered(findClosest(event, HOVERABLE_SELECTOR)), { signal })
     document.addEventListener('keydown', ({ key }) => key === 'Escape' && release(), { signal })
     return () => {
-      listening.abort()
+      controller.abort()
       release()
     }
-  }, [moment])
-  return { mark: held ?? over, isHeld: held !== undefined }
+  }, [resetKey])
+  return { mark: pinned ?? hovered, isHeld: pinned !== undefined }
 }

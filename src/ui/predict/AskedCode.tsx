@@ -1,13 +1,13 @@
 import { findStartingProcedure } from '../../scene/predict/question.ts'
 import { CodePane } from '../CodePane.tsx'
 import styles from './Quiz.module.css'
-import type { Quiz } from './useQuiz.ts'
+import type { QuizState } from './useQuiz.ts'
 
 /**
  * Shows the procedure that is about to run, without results. After the answer, shows the listing with the result of
  * each line.
  */
-export function AskedCode({ quiz: { question, guess, choices, choose, context } }: { quiz: Quiz }) {
+export function QuizCode({ quiz: { question, guess, choices, choose, context } }: { quiz: QuizState }) {
   const step = question && !guess ? context.recording.step(question.step) : undefined
   const procedure = step && findStartingProcedure(step, context)
   if (procedure === undefined)

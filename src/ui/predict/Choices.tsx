@@ -1,11 +1,11 @@
 import { CHOICE_LETTERS } from '../../store/predict/asking.ts'
 import styles from './Quiz.module.css'
-import type { Quiz } from './useQuiz.ts'
+import type { QuizState } from './useQuiz.ts'
 
 /**
  * Shows a button for every choice, including choices that have no shape in the figure. Up to three choices get letters.
  */
-export function Choices({ quiz: { choices, highlighted, highlight, choose } }: { quiz: Quiz }) {
+export function QuizChoiceList({ quiz: { choices, highlighted, highlight, choose } }: { quiz: QuizState }) {
   const isLettered = choices.length <= CHOICE_LETTERS.length
   return (
     <div

@@ -1,8 +1,8 @@
 import { type ComponentProps, useEffect, useState } from 'react'
 import type { QuestionGenerator } from '../../scene/predict/question.ts'
-import type { Predict } from './Predict.tsx'
+import type { PredictView } from './Predict.tsx'
 
-type Props = Omit<ComponentProps<typeof Predict>, 'askers'> & {
+type Props = Omit<ComponentProps<typeof PredictView>, 'askers'> & {
   loadQuestions: (() => Promise<{ askers: readonly QuestionGenerator[] }>) | undefined
 }
 
@@ -10,11 +10,11 @@ type Props = Omit<ComponentProps<typeof Predict>, 'askers'> & {
  * Loads Predict mode on demand. React.lazy is not used because it caches a failed load, so pressing Q again would not
  * retry.
  */
-export function LazyPredict({ loadQuestions, ...props }: Props) {
-  const [loaded, setLoaded] = useState<{ View: typeof Predict; askers: readonly QuestionGenerator[] } | 'failed'>()
+export function LazyPredictView({ loadQuestions, ...props }: Props) {
+  const [loaded, setLoaded] = useState<{ View: typeof PredictView; askers: readonly QuestionGenerator[] } | 'failed'>()
   useEffect(() => {
     Promise.all([import('./Predict.tsx'), loadQuestions?.()]).then(
-      ([module, own]) => setLoaded({ View: module.Predict, askers: own?.askers ?? [] }),
+      ([module, labQuestions]) => setLoaded({ View: module.PredictView, askers: labQuestions?.askers ?? [] }),
       () => setLoaded('failed'),
     )
   }, [loadQuestions])

@@ -4,15 +4,15 @@ import type { QuestionGenerator } from '../../scene/predict/question.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { QuizPane } from './QuizPane.tsx'
-import { ShowOfHands } from './ShowOfHands.tsx'
-import { Targets } from './Targets.tsx'
+import { PresenterQuizBar } from './ShowOfHands.tsx'
+import { QuizChoiceOverlay } from './Targets.tsx'
 import { useQuiz } from './useQuiz.ts'
 
 /**
  * Asks the user to predict the next step. The question appears in the sidebar, or below the figure in presenter mode,
  * and the choices are also marked in the figure.
  */
-export function Predict({
+export function PredictView({
   opened,
   askers,
   figure,
@@ -28,7 +28,7 @@ export function Predict({
   return (
     <>
       {presenting ? (
-        <ShowOfHands quiz={quiz} />
+        <PresenterQuizBar quiz={quiz} />
       ) : (
         <aside className={sidebarClass} aria-label="Predict" data-pane="Predict">
           <QuizPane quiz={quiz} title={opened.scenario.title} />
@@ -36,7 +36,10 @@ export function Predict({
       )}
       {figure.current &&
         quiz.question &&
-        createPortal(<Targets quiz={quiz} question={quiz.question} figure={figure.current} />, figure.current)}
+        createPortal(
+          <QuizChoiceOverlay quiz={quiz} question={quiz.question} figure={figure.current} />,
+          figure.current,
+        )}
     </>
   )
 }

@@ -3,17 +3,17 @@ import { useEffect, useRef } from 'react'
 import { poseQuestion } from '../../store/predict/answers.ts'
 import { CHOICE_LETTERS } from '../../store/predict/asking.ts'
 import { Button } from '../Button.tsx'
-import { Cover } from '../Cover.tsx'
-import { AskedCode } from './AskedCode.tsx'
-import { Choices } from './Choices.tsx'
+import { SpoilerCover } from '../Cover.tsx'
+import { QuizCode } from './AskedCode.tsx'
+import { QuizChoiceList } from './Choices.tsx'
 import styles from './Quiz.module.css'
-import { Results } from './Results.tsx'
-import { Series } from './Series.tsx'
-import type { Quiz } from './useQuiz.ts'
-import { Verdict } from './Verdict.tsx'
+import { QuizResults } from './Results.tsx'
+import { QuizProgress } from './Series.tsx'
+import type { QuizState } from './useQuiz.ts'
+import { QuizFeedback } from './Verdict.tsx'
 
 /** Replaces the sidebar, whose panes would reveal later steps of the run. */
-export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
+export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
   const { question, guess, choices, isNarrowed, isPosed, answers, goToNextQuestion, context } = quiz
   const isOpen = question !== undefined && guess === undefined
   const body = useRef<HTMLDivElement>(null)
@@ -25,9 +25,9 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
   }, [isOpen, isPosed])
   return (
     <>
-      <Series quiz={quiz} />
+      <QuizProgress quiz={quiz} />
       <div className={styles.body} ref={body} tabIndex={-1}>
-        <Verdict quiz={quiz} />
+        <QuizFeedback quiz={quiz} />
         {question === undefined && (
           <p>
             {goToNextQuestion
@@ -38,7 +38,7 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
         {isOpen && choices.some(({ figureSelector }) => figureSelector) && (
           <p>Click your answer in the figure, or choose it below.</p>
         )}
-        {isOpen && <Choices quiz={quiz} />}
+        {isOpen && <QuizChoiceList quiz={quiz} />}
         <div className={styles.actions}>
           {goToNextQuestion && (
             <Button
@@ -60,11 +60,11 @@ export function QuizPane({ quiz, title }: { quiz: Quiz; title: string }) {
           )}
         </div>
       </div>
-      <AskedCode quiz={quiz} />
+      <QuizCode quiz={quiz} />
       {isOpen || answers.length === 0 ? (
-        <Cover className={styles.cover}>Details are hidden while you predict</Cover>
+        <SpoilerCover className={styles.cover}>Details are hidden while you predict</SpoilerCover>
       ) : (
-        <Results quiz={quiz} title={title} />
+        <QuizResults quiz={quiz} title={title} />
       )}
     </>
   )

@@ -2,15 +2,16 @@ import { formatAnswersCsv } from '../../scene/predict/results.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { poseQuestion, setQuizAnswers } from '../../store/predict/answers.ts'
 import { Button } from '../Button.tsx'
-import { download } from '../download.ts'
+import { downloadFile } from '../download.ts'
 import styles from './Quiz.module.css'
-import type { Quiz } from './useQuiz.ts'
+import type { QuizState } from './useQuiz.ts'
 
 /** Spreadsheets recognize a CSV file as UTF-8 only if it starts with a byte order mark. */
 const BYTE_ORDER_MARK = '\uFEFF'
 
-export function Results({ quiz: { answers, steps, context }, title }: { quiz: Quiz; title: string }) {
-  const save = () => download('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatAnswersCsv(title, answers, context))
+export function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizState; title: string }) {
+  const save = () =>
+    downloadFile('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatAnswersCsv(title, answers, context))
   const startOver = () => {
     setQuizAnswers(context.recording, [])
     if (steps[0] !== undefined) poseQuestion(context.recording, steps[0])

@@ -1,10 +1,10 @@
 import { poseQuestion } from '../../store/predict/answers.ts'
 import styles from './Quiz.module.css'
-import { StopButton } from './StopButton.tsx'
-import type { Quiz } from './useQuiz.ts'
+import { StopPredictingButton } from './StopButton.tsx'
+import type { QuizState } from './useQuiz.ts'
 
 /** Shows the score and a button for each question. */
-export function Series({ quiz: { steps, answers, question, context } }: { quiz: Quiz }) {
+export function QuizProgress({ quiz: { steps, answers, question, context } }: { quiz: QuizState }) {
   const points = answers.filter(({ choice }) => choice.isRight).length
   return (
     <div className={styles.series}>
@@ -16,7 +16,7 @@ export function Series({ quiz: { steps, answers, question, context } }: { quiz: 
             <b>{points}</b> of {answers.length} correct
           </p>
         )}
-        <StopButton />
+        <StopPredictingButton />
       </div>
       <div className={styles.steps} role="group" aria-label="Questions">
         {steps.map((step, i) => {

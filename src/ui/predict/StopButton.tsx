@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import { useView } from '../../store/view.ts'
 import { Button } from '../Button.tsx'
 
-export function StopButton() {
+export function StopPredictingButton() {
   const predict = useView((view) => view.predict)
   return (
     <Button weight="quiet" aria-label="Stop predicting" title="Stop predicting (Q)" onClick={() => predict(false)}>

@@ -1,10 +1,10 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
 import { explainCorrectAnswer } from '../../scene/predict/results.ts'
 import styles from './Quiz.module.css'
-import type { Quiz } from './useQuiz.ts'
+import type { QuizState } from './useQuiz.ts'
 
 /** Shows the parts of the question that the narration omits. After the answer, shows whether it was correct and why. */
-export function Verdict({ quiz: { question, guess, isPosed, context } }: { quiz: Quiz }) {
+export function QuizFeedback({ quiz: { question, guess, isPosed, context } }: { quiz: QuizState }) {
   return (
     <div className={styles.verdict} aria-live="polite" data-testid="verdict">
       {question && !guess && (!isPosed || question.given) && (

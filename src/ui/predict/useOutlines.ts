@@ -3,7 +3,7 @@ import type { Point } from '../../scene/geometry.ts'
 import type { QuizChoice } from '../../scene/predict/question.ts'
 
 /** The outline of a shape that represents a choice, in pixels relative to the figure. */
-export interface Outline {
+export interface ChoiceOutline {
   readonly label: string
   readonly shape:
     | { readonly points: string }
@@ -12,26 +12,26 @@ export interface Outline {
   readonly badge: Point
 }
 
-const SAMPLES = 24
+const PATH_SAMPLES = 24
 
-function outlineOf(mark: Element, origin: DOMRect): Omit<Outline, 'label'> | undefined {
-  const { left, top, width, height } = mark.getBoundingClientRect()
+function measureOutline(element: Element, origin: DOMRect): Omit<ChoiceOutline, 'label'> | undefined {
+  const { left, top, width, height } = element.getBoundingClientRect()
   if (width + height === 0) return undefined
-  if (mark instanceof SVGPathElement) {
-    const [length, matrix] = [mark.getTotalLength(), mark.getScreenCTM() ?? undefined]
-    const points = Array.from({ length: SAMPLES + 1 }, (_, i) => {
-      const { x, y } = mark.getPointAtLength((length * i) / SAMPLES).matrixTransform(matrix)
+  if (element instanceof SVGPathElement) {
+    const [length, matrix] = [element.getTotalLength(), element.getScreenCTM() ?? undefined]
+    const points = Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => {
+      const { x, y } = element.getPointAtLength((length * i) / PATH_SAMPLES).matrixTransform(matrix)
       return { x: x - origin.left, y: y - origin.top }
     })
     return {
       shape: { points: points.map(({ x, y }) => `${x},${y}`).join(' ') },
-      badge: points[SAMPLES / 2] as Point,
+      badge: points[PATH_SAMPLES / 2] as Point,
     }
   }
   const [x, y] = [left - origin.left, top - origin.top]
   const isRound = Math.abs(width - height) < 2
   // HTML elements are rows of a card, which have no gap between them, so their outlines are inset vertically.
-  const isRow = mark instanceof HTMLElement
+  const isRow = element instanceof HTMLElement
   const margin = isRow ? -1 : 4
   return {
     shape: {
@@ -48,30 +48,30 @@ function outlineOf(mark: Element, origin: DOMRect): Omit<Outline, 'label'> | und
 /**
  * Measures the shapes that represent the choices in any lab's figure, and measures them again when the figure changes.
  */
-export function useOutlines(figure: HTMLElement, choices: readonly QuizChoice[]): readonly Outline[] {
-  const [outlines, setOutlines] = useState<readonly Outline[]>([])
+export function useChoiceOutlines(figure: HTMLElement, choices: readonly QuizChoice[]): readonly ChoiceOutline[] {
+  const [outlines, setOutlines] = useState<readonly ChoiceOutline[]>([])
   useLayoutEffect(() => {
     let frame = 0
     const measure = () => {
       frame = 0
       const origin = figure.getBoundingClientRect()
       const found = choices.flatMap(({ label, figureSelector }) =>
-        [...(figureSelector ? figure.querySelectorAll(figureSelector) : [])].flatMap((mark) => {
-          const outline = outlineOf(mark, origin)
+        [...(figureSelector ? figure.querySelectorAll(figureSelector) : [])].flatMap((element) => {
+          const outline = measureOutline(element, origin)
           return outline ? [{ label, ...outline }] : []
         }),
       )
       setOutlines((old) => (JSON.stringify(old) === JSON.stringify(found) ? old : found))
     }
-    const soon = () => {
+    const scheduleMeasure = () => {
       frame ||= requestAnimationFrame(measure)
     }
     measure()
-    const observer = new MutationObserver(soon)
+    const observer = new MutationObserver(scheduleMeasure)
     observer.observe(figure, { subtree: true, childList: true, attributes: true })
     const listening = new AbortController()
     for (const type of ['scroll', 'transitionend', 'animationend'])
-      figure.addEventListener(type, soon, { capture: true, signal: listening.signal })
+      figure.addEventListener(type, scheduleMeasure, { capture: true, signal: listening.signal })
     return () => {
       observer.disconnect()
       listening.abort()

@@ -17,7 +17,7 @@ import { CHOICE_LETTERS, useQuizControls } from '../../store/predict/asking.ts'
 import { useView } from '../../store/view.ts'
 
 /** The current question and the state of the whole quiz. */
-export interface Quiz {
+export interface QuizState {
   readonly context: QuizContext
   readonly question: QuizQuestion | undefined
   /**
@@ -42,34 +42,37 @@ export interface Quiz {
 
 function useQuestions(
   { recording, protocol, listing, tree, branch, isRecording }: OpenRun,
-  own: readonly QuestionGenerator[],
+  labGenerators: readonly QuestionGenerator[],
 ) {
   const { config } = tree.branch(branch).scenario
-  const trace = useMemo((): QuizContext => {
+  const context = useMemo((): QuizContext => {
     // The listing shows the published algorithm, so do not ask about its lines if the scenario runs different code.
-    const isBent = Object.keys((config as { code?: object }).code ?? {}).length > 0
-    return { recording, names: protocol, listing: isBent ? [] : listing, config }
+    const hasModifiedCode = Object.keys((config as { code?: object }).code ?? {}).length > 0
+    return { recording, names: protocol, listing: hasModifiedCode ? [] : listing, config }
   }, [recording, protocol, listing, config])
-  const series = useMemo(() => (isRecording ? [] : selectQuizSteps(trace, own)), [trace, own, isRecording])
-  return { trace, series }
+  const quizSteps = useMemo(
+    () => (isRecording ? [] : selectQuizSteps(context, labGenerators)),
+    [context, labGenerators, isRecording],
+  )
+  return { trace: context, series: quizSteps }
 }
 
-export function useQuiz(opened: OpenRun, own: readonly QuestionGenerator[]): Quiz {
+export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerator[]): QuizState {
   const { recording, cursor, frame } = opened
-  const { trace, series } = useQuestions(opened, own)
+  const { trace, series } = useQuestions(opened, labGenerators)
   const posed = useView((view) => view.posedQuestion)
   const presenting = useView((view) => view.presenting)
-  const byBeats = usePlayer((player) => player.steppingMode === 'beats')
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const answers = useQuizAnswers(recording)
-  const [isNarrowed, narrow] = useState(false)
-  const [pointed, point] = useState<QuizChoice>()
+  const [isNarrowed, setNarrowed] = useState(false)
+  const [highlighted, highlight] = useState<QuizChoice>()
   useLayoutEffect(poseNextStepQuestion, [])
 
   // A key step's claim may reveal the next step, so no question is shown with a claim.
-  const step = posed?.step ?? (byBeats && currentKeyStepClaim(opened) ? undefined : frame.next?.index)
+  const step = posed?.step ?? (isKeyStepMode && currentKeyStepClaim(opened) ? undefined : frame.next?.index)
   const question = useMemo(
-    () => (step === undefined ? undefined : generateQuestion(step, trace, own)),
-    [step, trace, own],
+    () => (step === undefined ? undefined : generateQuestion(step, trace, labGenerators)),
+    [step, trace, labGenerators],
   )
   const all = question?.choices ?? []
   const choices = presenting || isNarrowed ? limitChoices(all, CHOICE_LETTERS.length, step ?? 0) : all
@@ -77,21 +80,22 @@ export function useQuiz(opened: OpenRun, own: readonly QuestionGenerator[]): Qui
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
 
-  const told = useMemo(() => guess && frame.last && narrateStep(frame.last, trace.names), [guess, frame, trace])
+  const narration = useMemo(() => guess && frame.last && narrateStep(frame.last, trace.names), [guess, frame, trace])
   const answered = answers.map((answer) => answer.question.step)
-  const left = series.filter((one) => !answered.includes(one) && !(isPosed && one === step))
-  const next = left.find((one) => one > cursor) ?? left[0]
-  const goOn = next === undefined ? undefined : () => poseQuestion(recording, next)
+  const unanswered = series.filter((one) => !answered.includes(one) && !(isPosed && one === step))
+  const next = unanswered.find((one) => one > cursor) ?? unanswered[0]
+  const goToNextQuestion = next === undefined ? undefined : () => poseQuestion(recording, next)
   const choose = (choice: QuizChoice | undefined) => {
     if (isOpen && choice) submitQuizAnswer(recording, { question, choice })
-    point(undefined)
+    highlight(undefined)
   }
   useLayoutEffect(() => {
-    const byLetter = (place: number) => (choices.length > CHOICE_LETTERS.length ? narrow(true) : choose(choices[place]))
+    const byLetter = (index: number) =>
+      choices.length > CHOICE_LETTERS.length ? setNarrowed(true) : choose(choices[index])
     useQuizControls.setState({
-      sentence: isOpen && isPosed ? question.prompt : told,
+      sentence: isOpen && isPosed ? question.prompt : narration,
       choose: isOpen ? byLetter : undefined,
-      goToNextQuestion: goOn,
+      goToNextQuestion,
     })
     return () => useQuizControls.setState({}, true)
   })
@@ -105,10 +109,10 @@ export function useQuiz(opened: OpenRun, own: readonly QuestionGenerator[]): Qui
     isNarrowed,
     steps,
     answers,
-    highlighted: pointed,
-    goToNextQuestion: goOn,
-    highlight: point,
+    highlighted,
+    goToNextQuestion,
+    highlight,
     choose,
-    setNarrowed: narrow,
+    setNarrowed,
   }
 }

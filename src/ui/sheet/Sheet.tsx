@@ -1,15 +1,15 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { parseClaim } from '../../scene/beats.ts'
 import { PageNarration } from '../Narration.tsx'
-import { PropertyIcon } from '../PropertyIcon.tsx'
-import { type Size, useSize } from '../useSize.ts'
+import { InvariantStatusIcon } from '../PropertyIcon.tsx'
+import { type ElementSize, useElementSize } from '../useSize.ts'
 import styles from './Sheet.module.css'
 
 /**
  * The layout of a page that shows computed results: a sentence above a figure or its table view, a sidebar, and a
  * footer.
  */
-export function Sheet({
+export function CalculatorPage({
   title,
   sentence,
   nodes = [],
@@ -25,13 +25,13 @@ export function Sheet({
   /** The nodes that the sentence mentions in brackets. */
   nodes?: readonly string[]
   tools: ReactNode
-  figure(room: Size): ReactNode
+  figure(availableSize: ElementSize): ReactNode
   table: ReactNode
   sidebar?: ReactNode
   footer?: ReactNode
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const room = useSize(box)
+  const availableSize = useElementSize(box)
   const [asTable, setAsTable] = useState(false)
   return (
     <div className={styles.sheet} data-projected>
@@ -46,7 +46,7 @@ export function Sheet({
             {table}
           </section>
         ) : (
-          room && figure(room)
+          availableSize && figure(availableSize)
         )}
       </div>
       <div className={styles.tools}>
@@ -67,7 +67,7 @@ export function Sheet({
 }
 
 /** A section of the sidebar or the footer. Presenter mode hides it unless `showInPresenterMode` is set. */
-export function Section({
+export function CalculatorSection({
   title,
   showInPresenterMode,
   children,
@@ -85,14 +85,14 @@ export function Section({
 }
 
 /** A list of named values. A value that indicates a problem is marked with a cross. */
-export function Figures({ rows }: { rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[] }) {
+export function StatList({ rows }: { rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[] }) {
   return (
     <dl className={styles.figures}>
-      {rows.map(([name, value, isTrouble]) => (
+      {rows.map(([name, value, isProblem]) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd data-value={name}>
-            {isTrouble && <PropertyIcon state="violated" />}
+            {isProblem && <InvariantStatusIcon state="violated" />}
             {value}
           </dd>
         </div>

@@ -2,12 +2,12 @@
  * Parses an untrusted URL query such as `owned=6&show=load`. An invalid value is returned as undefined and adds a
  * message to `faults`.
  */
-export class Query {
+export class QueryParser {
   readonly faults: string[] = []
   readonly #values: URLSearchParams
 
-  constructor(rest: string) {
-    this.#values = new URLSearchParams(rest)
+  constructor(queryString: string) {
+    this.#values = new URLSearchParams(queryString)
   }
 
   read<T>(name: string, parse: (text: string) => T | undefined): T | undefined {
@@ -24,8 +24,8 @@ export class Query {
 }
 
 /** Returns the integers from `from` to `to`, inclusive. */
-export const wholeNumbers = (from: number, to: number): readonly number[] =>
+export const integersBetween = (from: number, to: number): readonly number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i)
 
-export const namesOf = <N extends string>(record: Readonly<Record<N, unknown>>): readonly N[] =>
+export const typedKeys = <N extends string>(record: Readonly<Record<N, unknown>>): readonly N[] =>
   Object.keys(record) as N[]

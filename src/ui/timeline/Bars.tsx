@@ -1,20 +1,20 @@
 import { type ReactNode, useId, useRef } from 'react'
 import type { GanttBarShape } from '../../scene/gantt.ts'
 import styles from './Bars.module.css'
-import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
+import { type PlayheadPosition, usePlayhead } from './usePlayhead.ts'
 
 /** Narrower bars have no space for a label. In pixels. */
-const LABEL_FROM = 16
-const CHARACTER = 7.6
+const MIN_LABELED_WIDTH = 16
+const CHARACTER_WIDTH = 7.6
 
 /** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
-export function Bars({
+export function GanttBars({
   bars,
   playhead,
   children,
 }: {
   bars: readonly GanttBarShape[]
-  playhead: PlayheadPlace
+  playhead: PlayheadPosition
   /** Content that is drawn above the bars and below their labels. */
   children?: ReactNode
 }) {
@@ -36,7 +36,7 @@ export function Bars({
       </g>
       {children}
       {bars.map((bar) => (
-        <Label key={bar.id} bar={bar} />
+        <BarLabel key={bar.id} bar={bar} />
       ))}
     </g>
   )
@@ -59,14 +59,14 @@ function Bar({ bar, when }: { bar: GanttBarShape; when: 'past' | 'future' }) {
   )
 }
 
-function Label({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: GanttBarShape }) {
+function BarLabel({ bar: { x1, x2, y, height, label, shortLabels } }: { bar: GanttBarShape }) {
   const width = x2 - x1
-  if (width < LABEL_FROM || height < 9) return null
-  const fits = Math.floor((width - 6) / CHARACTER)
+  if (width < MIN_LABELED_WIDTH || height < 9) return null
+  const maxCharacters = Math.floor((width - 6) / CHARACTER_WIDTH)
   // The first word of a label is the task's name, so it is the default short label.
   const labels = [label, ...(shortLabels ?? label.split(/[ ,]/, 1))]
-  const text = labels.find(({ length }) => length <= fits) ?? labels.at(-1) ?? ''
-  if (text.length > fits + 1) return null
+  const text = labels.find(({ length }) => length <= maxCharacters) ?? labels.at(-1) ?? ''
+  if (text.length > maxCharacters + 1) return null
   return (
     <text className={styles.label} x={x1 + 5} y={y + height / 2}>
       {text}

@@ -2,7 +2,7 @@ import { stripClaimMarkup } from '../../scene/beats.ts'
 import styles from './BeatTrack.module.css'
 
 /** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */
-export function BeatTrack({
+export function KeyStepTrack({
   claims,
   currentIndex,
   onSelect,

@@ -4,16 +4,16 @@ import type { BranchId } from '../../store/branches.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import menu from '../Menu.module.css'
 import styles from './BranchItems.module.css'
-import { originWords } from './words.ts'
+import { describeBranchOrigin } from './words.ts'
 
 /** Describes the action that created a branch. */
-export function branchWords({ tree, protocol, recording }: OpenRun, id: BranchId): string {
+export function describeBranch({ tree, protocol, recording }: OpenRun, id: BranchId): string {
   const branch = tree.branch(id)
-  return originWords(branch, protocol, branch.origin && (tree.recording(branch.origin.parent) ?? recording))
+  return describeBranchOrigin(branch, protocol, branch.origin && (tree.recording(branch.origin.parent) ?? recording))
 }
 
 /** Lists a run's branches as menu items, with lines that show the branch tree. */
-export function BranchItems({
+export function BranchMenuItems({
   opened,
   chosen,
   onChoose,
@@ -31,9 +31,9 @@ export function BranchItems({
           className={`${menu.item} ${styles.item}`}
           data-branch={twig.id}
         >
-          <Lines twig={twig} />
+          <TreeLines twig={twig} />
           <span>Branch {twig.id + 1}</span>
-          <span className={menu.hint}>{branchWords(opened, twig.id)}</span>
+          <span className={menu.hint}>{describeBranch(opened, twig.id)}</span>
         </DropdownMenu.RadioItem>
       ))}
     </DropdownMenu.RadioGroup>
@@ -41,20 +41,24 @@ export function BranchItems({
 }
 
 const WIDTH = 84
-const BEND = 10
+const CORNER_RADIUS = 10
 /** Vertical lines extend this many pixels, past the edge of even a multi-line row. The row clips them. */
-const FAR = 200
+const LINE_OVERFLOW = 200
 
-function Lines({ twig: { id, from, forks, passing } }: { twig: BranchLine }) {
-  const down = (places: readonly number[], top: number) => places.map((x) => `M${x * WIDTH} ${top}V${FAR}`).join('')
-  const start = id === 0 ? 'M0 0' : `M${from * WIDTH} ${-FAR}V${-BEND}q0 ${BEND} ${BEND} ${BEND}`
+function TreeLines({ twig: { id, from, forks, passing } }: { twig: BranchLine }) {
+  const down = (places: readonly number[], top: number) =>
+    places.map((x) => `M${x * WIDTH} ${top}V${LINE_OVERFLOW}`).join('')
+  const start =
+    id === 0
+      ? 'M0 0'
+      : `M${from * WIDTH} ${-LINE_OVERFLOW}V${-CORNER_RADIUS}q0 ${CORNER_RADIUS} ${CORNER_RADIUS} ${CORNER_RADIUS}`
   return (
     <svg className={styles.lines} aria-hidden="true">
-      <path d={`${down(passing, -FAR)}${down(forks, 0)}${start}H${WIDTH + BEND}`} />
+      <path d={`${down(passing, -LINE_OVERFLOW)}${down(forks, 0)}${start}H${WIDTH + CORNER_RADIUS}`} />
       {forks.map((x) => (
         <circle key={x} cx={x * WIDTH} r={2.5} />
       ))}
-      <circle className={styles.tip} cx={WIDTH + BEND + 6} r={6} />
+      <circle className={styles.tip} cx={WIDTH + CORNER_RADIUS + 6} r={6} />
     </svg>
   )
 }

@@ -4,7 +4,7 @@ import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import { openComparePage } from '../../store/versus/side.ts'
 import menu from '../Menu.module.css'
-import { BranchItems, branchWords } from './BranchItems.tsx'
+import { BranchMenuItems, describeBranch } from './BranchItems.tsx'
 import picker from './pickers.module.css'
 
 /** A menu for switching between the session's branches. Renders nothing if there is only one branch. */
@@ -13,13 +13,13 @@ export function BranchPicker({ opened }: { opened: OpenRun }) {
   const { tree, branch, protocol } = opened
   const { branches } = tree
   if (branches.length < 2) return null
-  const words = branchWords(opened, branch)
+  const description = describeBranch(opened, branch)
   return (
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger
         className={picker.branches}
-        title={`Branch ${branch + 1}: ${words}`}
-        aria-label={`Branch ${branch + 1} of ${branches.length}: ${words}`}
+        title={`Branch ${branch + 1}: ${description}`}
+        aria-label={`Branch ${branch + 1} of ${branches.length}: ${description}`}
       >
         <GitBranch size={15} aria-hidden="true" />
         {branch + 1} of {branches.length}
@@ -35,7 +35,7 @@ export function BranchPicker({ opened }: { opened: OpenRun }) {
           aria-label="Branches"
           onKeyDown={(event) => event.stopPropagation()}
         >
-          <BranchItems opened={opened} chosen={branch} onChoose={switchTo} />
+          <BranchMenuItems opened={opened} chosen={branch} onChoose={switchTo} />
           <DropdownMenu.Separator className={menu.separator} />
           <DropdownMenu.Item className={menu.item} onSelect={() => openComparePage(protocol.lab)}>
             Compare branches (D)

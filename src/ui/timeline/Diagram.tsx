@@ -15,20 +15,20 @@ import type { StepAxis } from '../../scene/stepAxis.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
-import { Bars } from './Bars.tsx'
+import { GanttBars } from './Bars.tsx'
 import styles from './Diagram.module.css'
-import { Flights } from './Flights.tsx'
-import { LaneNames, Lanes } from './Lanes.tsx'
-import { Events, Messages, World } from './Marks.tsx'
-import { playheadPlace, thumbPlace } from './playhead.ts'
-import { Touches } from './Touches.tsx'
-import type { Hover } from './useHover.ts'
+import { InFlightLines } from './Flights.tsx'
+import { DiagramLaneNames, DiagramLanes } from './Lanes.tsx'
+import { DiagramEvents, DiagramMessages, DiagramNetworkEvents } from './Marks.tsx'
+import { getCursorPosition, getThumbPosition } from './playhead.ts'
+import { FollowedWordTrail } from './Touches.tsx'
+import type { DiagramHover } from './useHover.ts'
 
 /** How far shapes may extend past the ends of the axis, in pixels: half a dot. */
 const BLEED = 8
 
 /** The space-time diagram: one lane per node, with events as dots and messages as arrows between the lanes. */
-export function Diagram({
+export function SpaceTimeDiagram({
   opened,
   axis,
   layout,
@@ -47,7 +47,7 @@ export function Diagram({
   touches: readonly FollowedWordStep[]
   shown: VisibleLanes
   rows: TimelineRows
-  hover: Hover
+  hover: DiagramHover
   hint: boolean
 }) {
   const { cursor, frame } = opened
@@ -56,9 +56,9 @@ export function Diagram({
   const hoveredMessage = useView((view) => view.hoveredMessage)
   const marked = useView((view) => view.markedMessages)
   const hoveredEvent = hover.target && 'event' in hover.target ? hover.target.event : undefined
-  const flights = layout.messages.filter((message) => messageTense(message, cursor) === 'now')
+  const inFlight = layout.messages.filter((message) => messageTense(message, cursor) === 'now')
   const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
-  const place = { axis, ...playheadPlace(opened) }
+  const playhead = { axis, ...getCursorPosition(opened) }
   const { top, bottom } = rows.lanes
   return (
     // Pointer interaction is only a shortcut. The step input and the button at the playhead give the same information.
@@ -80,12 +80,12 @@ export function Diagram({
         width={axis.width + 2 * BLEED}
         height={Math.max(0, bottom + 8)}
       />
-      <Lanes lanes={layout.lanes} axis={axis} />
-      <LaneNames
+      <DiagramLanes lanes={layout.lanes} axis={axis} />
+      <DiagramLaneNames
         recording={opened.recording}
         lanes={layout.lanes}
         cursor={cursor}
-        active={activeLanes(opened, source)}
+        active={getActiveLanes(opened, source)}
       />
       {hint && (
         <text className={styles.hint} x={-16} y={rows.hintY}>
@@ -94,21 +94,21 @@ export function Diagram({
       )}
       <g clipPath={`url(#${clip})`}>
         {gantt && (
-          <Bars bars={gantt} playhead={thumbPlace(opened, axis)}>
-            <Touches touches={touches} lanes={layout.lanes} axis={axis} />
-          </Bars>
+          <GanttBars bars={gantt} playhead={getThumbPosition(opened, axis)}>
+            <FollowedWordTrail touches={touches} lanes={layout.lanes} axis={axis} />
+          </GanttBars>
         )}
-        <World marks={layout.world} top={top - 8} bottom={bottom + 8} />
-        <Messages messages={layout.messages} cursor={cursor} highlighted={hoveredMessage} marked={marked} />
-        <Events events={layout.events} scale={layout.scale} cursor={cursor} highlighted={hoveredEvent} />
-        <Flights messages={flights} tones={tones} playhead={place} />
+        <DiagramNetworkEvents marks={layout.world} top={top - 8} bottom={bottom + 8} />
+        <DiagramMessages messages={layout.messages} cursor={cursor} highlighted={hoveredMessage} marked={marked} />
+        <DiagramEvents events={layout.events} scale={layout.scale} cursor={cursor} highlighted={hoveredEvent} />
+        <InFlightLines messages={inFlight} tones={tones} playhead={playhead} />
       </g>
     </g>
   )
 }
 
 /** Returns the lanes of the node that acted last and of the sender and receiver of the next message. */
-function activeLanes({ frame }: OpenRun, source: LaneSource | undefined): ReadonlySet<Address | null> {
+function getActiveLanes({ frame }: OpenRun, source: LaneSource | undefined): ReadonlySet<Address | null> {
   const { last, next } = frame
   const found = new Set<Address | null>([laneOfNode(source, last?.node, last?.input)])
   if (next?.messageId !== null && next?.messageId !== undefined)

@@ -3,10 +3,10 @@ import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { MessageTone } from '../../scene/messages.ts'
 import { type MessageArrow, pointOnMessageArrow } from '../../scene/spaceTime.ts'
 import styles from './Diagram.module.css'
-import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
+import { type PlayheadPosition, usePlayhead } from './usePlayhead.ts'
 
 /** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */
-export function Flights({
+export function InFlightLines({
   messages,
   tones,
   playhead,
@@ -14,7 +14,7 @@ export function Flights({
   messages: readonly MessageArrow[]
   /** The emphasis of each message. As in the figure, the narrated message is the boldest. */
   tones: ReadonlyMap<MessageId, MessageTone>
-  playhead: PlayheadPlace
+  playhead: PlayheadPosition
 }) {
   const clip = useId()
   const covered = useRef<SVGRectElement>(null)

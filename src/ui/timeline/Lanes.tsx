@@ -14,7 +14,7 @@ const NAMES_X = -16
 const NAME_WIDTH = 76
 
 /** Draws a horizontal line for each node, and marks the periods in which the node is joining or down. */
-export const Lanes = memo(function Lanes({ lanes, axis }: { lanes: readonly SpaceTimeLane[]; axis: StepAxis }) {
+export const DiagramLanes = memo(function Lanes({ lanes, axis }: { lanes: readonly SpaceTimeLane[]; axis: StepAxis }) {
   return (
     <g>
       {lanes.map(({ address, y, stretches }) => (
@@ -33,7 +33,7 @@ export const Lanes = memo(function Lanes({ lanes, axis }: { lanes: readonly Spac
 })
 
 /** Draws the lane names and emphasizes the lanes of the current event. */
-export function LaneNames({
+export function DiagramLaneNames({
   recording,
   lanes,
   cursor,
@@ -50,14 +50,14 @@ export function LaneNames({
       {lanes.map(({ address, y, stretches }) => {
         const name = formatLane(address, recording)
         const shorten = (text: string) => fitText(text, NAME_WIDTH, 13.5)
-        const here = stretches.find(({ from, to }) => from <= cursor && cursor < to)
+        const currentStretch = stretches.find(({ from, to }) => from <= cursor && cursor < to)
         return (
           <text
             key={address}
             className={styles.name}
             data-lane-of={address}
             data-active={active.has(address) || undefined}
-            data-state={here?.state}
+            data-state={currentStretch?.state}
             x={NAMES_X}
             y={y + 4.8}
           >

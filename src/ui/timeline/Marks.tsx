@@ -13,7 +13,7 @@ import styles from './Diagram.module.css'
 /**
  * Draws the messages as arrows. A message re-renders only when its tense (past, now, future) or its highlight changes.
  */
-export function Messages({
+export function DiagramMessages({
   messages,
   cursor,
   highlighted,
@@ -63,7 +63,7 @@ const Message = memo(function Message({
 })
 
 /** Draws the events on their lanes. */
-export function Events({
+export function DiagramEvents({
   events,
   scale,
   cursor,
@@ -77,7 +77,7 @@ export function Events({
   return (
     <g>
       {events.map((event) => (
-        <Event
+        <EventDot
           key={event.step}
           event={event}
           scale={scale}
@@ -89,7 +89,7 @@ export function Events({
   )
 }
 
-const Event = memo(function Event({
+const EventDot = memo(function Event({
   event,
   scale,
   past,
@@ -122,7 +122,7 @@ const Event = memo(function Event({
 })
 
 /** Draws each event that affects the whole network as a vertical line across all lanes. */
-export const World = memo(function World({
+export const DiagramNetworkEvents = memo(function World({
   marks,
   top,
   bottom,

@@ -9,7 +9,7 @@ const MODES = [
 ] as const
 
 /** Chooses whether → goes to the next key step or to the next message. Absent in a run without key steps. */
-export function ModeSwitch({ opened }: { opened: OpenRun }) {
+export function SteppingModeSwitch({ opened }: { opened: OpenRun }) {
   const current = usePlayer((player) => player.steppingMode)
   if (!hasKeySteps(opened)) return null
   return (

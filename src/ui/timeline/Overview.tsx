@@ -4,26 +4,26 @@ import { recordingStepLimit } from '../../store/session.ts'
 import styles from './Scrubber.module.css'
 
 /** The minimum width of the window indicator, in pixels, so that it stays visible. */
-const NARROWEST = 10
+const MIN_WINDOW_WIDTH = 10
 
 /**
  * Returns the number of steps that the overview spans: the whole trace or, while recording, the length at the end of
  * the current batch.
  */
-export function overviewTotal({
+export function getOverviewLength({
   isRecording,
   length,
   protocol,
 }: Pick<OpenRun, 'isRecording' | 'length' | 'protocol'>): number {
-  const atATime = recordingStepLimit(protocol)
-  return isRecording ? atATime * Math.ceil((length + 1) / atATime) : Math.max(1, length)
+  const batchSize = recordingStepLimit(protocol)
+  return isRecording ? batchSize * Math.ceil((length + 1) / batchSize) : Math.max(1, length)
 }
 
 /** A thin strip that represents the whole trace and marks the part that the axis shows. */
-export function Overview({ opened, axis, y }: { opened: OpenRun; axis: StepAxis; y: number }) {
-  const total = overviewTotal(opened)
+export function TimelineOverview({ opened, axis, y }: { opened: OpenRun; axis: StepAxis; y: number }) {
+  const total = getOverviewLength(opened)
   const x = (step: number) => (step / total) * axis.width
-  const width = Math.max(NARROWEST, x(axis.last) - x(axis.first))
+  const width = Math.max(MIN_WINDOW_WIDTH, x(axis.last) - x(axis.first))
   const left = Math.min(axis.width - width, x((axis.first + axis.last) / 2) - width / 2)
   return (
     <g data-overview>

@@ -13,65 +13,65 @@ import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { findViolationRanges } from '../../scene/violations.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
-import { Cover } from '../Cover.tsx'
-import { ArrivalsOnTimeline } from '../futures/ArrivalsOnTimeline.tsx'
-import { useSize } from '../useSize.ts'
-import { LinksOnTimeline } from '../why/LinksOnTimeline.tsx'
-import { Diagram } from './Diagram.tsx'
-import { Overview, overviewTotal } from './Overview.tsx'
+import { SpoilerCover } from '../Cover.tsx'
+import { OrderPreviewOverlay } from '../futures/ArrivalsOnTimeline.tsx'
+import { useElementSize } from '../useSize.ts'
+import { CausalChainOverlay } from '../why/LinksOnTimeline.tsx'
+import { SpaceTimeDiagram } from './Diagram.tsx'
+import { getOverviewLength, TimelineOverview } from './Overview.tsx'
 import styles from './Plot.module.css'
-import { Probe } from './Probe.tsx'
-import { playheadPlace, playheadStep } from './playhead.ts'
+import { StepDetailsButton } from './Probe.tsx'
+import { getCursorPosition, getPlayheadStep } from './playhead.ts'
 import { Scrubber } from './Scrubber.tsx'
-import { StepTable } from './StepTable.tsx'
-import { Tip, type TipPlace } from './Tip.tsx'
-import { useFonts } from './useFonts.ts'
-import { useHover } from './useHover.ts'
-import { useLanes } from './useLanes.ts'
-import { LOW, PHONE, TOUCH, useMedia } from './useMedia.ts'
+import { DiagramTable } from './StepTable.tsx'
+import { DiagramTooltip, type DiagramTooltipAnchor } from './Tip.tsx'
+import { useFontsLoaded } from './useFonts.ts'
+import { useDiagramHover } from './useHover.ts'
+import { useVisibleLanes } from './useLanes.ts'
+import { COMPACT_MEDIA_QUERY, PHONE_MEDIA_QUERY, TOUCH_MEDIA_QUERY, useMediaQuery } from './useMedia.ts'
 import { usePlotAxis } from './usePlotAxis.ts'
 import { useOverviewDrag } from './useScrubbing.ts'
-import { UNMEASURED, useMilestones } from './useTrace.ts'
+import { DEFAULT_PLOT_SIZE, usePlacedMilestones } from './useTrace.ts'
 
-const DESK_LOOK = { height: 5, dot: 5.5, thumb: 9 }
-const PHONE_LOOK = { height: 5, dot: 5, thumb: 10 }
+const DESKTOP_TRACK_SIZES = { height: 5, dot: 5.5, thumb: 9 }
+const PHONE_TRACK_SIZES = { height: 5, dot: 5, thumb: 10 }
 /** Dots that are closer than this many pixels would overlap. */
-const DOT_GAP = 13
+const MIN_DOT_GAP = 13
 
 /** The right part of the timeline: the space-time diagram, the overview and the scrubber on a shared axis. */
-export function Plot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
+export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
   const { recording, isRecording, length, protocol, tree, branch } = opened
   const { config } = tree.branch(branch).scenario
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
-  const width = size?.width || UNMEASURED.width
-  const height = size?.height || UNMEASURED.height
-  const phone = useMedia(PHONE)
-  const low = useMedia(LOW)
-  const touch = useMedia(TOUCH)
-  const fonts = useFonts()
+  const size = useElementSize(box)
+  const width = size?.width || DEFAULT_PLOT_SIZE.width
+  const height = size?.height || DEFAULT_PLOT_SIZE.height
+  const phone = useMediaQuery(PHONE_MEDIA_QUERY)
+  const isCompact = useMediaQuery(COMPACT_MEDIA_QUERY)
+  const touch = useMediaQuery(TOUCH_MEDIA_QUERY)
+  const fontsLoaded = useFontsLoaded()
   const tipId = useId()
 
   const [dragging, setDragging] = useState(false)
-  const { axis, window, isPartial: long } = usePlotAxis(opened, width, dragging)
+  const { axis, window, isPartial } = usePlotAxis(opened, width, dragging)
   const predicting = !opened.frame.revealsFuture
-  const told = predicting ? opened.cursor : length
-  const recorded = Math.min(told, window.last)
-  const lastOnAxis = Math.min(told, axis.last)
+  const lastRevealedStep = predicting ? opened.cursor : length
+  const recorded = Math.min(lastRevealedStep, window.last)
+  const lastOnAxis = Math.min(lastRevealedStep, axis.last)
   const numberOf = (step: number) => formatStepNumber(recording, step)
 
-  const shown = useLanes(opened, window, lab, height, low, long)
-  const hint = shown.folded > 0 && !low
+  const shown = useVisibleLanes(opened, window, lab, height, isCompact, isPartial)
+  const hint = shown.folded > 0 && !isCompact
   const rows = useMemo(
-    () => layOutTimelineRows({ height, overview: long, hint, scrubberOnly: phone, touch }),
-    [height, long, hint, phone, touch],
+    () => layOutTimelineRows({ height, overview: isPartial, hint, scrubberOnly: phone, touch }),
+    [height, isPartial, hint, phone, touch],
   )
-  const bars = useMemo(() => lab.bars?.(recording, told), [lab, recording, told])
+  const bars = useMemo(() => lab.bars?.(recording, lastRevealedStep), [lab, recording, lastRevealedStep])
   const isGantt = bars !== undefined
   const layout = useMemo(
     () =>
       phone
-        ? EMPTY
+        ? EMPTY_LAYOUT
         : withoutMessages(
             isGantt,
             layOutSpaceTime(
@@ -94,7 +94,7 @@ export function Plot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
     () => (followed === undefined ? [] : (lab.touches?.(recording, length, config, followed) ?? [])),
     [lab, recording, length, config, followed],
   )
-  const milestones = useMilestones(opened, axis, { labels: !phone, dotGap: DOT_GAP, fonts })
+  const milestones = usePlacedMilestones(opened, axis, { labels: !phone, dotGap: MIN_DOT_GAP, fonts: fontsLoaded })
   const violations = useMemo(() => {
     const steps = { first: axis.first, last: lastOnAxis }
     return findViolationRanges(recording, protocol.suite.properties, steps, config, lab.hiddenProperties?.(config))
@@ -102,24 +102,24 @@ export function Plot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
   const forks = useMemo(() => findForkPoints(tree.branches, branch), [tree, branch])
   const shownForks = forks.filter(({ step }) => step >= axis.first && step <= axis.last)
 
-  const hover = useHover(box, layout, recording)
-  const overviewDrag = useOverviewDrag(box, overviewTotal(opened), width, length)
-  const tipAt = hover.target && placeOf(hover.target, layout, width)
+  const hover = useDiagramHover(box, layout, recording)
+  const overviewDrag = useOverviewDrag(box, getOverviewLength(opened), width, length)
+  const tipAt = hover.target && getTooltipAnchor(hover.target, layout, width)
 
   return (
     <div className={styles.plot} ref={box}>
       <Scrubber
         opened={opened}
         axis={axis}
-        rows={{ ...rows, lineTop: phone ? undefined : rows.lanes.top - (low ? 8 : 10) }}
-        sizes={phone ? PHONE_LOOK : DESK_LOOK}
-        milestones={milestones.filter(({ step }) => step <= told)}
+        rows={{ ...rows, lineTop: phone ? undefined : rows.lanes.top - (isCompact ? 8 : 10) }}
+        sizes={phone ? PHONE_TRACK_SIZES : DESKTOP_TRACK_SIZES}
+        milestones={milestones.filter(({ step }) => step <= lastRevealedStep)}
         forks={shownForks}
         violations={violations}
         origin={box}
         onDragging={setDragging}
         surface={
-          long && (
+          isPartial && (
             <div
               className={styles.overview}
               style={{ top: rows.overviewY - 9 }}
@@ -130,9 +130,9 @@ export function Plot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
           )
         }
       >
-        {long && <Overview opened={opened} axis={axis} y={rows.overviewY} />}
+        {isPartial && <TimelineOverview opened={opened} axis={axis} y={rows.overviewY} />}
         {!phone && (
-          <Diagram
+          <SpaceTimeDiagram
             opened={opened}
             axis={axis}
             layout={layout}
@@ -144,32 +144,34 @@ export function Plot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
             hint={hint}
           />
         )}
-        <LinksOnTimeline axis={axis} lanes={layout.lanes} trackY={rows.trackY} />
-        <ArrivalsOnTimeline axis={axis} layout={layout} trackY={rows.trackY} />
+        <CausalChainOverlay axis={axis} lanes={layout.lanes} trackY={rows.trackY} />
+        <OrderPreviewOverlay axis={axis} layout={layout} trackY={rows.trackY} />
       </Scrubber>
-      {!phone && told < length && (
-        <Cover
+      {!phone && lastRevealedStep < length && (
+        <SpoilerCover
           className={styles.cover}
-          style={{ left: axis.x(playheadStep(playheadPlace(opened))) + 10, height: rows.lanes.bottom + 4 }}
+          style={{ left: axis.x(getPlayheadStep(getCursorPosition(opened))) + 10, height: rows.lanes.bottom + 4 }}
         >
           Hidden while you predict
-        </Cover>
+        </SpoilerCover>
       )}
       {!phone && (
-        <Probe
+        <StepDetailsButton
           opened={opened}
-          x={axis.x(playheadStep(playheadPlace(opened)))}
+          x={axis.x(getPlayheadStep(getCursorPosition(opened)))}
           tipId={tipId}
           onTargetChange={hover.point}
         />
       )}
-      {!phone && <StepTable recording={recording} first={window.first} last={recorded} names={protocol} />}
-      {hover.target && tipAt && <Tip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />}
+      {!phone && <DiagramTable recording={recording} first={window.first} last={recorded} names={protocol} />}
+      {hover.target && tipAt && (
+        <DiagramTooltip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />
+      )}
     </div>
   )
 }
 
-const EMPTY: SpaceTimeLayout = { lanes: [], events: [], world: [], messages: [], scale: 1 }
+const EMPTY_LAYOUT: SpaceTimeLayout = { lanes: [], events: [], world: [], messages: [], scale: 1 }
 
 /** A Gantt chart shows no messages, and only the events in which a node goes down or comes back. */
 function withoutMessages(isGantt: boolean, layout: SpaceTimeLayout): SpaceTimeLayout {
@@ -179,11 +181,11 @@ function withoutMessages(isGantt: boolean, layout: SpaceTimeLayout): SpaceTimeLa
 }
 
 /** Returns the extent of an event or message in the diagram, so that its tooltip can be placed next to it. */
-function placeOf(
+function getTooltipAnchor(
   target: SpaceTimeTarget,
   { events, world, messages }: SpaceTimeLayout,
   width: number,
-): TipPlace | undefined {
+): DiagramTooltipAnchor | undefined {
   if ('event' in target) {
     const event = events.find(({ step }) => step === target.event)
     if (event !== undefined) return { left: event.x, right: event.x, y: event.y }

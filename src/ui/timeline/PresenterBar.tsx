@@ -9,17 +9,17 @@ import { useSession } from '../../store/session.ts'
 import { nextPlaybackStop } from '../../store/stops.ts'
 import { showSummary, useRunSummary } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
-import { useSize } from '../useSize.ts'
-import { BeatTrack } from './BeatTrack.tsx'
+import { useElementSize } from '../useSize.ts'
+import { KeyStepTrack } from './BeatTrack.tsx'
 import styles from './PresenterBar.module.css'
 import { Scrubber } from './Scrubber.tsx'
-import type { TrackLook } from './Track.tsx'
+import type { ScrubberSizes } from './Track.tsx'
 import { useStepWindow } from './useStepWindow.ts'
-import { UNMEASURED, useAxis, useMilestones } from './useTrace.ts'
-import { shortWords } from './words.ts'
+import { DEFAULT_PLOT_SIZE, usePlacedMilestones, useStepAxis } from './useTrace.ts'
+import { describeStepBriefly } from './words.ts'
 
-const LOOK = { height: 6, dot: 8, thumb: 12.5 }
-const DOT_GAP = 19
+const TRACK_SIZES = { height: 6, dot: 8, thumb: 12.5 }
+const MIN_DOT_GAP = 19
 const NONE: readonly never[] = []
 
 /** The footer of presenter mode: the question to the class or a hint at the next step, and the progress of the run. */
@@ -31,18 +31,18 @@ export function PresenterBar() {
   if (opened === undefined) return <section className={styles.bar} aria-label="Timeline" />
   const { cursor, length } = opened
   const player = usePlayer.getState()
-  const beats = pace === 'beats' ? keyStepsOfRun(opened) : NONE
+  const keySteps = pace === 'beats' ? keyStepsOfRun(opened) : NONE
   const isAtEnd = nextPlaybackStop(opened) <= cursor
   const isOver = !player.isWaitingForRecording() && (isAtEnd || player.isPastKeySteps())
   const lectureStop = isOver ? adjacentLectureStop(1) : undefined
   const continuesLecture = isOver && (lectureStop !== undefined || isLastLectureStop())
   const isSummaryNext = isSummaryAvailable && !isSummaryOpen
   const hasStopBefore = player.isAtStart() && adjacentLectureStop(-1) !== undefined
-  const question = beats.find(({ step }) => step === cursor)?.beat.question
+  const question = keySteps.find(({ step }) => step === cursor)?.beat.question
   const ending = isSummaryNext ? 'Summary' : isAtEnd ? undefined : 'Last step'
   const next =
     lectureStop?.question ??
-    (beats.length > 0 ? formatNextKeyStep(beats, opened) : formatNextEvent(opened)) ??
+    (keySteps.length > 0 ? formatNextKeyStep(keySteps, opened) : formatNextEvent(opened)) ??
     (continuesLecture || player.isWaitingForRecording() ? undefined : ending)
   return (
     <section
@@ -67,7 +67,7 @@ export function PresenterBar() {
           'End of run'
         )}
       </p>
-      {beats.length > 0 ? <Beats beats={beats} cursor={cursor} /> : <Progress opened={opened} />}
+      {keySteps.length > 0 ? <RunKeyStepTrack beats={keySteps} cursor={cursor} /> : <CompactScrubber opened={opened} />}
       <button
         type="button"
         className={`${styles.button} ${styles.back}`}
@@ -95,20 +95,20 @@ export function PresenterBar() {
 function formatNextEvent({ cursor, recording, protocol, frame }: OpenRun): string | undefined {
   const next = recording.stopAfter(cursor)
   const step = next > cursor ? recording.step(next) : undefined
-  return step && (frame.revealsFuture ? shortWords(step, protocol) : '?')
+  return step && (frame.revealsFuture ? describeStepBriefly(step, protocol) : '?')
 }
 
 /** The label names the next key step without giving away its headline. */
-function formatNextKeyStep(beats: readonly LocatedKeyStep[], { cursor, frame }: OpenRun): string | undefined {
-  const index = beats.findIndex(({ step }) => step > cursor)
-  const next = beats[index]?.beat
+function formatNextKeyStep(keySteps: readonly LocatedKeyStep[], { cursor, frame }: OpenRun): string | undefined {
+  const index = keySteps.findIndex(({ step }) => step > cursor)
+  const next = keySteps[index]?.beat
   return next && (frame.revealsFuture ? (next.label ?? `Key step ${index + 1}`) : '?')
 }
 
 /** The track of a run's key steps. A click on a dot moves the cursor to that key step. */
-export function Beats({ beats, cursor }: { beats: readonly LocatedKeyStep[]; cursor: number }) {
+export function RunKeyStepTrack({ beats, cursor }: { beats: readonly LocatedKeyStep[]; cursor: number }) {
   return (
-    <BeatTrack
+    <KeyStepTrack
       claims={beats.map(({ beat }) => beat.claim)}
       currentIndex={beats.findLastIndex(({ step }) => step <= cursor)}
       onSelect={(beat) => usePlayer.getState().seek(beats[beat]?.step ?? cursor)}
@@ -117,13 +117,13 @@ export function Beats({ beats, cursor }: { beats: readonly LocatedKeyStep[]; cur
 }
 
 /** The scrubber without the diagram and labels. It fills the height of its container. */
-export function Progress({ opened, look = LOOK }: { opened: OpenRun; look?: TrackLook }) {
+export function CompactScrubber({ opened, look = TRACK_SIZES }: { opened: OpenRun; look?: ScrubberSizes }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const [dragging, setDragging] = useState(false)
   const window = useStepWindow(opened, dragging)
-  const axis = useAxis(opened, window, size?.width || UNMEASURED.width)
-  const milestones = useMilestones(opened, axis, { labels: false, dotGap: DOT_GAP, fonts: true })
+  const axis = useStepAxis(opened, window, size?.width || DEFAULT_PLOT_SIZE.width)
+  const milestones = usePlacedMilestones(opened, axis, { labels: false, dotGap: MIN_DOT_GAP, fonts: true })
   const trackY = (size?.height || 96) / 2
   return (
     <div className={styles.progress} ref={box}>

@@ -8,7 +8,7 @@ import styles from './Plot.module.css'
  * step, and the up and down arrows cycle through the messages in flight. The button is at the top of the playhead and
  * is visible only while focused.
  */
-export function Probe({
+export function StepDetailsButton({
   opened,
   x,
   tipId,

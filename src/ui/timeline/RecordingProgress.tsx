@@ -2,10 +2,10 @@ import { useEffect, useState } from 'react'
 import type { OpenRun } from '../../store/opened.ts'
 import { useSession } from '../../store/session.ts'
 import styles from './Timeline.module.css'
-import { grouped } from './words.ts'
+import { formatGroupedNumber } from './words.ts'
 
 /** A recording that finishes within this time shows no progress indicator, which would only flicker. */
-const WORTH_SHOWING_ms = 200
+const SHOW_DELAY_ms = 200
 
 /**
  * Shows the progress of a long recording, with a Stop button. At the end of a stopped recording, shows a Continue
@@ -15,7 +15,7 @@ export function RecordingProgress({ opened }: { opened: OpenRun }) {
   const cancelRecording = useSession((session) => session.cancelRecording)
   const recordOn = useSession((session) => session.resumeRecording)
   const { recording, isRecording, length, cursor } = opened
-  const shown = useLasting(isRecording ? recording : undefined)
+  const shown = useHasLasted(isRecording ? recording : undefined)
   if (!isRecording && !recording.complete && cursor === length) {
     return (
       <div className={styles.progress}>
@@ -30,7 +30,7 @@ export function RecordingProgress({ opened }: { opened: OpenRun }) {
   return (
     <div className={styles.progress}>
       <span role="status">Simulating…</span>
-      <span className={styles.recorded}>{grouped(length)} steps</span>
+      <span className={styles.recorded}>{formatGroupedNumber(length)} steps</span>
       <button
         type="button"
         className={styles.cancel}
@@ -44,11 +44,11 @@ export function RecordingProgress({ opened }: { opened: OpenRun }) {
 }
 
 /** Whether `subject` has stayed the same for `SHOW_DELAY_ms`. */
-function useLasting(subject: object | undefined): boolean {
+function useHasLasted(subject: object | undefined): boolean {
   const [lasting, setLasting] = useState<object>()
   useEffect(() => {
     if (subject === undefined) return
-    const waiting = setTimeout(() => setLasting(subject), WORTH_SHOWING_ms)
+    const waiting = setTimeout(() => setLasting(subject), SHOW_DELAY_ms)
     return () => clearTimeout(waiting)
   }, [subject])
   return subject !== undefined && lasting === subject

@@ -8,10 +8,10 @@ import type { ViolationRange } from '../../scene/violations.ts'
 import { currentStepAnimation } from '../../store/motion.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
-import { playheadStep, thumbPlace } from './playhead.ts'
+import { getPlayheadStep, getThumbPosition } from './playhead.ts'
 import styles from './Scrubber.module.css'
-import { StepInput } from './StepInput.tsx'
-import { Track, type TrackLook } from './Track.tsx'
+import { StepRangeInput } from './StepInput.tsx'
+import { type ScrubberSizes, ScrubberTrack } from './Track.tsx'
 import { usePlayhead } from './usePlayhead.ts'
 import { useScrubbing } from './useScrubbing.ts'
 
@@ -44,7 +44,7 @@ export function Scrubber({
   opened: OpenRun
   axis: StepAxis
   rows: ScrubberRows
-  sizes: TrackLook
+  sizes: ScrubberSizes
   milestones: readonly PlacedMilestone[]
   forks: readonly ForkPoint[]
   violations: readonly ViolationRange[]
@@ -59,15 +59,15 @@ export function Scrubber({
   const { trackY, lineTop } = rows
   const thumb = useRef<SVGGElement>(null)
   const numberOf = (step: number) => formatStepNumber(opened.recording, step)
-  const place = thumbPlace(opened, axis)
-  usePlayhead(place, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
-  const drag = useScrubbing(origin, axis, cursor, axis.x(playheadStep(place, currentStepAnimation())), onDragging)
+  const playhead = getThumbPosition(opened, axis)
+  usePlayhead(playhead, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
+  const drag = useScrubbing(origin, axis, cursor, axis.x(getPlayheadStep(playhead, currentStepAnimation())), onDragging)
   return (
     <>
-      <StepInput opened={opened} />
+      <StepRangeInput opened={opened} />
       <svg className={styles.drawing} width="100%" height="100%" aria-hidden="true">
-        <Track
-          playhead={place}
+        <ScrubberTrack
+          playhead={playhead}
           y={trackY}
           sizes={sizes}
           milestones={milestones}
@@ -109,8 +109,8 @@ export function Scrubber({
           className={styles.fork}
           style={{ left: axis.x(step), top: trackY + 6 }}
           data-fork={step}
-          aria-label={`Go to step ${numberOf(step)}: ${forkWords(branches)}`}
-          title={`Step ${numberOf(step)}: ${forkWords(branches)}`}
+          aria-label={`Go to step ${numberOf(step)}: ${describeFork(branches)}`}
+          title={`Step ${numberOf(step)}: ${describeFork(branches)}`}
           onClick={() => seek(step)}
         >
           <GitBranch size={12} strokeWidth={2.2} aria-hidden="true" />
@@ -120,7 +120,7 @@ export function Scrubber({
   )
 }
 
-function forkWords(branches: readonly number[]): string {
+function describeFork(branches: readonly number[]): string {
   const names = branches.map((id) => id + 1)
   return names.length === 1 ? `branch ${names[0]} starts here` : `branches ${names.join(', ')} start here`
 }

@@ -5,7 +5,7 @@ import menu from '../Menu.module.css'
 import picker from './pickers.module.css'
 import styles from './Transport.module.css'
 
-export function SpeedMenu() {
+export function PlaybackSpeedMenu() {
   const speed = usePlayer((player) => player.speed)
   const setSpeed = usePlayer((player) => player.setSpeed)
   return (

@@ -2,26 +2,26 @@ import { type KeyboardEvent, useLayoutEffect, useRef } from 'react'
 import { narrateStepAsText } from '../../engine/record/narrate.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
-import { formatPosition } from './counter.ts'
+import { formatStepPosition } from './counter.ts'
 import styles from './Scrubber.module.css'
 
 /** An invisible range input that makes the scrubber accessible to keyboards and screen readers. */
-export function StepInput({ opened }: { opened: OpenRun }) {
+export function StepRangeInput({ opened }: { opened: OpenRun }) {
   const { cursor, length, frame, protocol } = opened
   const { back, forward, seek, toStart } = usePlayer.getState()
-  const place = formatPosition(opened)
+  const position = formatStepPosition(opened)
   const onKeyDown = (event: KeyboardEvent) => {
-    const act = actionOf(event, () => ({
+    const action = actionOf(event, () => ({
       back,
       forward,
       toStart,
       toEnd: () => seek(Number.POSITIVE_INFINITY),
     }))
-    if (act === undefined) return
+    if (action === undefined) return
     // Keep the input's native stepping and the page's shortcuts from also handling this key press.
     event.preventDefault()
     event.stopPropagation()
-    act()
+    action()
   }
   // The browser clamps the value when the run gets shorter and does not restore it when the run grows, so sync it after
   // every render.
@@ -36,7 +36,7 @@ export function StepInput({ opened }: { opened: OpenRun }) {
       className={styles.input}
       aria-label="Step"
       aria-valuetext={
-        frame.last ? `${place}: ${narrateStepAsText(frame.last, protocol)}` : `${place}: start of the run`
+        frame.last ? `${position}: ${narrateStepAsText(frame.last, protocol)}` : `${position}: start of the run`
       }
       min={0}
       max={length}
@@ -48,9 +48,9 @@ export function StepInput({ opened }: { opened: OpenRun }) {
   )
 }
 
-type Acts = Record<'back' | 'forward' | 'toStart' | 'toEnd', () => void>
+type KeyActions = Record<'back' | 'forward' | 'toStart' | 'toEnd', () => void>
 
-const KEYS: Readonly<Record<string, keyof Acts>> = {
+const KEY_ACTIONS: Readonly<Record<string, keyof KeyActions>> = {
   ArrowRight: 'forward',
   ArrowUp: 'forward',
   ArrowLeft: 'back',
@@ -59,8 +59,8 @@ const KEYS: Readonly<Record<string, keyof Acts>> = {
   End: 'toEnd',
 }
 
-function actionOf(event: KeyboardEvent, acts: () => Acts): (() => void) | undefined {
-  const name = KEYS[event.key]
-  const plain = !event.ctrlKey && !event.metaKey && !event.altKey && !event.defaultPrevented
-  return name === undefined || !plain ? undefined : acts()[name]
+function actionOf(event: KeyboardEvent, getActions: () => KeyActions): (() => void) | undefined {
+  const name = KEY_ACTIONS[event.key]
+  const isUnmodified = !event.ctrlKey && !event.metaKey && !event.altKey && !event.defaultPrevented
+  return name === undefined || !isUnmodified ? undefined : getActions()[name]
 }

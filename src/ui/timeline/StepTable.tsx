@@ -2,10 +2,10 @@ import { memo } from 'react'
 import type { NarrationLabels } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { eventWords, virtualTime } from './words.ts'
+import { describeStepEvent, formatSimulatedTime } from './words.ts'
 
 /** The space-time diagram as a table for screen readers, with a row for each step in the window. */
-export const StepTable = memo(function StepTable({
+export const DiagramTable = memo(function StepTable({
   recording,
   first,
   last,
@@ -35,8 +35,8 @@ export const StepTable = memo(function StepTable({
           {steps.map((step) => (
             <tr key={step.index}>
               <td>{formatStepNumber(recording, step.index)}</td>
-              <td>{virtualTime(step.time_us)}</td>
-              <td>{eventWords(step, names)}</td>
+              <td>{formatSimulatedTime(step.time_us)}</td>
+              <td>{describeStepEvent(step, names)}</td>
             </tr>
           ))}
         </tbody>

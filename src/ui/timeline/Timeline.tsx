@@ -3,12 +3,12 @@ import { usePlayer } from '../../store/player.ts'
 import { useSession } from '../../store/session.ts'
 import { firstPlaybackStop, nextPlaybackStop } from '../../store/stops.ts'
 import { BranchPicker } from './BranchPicker.tsx'
-import { Count } from './Count.tsx'
-import { ModeSwitch } from './ModeSwitch.tsx'
-import { Plot } from './Plot.tsx'
+import { StepCounter } from './Count.tsx'
+import { SteppingModeSwitch } from './ModeSwitch.tsx'
+import { TimelinePlot } from './Plot.tsx'
 import { RecordingProgress } from './RecordingProgress.tsx'
 import styles from './Timeline.module.css'
-import { Transport } from './Transport.tsx'
+import { PlaybackControls } from './Transport.tsx'
 import { UndoButton } from './UndoButton.tsx'
 
 /**
@@ -32,20 +32,20 @@ export function Timeline({ lab }: { lab: LaneSource }) {
     >
       <div className={styles.left}>
         <div className={styles.count}>
-          <Count opened={opened} />
+          <StepCounter opened={opened} />
           <BranchPicker opened={opened} />
           <UndoButton />
         </div>
         <div className={styles.controls}>
-          <ModeSwitch opened={opened} />
-          <Transport
+          <SteppingModeSwitch opened={opened} />
+          <PlaybackControls
             atStart={opened.cursor === firstPlaybackStop(opened, pace)}
             atLastStop={nextPlaybackStop(opened) <= opened.cursor && !opened.isRecording}
           />
         </div>
       </div>
       <RecordingProgress opened={opened} />
-      <Plot opened={opened} lab={lab} />
+      <TimelinePlot opened={opened} lab={lab} />
     </section>
   )
 }

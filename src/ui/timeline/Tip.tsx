@@ -3,7 +3,7 @@ import type { SpaceTimeTarget } from '../../scene/spaceTime.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import styles from './Tip.module.css'
-import { messageWords, virtualTime } from './words.ts'
+import { describeMessageTiming, formatSimulatedTime } from './words.ts'
 
 const WIDTH = 300
 const GAP = 14
@@ -11,14 +11,14 @@ const GAP = 14
 /**
  * The extent of the shape that a tooltip describes, in pixels. The tooltip is placed next to it to avoid covering it.
  */
-export interface TipPlace {
+export interface DiagramTooltipAnchor {
   readonly left: number
   readonly right: number
   readonly y: number
 }
 
 /** Describes an event or a message of the space-time diagram. */
-export function Tip({
+export function DiagramTooltip({
   id,
   opened,
   target,
@@ -28,18 +28,18 @@ export function Tip({
   id: string
   opened: OpenRun
   target: SpaceTimeTarget
-  at: TipPlace
+  at: DiagramTooltipAnchor
   /** Width of the diagram. */
   width: number
 }) {
   const { recording, protocol } = opened
   const after = at.right + GAP
-  const beside = after + WIDTH <= width + 28 ? after : Math.max(-8, at.left - GAP - WIDTH)
+  const left = after + WIDTH <= width + 28 ? after : Math.max(-8, at.left - GAP - WIDTH)
   if ('message' in target) {
     const record = recording.message(target.message)
     if (record === undefined) return null
     return (
-      <div id={id} role="tooltip" className={styles.tip} style={{ left: beside, top: topFor(at), width: WIDTH }}>
+      <div id={id} role="tooltip" className={styles.tip} style={{ left, top: getTooltipTop(at), width: WIDTH }}>
         <p className={styles.title}>
           <code>{protocol.label(record.message)}</code>
           <span>
@@ -47,7 +47,7 @@ export function Tip({
           </span>
         </p>
         <p>
-          {messageWords(
+          {describeMessageTiming(
             record,
             (step) => recording.step(step)?.time_us,
             (step) => formatStepNumber(recording, step),
@@ -59,10 +59,10 @@ export function Tip({
   const step = recording.step(target.event)
   if (step === undefined) return null
   return (
-    <div id={id} role="tooltip" className={styles.tip} style={{ left: beside, top: topFor(at), width: WIDTH }}>
+    <div id={id} role="tooltip" className={styles.tip} style={{ left, top: getTooltipTop(at), width: WIDTH }}>
       <p className={styles.title}>
         <b>Step {formatStepNumber(recording, step.index)}</b>
-        <span>{virtualTime(step.time_us)}</span>
+        <span>{formatSimulatedTime(step.time_us)}</span>
       </p>
       <p>{narrateStepAsText(step, protocol)}</p>
     </div>
@@ -70,6 +70,6 @@ export function Tip({
 }
 
 /** Keeps the tooltip inside the timeline, so that it never covers the stage above. */
-function topFor(at: TipPlace): number {
+function getTooltipTop(at: DiagramTooltipAnchor): number {
   return Math.max(4, Math.min(at.y - 30, 62))
 }

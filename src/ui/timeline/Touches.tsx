@@ -4,10 +4,10 @@ import type { StepAxis } from '../../scene/stepAxis.ts'
 import styles from './Touches.module.css'
 
 /** Half the width of a diamond marker, in pixels. */
-const SIZE = 6
+const DIAMOND_RADIUS = 6
 
 /** Marks the steps that process the word that the user follows, and draws the word's path between the lanes. */
-export function Touches({
+export function FollowedWordTrail({
   touches,
   lanes,
   axis,
@@ -37,7 +37,7 @@ export function Touches({
           key={i}
           className={styles.diamond}
           data-touch={step}
-          d={`M${to.x} ${to.y - SIZE}l${SIZE} ${SIZE}l${-SIZE} ${SIZE}l${-SIZE} ${-SIZE}z`}
+          d={`M${to.x} ${to.y - DIAMOND_RADIUS}l${DIAMOND_RADIUS} ${DIAMOND_RADIUS}l${-DIAMOND_RADIUS} ${DIAMOND_RADIUS}l${-DIAMOND_RADIUS} ${-DIAMOND_RADIUS}z`}
         />
       ))}
     </g>

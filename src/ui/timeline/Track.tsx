@@ -2,19 +2,19 @@ import { memo, useId, useRef } from 'react'
 import type { PlacedMilestone } from '../../scene/milestones.ts'
 import type { StepAxis } from '../../scene/stepAxis.ts'
 import type { ViolationRange } from '../../scene/violations.ts'
-import { patternTile } from '../patternTile.ts'
+import { patternTileAttributes } from '../patternTile.ts'
 import styles from './Scrubber.module.css'
-import { type PlayheadPlace, usePlayhead } from './usePlayhead.ts'
+import { type PlayheadPosition, usePlayhead } from './usePlayhead.ts'
 
 /** The track's height and the radii of its dots and its thumb, in pixels. */
-export interface TrackLook {
+export interface ScrubberSizes {
   readonly height: number
   readonly dot: number
   readonly thumb: number
 }
 
 /** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
-export function Track({
+export function ScrubberTrack({
   playhead,
   y,
   sizes,
@@ -23,9 +23,9 @@ export function Track({
   end,
   showTicks,
 }: {
-  playhead: PlayheadPlace
+  playhead: PlayheadPosition
   y: number
-  sizes: TrackLook
+  sizes: ScrubberSizes
   milestones: readonly PlacedMilestone[]
   violations: readonly ViolationRange[]
   /** The last step of a complete run. Its mark is square. */
@@ -60,10 +60,10 @@ export function Track({
 }
 
 /** Ticks that are closer than this many pixels would merge into a gray band. */
-const CLOSEST_TICKS = 5
+const MIN_TICK_GAP = 5
 
 const Ticks = memo(function Ticks({ axis, y }: { axis: StepAxis; y: number }) {
-  const every = Math.ceil(CLOSEST_TICKS / Math.max(0.01, axis.spacing))
+  const every = Math.ceil(MIN_TICK_GAP / Math.max(0.01, axis.spacing))
   return (
     <path
       className={styles.ticks}
@@ -88,7 +88,7 @@ const Violations = memo(function Violations({
   if (violations.length === 0) return null
   return (
     <>
-      <pattern id={hatch} {...patternTile(5)} patternTransform="rotate(45)">
+      <pattern id={hatch} {...patternTileAttributes(5)} patternTransform="rotate(45)">
         <rect width="5" height="5" fill="var(--fail-tint)" />
         <rect width="2.4" height="5" fill="var(--fail)" />
       </pattern>

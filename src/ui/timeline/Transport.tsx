@@ -1,11 +1,11 @@
 import { ChevronLeft, ChevronRight, Pause, Play, SkipBack } from 'lucide-react'
 import { memo } from 'react'
 import { usePlayer } from '../../store/player.ts'
-import { SpeedMenu } from './SpeedMenu.tsx'
+import { PlaybackSpeedMenu } from './SpeedMenu.tsx'
 import styles from './Transport.module.css'
 
 /** The buttons for go to start, step back, play and step forward, and the speed menu. */
-export const Transport = memo(function Transport({
+export const PlaybackControls = memo(function Transport({
   atStart,
   atLastStop,
 }: {
@@ -61,7 +61,7 @@ export const Transport = memo(function Transport({
       >
         <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
       </button>
-      <SpeedMenu />
+      <PlaybackSpeedMenu />
     </div>
   )
 })

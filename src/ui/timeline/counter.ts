@@ -4,18 +4,18 @@ import type { OpenRun } from '../../store/opened.ts'
 import type { SteppingMode } from '../../store/stops.ts'
 
 /** The text of the counter, such as "Key step 6" and "of 8". */
-export interface Counter {
+export interface StepCounterText {
   readonly position: string
   readonly total?: string
 }
 
 /** The position in All messages mode, such as "Step 8 of 16". */
-export function formatPosition({ recording, cursor, length }: OpenRun): string {
+export function formatStepPosition({ recording, cursor, length }: OpenRun): string {
   return `Step ${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, length)}`
 }
 
 /** Returns the counter text for a step. Counts only the steps at which the → key stops in the given mode. */
-export function counterAt(opened: OpenRun, pace: SteppingMode, step: number): Counter {
+export function getStepCounterText(opened: OpenRun, pace: SteppingMode, step: number): StepCounterText {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
   const keySteps = pace === 'beats' ? [...new Set(keyStepsOfRun(opened).map((beat) => beat.step))] : []

@@ -2,7 +2,7 @@ const widths = new Map<string, number>()
 let context: CanvasRenderingContext2D | null | undefined
 
 /** The width of a wide character in the UI font, as a fraction of the font size. Used when no canvas is available. */
-const WIDEST_USUAL = 0.62
+const FALLBACK_CHARACTER_WIDTH = 0.62
 
 /**
  * Returns the width of a text in pixels, rounded up.
@@ -10,18 +10,19 @@ const WIDEST_USUAL = 0.62
  * @param font A CSS font, such as `500 13.5px Inter`.
  * @param fontsLoaded Whether the fonts have loaded. Only then is the result cached.
  */
-export function textWidth(text: string, font: string, final: boolean): number {
+export function measureTextWidth(text: string, font: string, fontsLoaded: boolean): number {
   const key = `${font}|${text}`
-  const known = widths.get(key)
-  if (known !== undefined) return known
+  const cached = widths.get(key)
+  if (cached !== undefined) return cached
   const width = Math.ceil(measure(text, font))
-  if (final) widths.set(key, width)
+  if (fontsLoaded) widths.set(key, width)
   return width
 }
 
 function measure(text: string, font: string): number {
   context ??= document.createElement('canvas').getContext('2d')
-  if (context === null) return text.length * WIDEST_USUAL * Number(/(\d+(?:\.\d+)?)px/.exec(font)?.[1] ?? 14)
+  if (context === null)
+    return text.length * FALLBACK_CHARACTER_WIDTH * Number(/(\d+(?:\.\d+)?)px/.exec(font)?.[1] ?? 14)
   context.font = font
   // The page uses tabular digits, so every digit is as wide as a 0.
   return context.measureText(text.replace(/\d/g, '0')).width

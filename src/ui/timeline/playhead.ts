@@ -4,18 +4,18 @@ import type { StepAnimation } from '../../store/motion.ts'
 import type { OpenRun } from '../../store/opened.ts'
 
 /** While messages are in flight, the playhead waits at this fraction of the distance to the next stop. */
-const BETWEEN_STOPS = 0.5
+const IN_FLIGHT_OFFSET = 0.5
 const AT_REST: StepAnimation = { phase: 'rest', progress: 1 }
 
 /** The inputs that determine the playhead's position, apart from the animation. */
-export interface CursorPlace {
+export interface CursorPosition {
   readonly cursor: number
   /** The next step at which playback stops. */
   readonly next: number
   readonly messagesInFlight: boolean
 }
 
-export function playheadPlace({ cursor, recording, frame }: OpenRun): CursorPlace {
+export function getCursorPosition({ cursor, recording, frame }: OpenRun): CursorPosition {
   const next = Math.max(cursor + 1, recording.stopAfter(cursor))
   return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
 }
@@ -24,9 +24,9 @@ export function playheadPlace({ cursor, recording, frame }: OpenRun): CursorPlac
  * Returns the position of the scrubber's thumb. When key steps are evenly spaced, the thumb stays on its marker even
  * with messages in flight.
  */
-export function thumbPlace(opened: OpenRun, axis: StepAxis): CursorPlace & { readonly axis: StepAxis } {
-  const place = { axis, ...playheadPlace(opened) }
-  return axis.keyStepInterval === undefined ? place : { ...place, messagesInFlight: false }
+export function getThumbPosition(opened: OpenRun, axis: StepAxis): CursorPosition & { readonly axis: StepAxis } {
+  const position = { axis, ...getCursorPosition(opened) }
+  return axis.keyStepInterval === undefined ? position : { ...position, messagesInFlight: false }
 }
 
 /**
@@ -34,11 +34,14 @@ export function thumbPlace(opened: OpenRun, axis: StepAxis): CursorPlace & { rea
  * next stop if messages are in flight. The `landing` phase moves it to the next stop, and the `settingOut` phase moves
  * it from the cursor to its idle position.
  */
-export function playheadStep({ cursor, next, messagesInFlight }: CursorPlace, motion: StepAnimation = AT_REST): number {
-  const rest = messagesInFlight ? BETWEEN_STOPS * (next - cursor) : 0
+export function getPlayheadStep(
+  { cursor, next, messagesInFlight }: CursorPosition,
+  motion: StepAnimation = AT_REST,
+): number {
+  const idleOffset = messagesInFlight ? IN_FLIGHT_OFFSET * (next - cursor) : 0
   const t = easeInOut(motion.progress)
-  if (motion.phase === 'landing') return cursor + rest + (next - cursor - rest) * t
+  if (motion.phase === 'landing') return cursor + idleOffset + (next - cursor - idleOffset) * t
   if (motion.phase === 'changing') return cursor
-  if (motion.phase === 'settingOut') return cursor + rest * t
-  return cursor + rest
+  if (motion.phase === 'settingOut') return cursor + idleOffset * t
+  return cursor + idleOffset
 }

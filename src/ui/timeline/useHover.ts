@@ -5,10 +5,10 @@ import { usePlayer } from '../../store/player.ts'
 import { useView } from '../../store/view.ts'
 
 /** The pointer hits a shape within this many pixels, because lines are too thin to hit exactly. */
-const REACH = 9
+const HIT_RADIUS = 9
 
 /** The hovered or focused event or message, and the handlers that update it. */
-export interface Hover {
+export interface DiagramHover {
   readonly target: SpaceTimeTarget | undefined
   readonly point: (target: SpaceTimeTarget | undefined) => void
   readonly onMove: (event: MouseEvent) => void
@@ -17,15 +17,15 @@ export interface Hover {
 }
 
 /** Tracks the pointer over the diagram. A hovered message is also highlighted on the stage. */
-export function useHover(
+export function useDiagramHover(
   origin: RefObject<HTMLElement | null>,
   layout: SpaceTimeLayout,
   recording: Recording<unknown>,
-): Hover {
+): DiagramHover {
   const [target, setTarget] = useState<SpaceTimeTarget>()
   const point = useCallback(
     (next: SpaceTimeTarget | undefined) => {
-      setTarget((old) => (same(old, next) ? old : next))
+      setTarget((old) => (isSameTarget(old, next) ? old : next))
       useView.getState().hoverMessage(messageOf(next, recording))
     },
     [recording],
@@ -34,12 +34,12 @@ export function useHover(
   useEffect(() => () => useView.getState().hoverMessage(undefined), [])
 
   const targetOf = (event: MouseEvent) => {
-    const mark = (event.target as Element).closest<SVGElement>('[data-event],[data-message]')
-    if (mark?.dataset.event !== undefined) return { event: Number(mark.dataset.event) }
-    if (mark?.dataset.message !== undefined) return { message: Number(mark.dataset.message) }
+    const element = (event.target as Element).closest<SVGElement>('[data-event],[data-message]')
+    if (element?.dataset.event !== undefined) return { event: Number(element.dataset.event) }
+    if (element?.dataset.message !== undefined) return { message: Number(element.dataset.message) }
     const box = origin.current?.getBoundingClientRect()
     if (box === undefined) return undefined
-    return findSpaceTimeTarget(layout, { x: event.clientX - box.left, y: event.clientY - box.top }, REACH)
+    return findSpaceTimeTarget(layout, { x: event.clientX - box.left, y: event.clientY - box.top }, HIT_RADIUS)
   }
   return {
     target,
@@ -60,7 +60,7 @@ function messageOf(target: SpaceTimeTarget | undefined, recording: Recording<unk
   return 'message' in target ? target.message : (recording.step(target.event)?.messageId ?? undefined)
 }
 
-function same(a: SpaceTimeTarget | undefined, b: SpaceTimeTarget | undefined): boolean {
+function isSameTarget(a: SpaceTimeTarget | undefined, b: SpaceTimeTarget | undefined): boolean {
   if (a === undefined || b === undefined) return a === b
   if ('event' in a) return 'event' in b && a.event === b.event
   return 'message' in b && a.message === b.message

@@ -5,13 +5,13 @@ import type { StepWindow } from '../../scene/stepAxis.ts'
 import type { OpenRun } from '../../store/opened.ts'
 
 /** More lanes than this would be too close together. The overview of a long trace takes the space of one lane. */
-const MOST_LANES = 7
-const MOST_LANES_LOW = 5
+const MAX_LANES = 7
+const MAX_LANES_COMPACT = 5
 /** The minimum plot height, in pixels, that fits `MAX_LANES` lanes. */
 const FULL_HEIGHT = 145
 
 /** Returns the lanes to show for the window of steps. If there are too many, some are hidden. */
-export function useLanes(
+export function useVisibleLanes(
   opened: OpenRun,
   window: StepWindow,
   lab: LaneSource,
@@ -27,18 +27,18 @@ export function useLanes(
   const lanes = useMemo(() => lab.lanes(recording, known), [lab, recording, known])
   // In a Gantt chart, a node that only reports or stores data has an empty lane. A crashed node's lane has a marker, so
   // it is relevant.
-  const telling = useMemo(() => {
-    const atWork = lab.bars?.(recording, known)?.map(({ address }) => address)
-    if (atWork === undefined) return undefined
-    return new Set([...atWork, ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed')])
+  const relevantLanes = useMemo(() => {
+    const busyNodes = lab.bars?.(recording, known)?.map(({ address }) => address)
+    if (busyNodes === undefined) return undefined
+    return new Set([...busyNodes, ...lanes.filter((address) => recording.statusAt(address, known) === 'crashed')])
   }, [lab, recording, known, lanes])
-  const [held, setHeld] = useState<VisibleLanes>()
+  const [previous, setPrevious] = useState<VisibleLanes>()
   const recorded = { first: window.first, last: Math.min(length, window.last) }
-  const most = (height < FULL_HEIGHT ? MOST_LANES_LOW : MOST_LANES) - (hasOverview ? 1 : 0)
-  const room = lab.shared
+  const maxLanes = (height < FULL_HEIGHT ? MAX_LANES_COMPACT : MAX_LANES) - (hasOverview ? 1 : 0)
+  const limits = lab.shared
     ? { lanes: lanes.length, hideIdle: false }
-    : { lanes: most, hideIdle, nodesWithContent: telling }
-  const shown = foldLanes(held, lanes, recording, recorded, cursor, room)
-  if (shown !== held) setHeld(shown)
+    : { lanes: maxLanes, hideIdle, nodesWithContent: relevantLanes }
+  const shown = foldLanes(previous, lanes, recording, recorded, cursor, limits)
+  if (shown !== previous) setPrevious(shown)
   return shown
 }

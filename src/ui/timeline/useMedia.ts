@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react'
 
 /** Returns whether a media query matches, and re-renders when that changes. */
-export function useMedia(query: string): boolean {
+export function useMediaQuery(query: string): boolean {
   const subscribe = useCallback(
     (changed: () => void) => {
       const list = matchMedia(query)
@@ -14,11 +14,11 @@ export function useMedia(query: string): boolean {
 }
 
 /** Matches a phone, where the timeline shows only the scrubber and no diagram. */
-export const PHONE = '(max-width: 599px), (max-height: 479px)'
+export const PHONE_MEDIA_QUERY = '(max-width: 599px), (max-height: 479px)'
 /**
  * Matches a short window, or a window so narrow that the sidebar is below the stage. The timeline is then shorter and
  * has fewer lanes.
  */
-export const LOW = '(max-height: 799px), (max-width: 899px)'
+export const COMPACT_MEDIA_QUERY = '(max-height: 799px), (max-width: 899px)'
 /** Matches a touch screen, where controls are larger. */
-export const TOUCH = '(pointer: coarse)'
+export const TOUCH_MEDIA_QUERY = '(pointer: coarse)'

@@ -4,8 +4,8 @@ import { MAX_WINDOW_STEPS, type StepAxis, type StepWindow } from '../../scene/st
 import type { OpenRun } from '../../store/opened.ts'
 import { usePlayer } from '../../store/player.ts'
 import { keyStepStops } from '../../store/stops.ts'
-import { stopsOf, useStepWindow } from './useStepWindow.ts'
-import { useAxis } from './useTrace.ts'
+import { countPlaybackStops, useStepWindow } from './useStepWindow.ts'
+import { useStepAxis } from './useTrace.ts'
 
 /** In Key steps mode, the diagram of a longer run is drawn only around the cursor. */
 const MAX_DRAWN_STEPS = 400
@@ -23,7 +23,7 @@ export function usePlotAxis(opened: OpenRun, width: number, dragging: boolean): 
   const { recording, isRecording, cursor } = opened
   const byKeySteps = usePlayer((player) => player.steppingMode === 'beats') && !isRecording
   const nearCursor = useStepWindow(opened, dragging)
-  const evenAxis = useAxis(opened, nearCursor, width)
+  const evenAxis = useStepAxis(opened, nearCursor, width)
   const stops = byKeySteps ? keyStepStops(opened) : []
   if (cursor < (stops[0] ?? 0)) stops.unshift(0)
   // A string, so that the axis is rebuilt only when its stops change.
@@ -34,7 +34,7 @@ export function usePlotAxis(opened: OpenRun, width: number, dragging: boolean): 
   )
   return useMemo(() => {
     if (axis === undefined) {
-      return { axis: evenAxis, window: nearCursor, isPartial: stopsOf(recording) > MAX_WINDOW_STEPS }
+      return { axis: evenAxis, window: nearCursor, isPartial: countPlaybackStops(recording) > MAX_WINDOW_STEPS }
     }
     const fits = width / axis.spacing <= MAX_DRAWN_STEPS
     const window = fits ? axis : { first: Math.max(axis.first, nearCursor.first), last: nearCursor.last }

@@ -3,10 +3,10 @@ import type { StepAxis } from '../../scene/stepAxis.ts'
 import { usePlayer } from '../../store/player.ts'
 
 /** A press within this many pixels of the thumb grabs it. A press farther away moves the thumb to the pointer. */
-const THUMB_REACH = 13
+const THUMB_HIT_RADIUS = 13
 
 /** The pointer handlers of an element on which dragging moves the cursor. */
-export interface DragHandlers {
+export interface ScrubHandlers {
   readonly onPointerDown: (event: PointerEvent) => void
   readonly onPointerMove: (event: PointerEvent) => void
   readonly onPointerUp: (event: PointerEvent) => void
@@ -25,17 +25,17 @@ export function useScrubbing(
   cursor: number,
   thumbX: number,
   onDragging: (on: boolean) => void,
-): DragHandlers {
+): ScrubHandlers {
   const { seek } = usePlayer.getState()
   /** The offset in pixels from the pointer to the cursor's step. Undefined when no drag is in progress. */
-  const held = useRef<number>(undefined)
+  const dragState = useRef<number>(undefined)
   const xOf = (event: PointerEvent) => event.clientX - (origin.current?.getBoundingClientRect().left ?? 0)
-  const go = (x: number) => {
+  const seekTo = (x: number) => {
     const step = axis.stepAt(x)
     if (step !== cursor) seek(step)
   }
   const end = () => {
-    held.current = undefined
+    dragState.current = undefined
     onDragging(false)
   }
   return {
@@ -44,12 +44,12 @@ export function useScrubbing(
       event.currentTarget.setPointerCapture?.(event.pointerId)
       onDragging(true)
       const x = xOf(event)
-      const onThumb = Math.abs(x - thumbX) <= THUMB_REACH
-      held.current = onThumb ? axis.x(cursor) - x : 0
-      if (!onThumb) go(x)
+      const onThumb = Math.abs(x - thumbX) <= THUMB_HIT_RADIUS
+      dragState.current = onThumb ? axis.x(cursor) - x : 0
+      if (!onThumb) seekTo(x)
     },
     onPointerMove(event) {
-      if (held.current !== undefined) go(xOf(event) + held.current)
+      if (dragState.current !== undefined) seekTo(xOf(event) + dragState.current)
     },
     onPointerUp: end,
     onPointerCancel: end,
@@ -62,25 +62,25 @@ export function useOverviewDrag(
   total: number,
   width: number,
   length: number,
-): DragHandlers {
+): ScrubHandlers {
   const { seek } = usePlayer.getState()
-  const held = useRef(false)
-  const go = (event: PointerEvent) => {
+  const dragState = useRef(false)
+  const seekTo = (event: PointerEvent) => {
     const x = event.clientX - (origin.current?.getBoundingClientRect().left ?? 0)
     seek(Math.max(0, Math.min(length, Math.round((x / width) * total))))
   }
   const end = () => {
-    held.current = false
+    dragState.current = false
   }
   return {
     onPointerDown(event) {
       if (event.button !== 0) return
       event.currentTarget.setPointerCapture?.(event.pointerId)
-      held.current = true
-      go(event)
+      dragState.current = true
+      seekTo(event)
     },
     onPointerMove(event) {
-      if (held.current) go(event)
+      if (dragState.current) seekTo(event)
     },
     onPointerUp: end,
     onPointerCancel: end,

@@ -3,7 +3,7 @@ import { type StepWindow, stepWindowForCursor } from '../../scene/stepAxis.ts'
 import type { OpenRun } from '../../store/opened.ts'
 
 /** Returns the number of steps at which playback stops in a trace, including the end. */
-export function stopsOf(recording: OpenRun['recording'], length = recording.length): number {
+export function countPlaybackStops(recording: OpenRun['recording'], length = recording.length): number {
   return Math.ceil(recording.timelinePositionOf(length))
 }
 
@@ -13,13 +13,13 @@ export function stopsOf(recording: OpenRun['recording'], length = recording.leng
  */
 export function useStepWindow(opened: OpenRun, frozen: boolean): StepWindow {
   const { recording, length, cursor } = opened
-  const [held, setHeld] = useState<StepWindow>()
-  const stops = stopsOf(recording, length)
-  const place = Math.floor(recording.timelinePositionOf(cursor))
-  const keeps = frozen && held !== undefined && place >= held.first && place <= held.last
-  const places = keeps && held.last <= stops ? held : stepWindowForCursor(held, place, stops)
-  if (places !== held) setHeld(places)
-  const first = recording.stopAt(places.first)
-  const last = places.last >= stops ? length : recording.stopAt(places.last)
+  const [previous, setPrevious] = useState<StepWindow>()
+  const stops = countPlaybackStops(recording, length)
+  const stopIndex = Math.floor(recording.timelinePositionOf(cursor))
+  const keepsWindow = frozen && previous !== undefined && stopIndex >= previous.first && stopIndex <= previous.last
+  const stopWindow = keepsWindow && previous.last <= stops ? previous : stepWindowForCursor(previous, stopIndex, stops)
+  if (stopWindow !== previous) setPrevious(stopWindow)
+  const first = recording.stopAt(stopWindow.first)
+  const last = stopWindow.last >= stops ? length : recording.stopAt(stopWindow.last)
   return useMemo(() => ({ first, last }), [first, last])
 }

@@ -3,19 +3,19 @@ import { milestonesInWindow, type PlacedMilestone, placeMilestones } from '../..
 import { createStepAxis, type StepAxis, type StepWindow, sliceByKeyRange } from '../../scene/stepAxis.ts'
 import { keyStepsOfRun } from '../../store/beats.ts'
 import type { OpenRun } from '../../store/opened.ts'
-import { textWidth } from './measureText.ts'
-import { labeledMarks, summaryStep } from './trackMarks.ts'
+import { measureTextWidth } from './measureText.ts'
+import { buildKeyStepMarkers, getSummaryStep } from './trackMarks.ts'
 
 /** The font of the current mark's label, which is the widest, as in Scrubber.module.css. */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
 /** The size from the design, in pixels. Used until the plot has been measured. */
-export const UNMEASURED = { width: 1064, height: 176 }
+export const DEFAULT_PLOT_SIZE = { width: 1064, height: 176 }
 
 /**
  * Returns the axis for a window of steps. It has space for one more step if messages are still in flight at the end of
  * the run.
  */
-export function useAxis(opened: OpenRun, { first, last }: StepWindow, width: number): StepAxis {
+export function useStepAxis(opened: OpenRun, { first, last }: StepWindow, width: number): StepAxis {
   const { recording, isRecording, length } = opened
   const openEnd = useMemo(
     () => !isRecording && last === length && recording.inFlightAt(length).length > 0,
@@ -36,7 +36,7 @@ const LABEL_GAP = 10
  * Returns the markers on the track: the key steps, plus the milestones if the key steps alone are too few to navigate
  * by.
  */
-export function useMilestones(
+export function usePlacedMilestones(
   opened: OpenRun,
   axis: StepAxis,
   { labels, dotGap, fonts }: { labels: boolean; dotGap: number; fonts: boolean },
@@ -44,7 +44,7 @@ export function useMilestones(
   const { recording, protocol, length } = opened
   const recorded = Math.min(length, axis.last)
   const keySteps = keyStepsOfRun(opened)
-  const summaryAt = summaryStep(opened)
+  const summaryAt = getSummaryStep(opened)
   return useMemo(() => {
     const isWhole = axis.first === 0 && axis.last >= length
     const keyStepsOnly = axis.keyStepInterval !== undefined || (labels && isWhole && keySteps.length > 0)
@@ -52,25 +52,25 @@ export function useMilestones(
       ? []
       : milestonesInWindow(recording.milestones, { first: axis.first, last: recorded })
     // An embed and the presenter bar draw only the milestones of a run in All messages mode.
-    const own =
+    const keyStepMarkers =
       keyStepsOnly || labels
         ? sliceByKeyRange(
-            labeledMarks({ recording, protocol }, keySteps, summaryAt),
+            buildKeyStepMarkers({ recording, protocol }, keySteps, summaryAt),
             axis.first,
             recorded,
             ({ step }) => step,
           )
         : []
-    const marks = [...new Map([...milestones, ...own].map((mark) => [mark.step, mark])).values()]
-    marks.sort((a, b) => a.step - b.step)
+    const markers = [...new Map([...milestones, ...keyStepMarkers].map((mark) => [mark.step, mark])).values()]
+    markers.sort((a, b) => a.step - b.step)
     const place = (maxWidth: number) =>
-      placeMilestones(marks, axis, {
+      placeMilestones(markers, axis, {
         left: -44,
         right: axis.width + 34,
         gap: LABEL_GAP,
         dotGap,
         width: (text) =>
-          labels ? Math.min(maxWidth, textWidth(text, LABEL_FONT, fonts) + 2) : Number.POSITIVE_INFINITY,
+          labels ? Math.min(maxWidth, measureTextWidth(text, LABEL_FONT, fonts) + 2) : Number.POSITIVE_INFINITY,
       })
     const placed = place(Number.POSITIVE_INFINITY)
     const maxWidth = (axis.keyStepInterval ?? 0) - LABEL_GAP

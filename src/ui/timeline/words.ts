@@ -11,44 +11,46 @@ import type { Branch } from '../../store/branches.ts'
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
 
 /** Formats a number with thousands separators: 12,000. */
-export function grouped(value: number): string {
+export function formatGroupedNumber(value: number): string {
   return NUMBER.format(value)
 }
 
 /** Formats a simulated time in milliseconds or seconds: `90 ms`, `1.25 s`. */
-export function virtualTime(time_us: Microseconds): string {
-  return time_us >= 1_000_000 ? `${grouped(time_us / 1_000_000)} s` : `${grouped(time_us / 1_000)} ms`
+export function formatSimulatedTime(time_us: Microseconds): string {
+  return time_us >= 1_000_000
+    ? `${formatGroupedNumber(time_us / 1_000_000)} s`
+    : `${formatGroupedNumber(time_us / 1_000)} ms`
 }
 
 /** Formats a simulated time with four significant digits, for use where space is limited. */
-export function shortTime(time_us: Microseconds): string {
+export function formatShortSimulatedTime(time_us: Microseconds): string {
   const [value, unit] = time_us >= 1_000_000 ? [time_us / 1_000_000, 's'] : [time_us / 1_000, 'ms']
-  return `${value >= 1000 ? grouped(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
+  return `${value >= 1000 ? formatGroupedNumber(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
 }
 
 const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
 
-export function flightWords(inFlight: number): string {
+export function formatInFlightCount(inFlight: number): string {
   if (inFlight === 0) return 'Nothing in flight'
-  return inFlight === 1 ? '1 message in flight' : `${grouped(inFlight)} messages in flight`
+  return inFlight === 1 ? '1 message in flight' : `${formatGroupedNumber(inFlight)} messages in flight`
 }
 
 /** Returns a short description of a step: its milestone, its narration if that is short enough, or else its event. */
-export function shortWords(step: Step<unknown>, names: NarrationLabels): string {
+export function describeStepBriefly(step: Step<unknown>, names: NarrationLabels): string {
   if (step.milestone !== undefined) return step.milestone.label
   const says = step.notes.find((note) => note.says !== undefined)?.says
-  const words = says === undefined ? '' : sentenceToText(says)
-  if (words !== '' && words.length <= LONGEST) return words
-  return eventWords(step, names)
+  const text = says === undefined ? '' : sentenceToText(says)
+  if (text !== '' && text.length <= MAX_BRIEF_LENGTH) return text
+  return describeStepEvent(step, names)
 }
 
-const LONGEST = 40
+const MAX_BRIEF_LENGTH = 40
 
 /** Describes the kind of event in a step and the node at which it happens. */
-export function eventWords(step: Step<unknown>, names: NarrationLabels): string {
+export function describeStepEvent(step: Step<unknown>, names: NarrationLabels): string {
   const [node, from] = [formatNodeName(step.node), formatNodeName(step.from)]
-  const own = names.describeEvent?.(step)
-  if (own !== undefined) return own
+  const customText = names.describeEvent?.(step)
+  if (customText !== undefined) return customText
   switch (step.kind) {
     case 'message':
       return `${node} receives “${names.label(step.input)}”`
@@ -57,7 +59,7 @@ export function eventWords(step: Step<unknown>, names: NarrationLabels): string 
     case 'timer':
       return `a timer fires at ${node}`
     case 'command':
-      return `${node} ${commandWords(step.input as ScenarioAction)}`
+      return `${node} ${describeCommand(step.input as ScenarioAction)}`
     case 'crash':
       return `${node} crashes`
     case 'recover':
@@ -80,7 +82,7 @@ export function eventWords(step: Step<unknown>, names: NarrationLabels): string 
 }
 
 /** The phrases for commands that "starts <verb>" does not fit, such as commands that complete immediately. */
-const DOES: Readonly<Record<string, string>> = {
+const COMMAND_PHRASES: Readonly<Record<string, string>> = {
   start: 'starts',
   timeout: 'times out',
   hold: 'pauses its timers',
@@ -98,32 +100,32 @@ const DOES: Readonly<Record<string, string>> = {
  * Describes a command from the node's point of view: `starts lookup 42`. The arguments are in the command itself or in
  * its `asked` field.
  */
-function commandWords(command: ScenarioAction): string {
-  const [verb, ...rest] = partsOf({ ...command, ...(command.asked as ScenarioAction | undefined) })
-  return [DOES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
+function describeCommand(command: ScenarioAction): string {
+  const [verb, ...rest] = getActionParts({ ...command, ...(command.asked as ScenarioAction | undefined) })
+  return [COMMAND_PHRASES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
 }
 
 /** Describes when a message was sent and when it arrives or is lost, in steps and in simulated time. */
-export function messageWords(
+export function describeMessageTiming(
   record: MessageRecord,
   time: (step: number) => Microseconds | undefined,
-  numberOf: (step: number) => string = grouped,
+  numberOf: (step: number) => string = formatGroupedNumber,
 ): string {
   const { sentStep, endStep, sentAt_us, dueAt_us, lost } = record
-  const sent = `sent in step ${numberOf(sentStep)} (${virtualTime(sentAt_us)})`
+  const sent = `sent in step ${numberOf(sentStep)} (${formatSimulatedTime(sentAt_us)})`
   if (lost !== undefined) {
     const why = endStep > sentStep ? `, lost in step ${numberOf(endStep)}` : ''
     return `${sent}${why}: ${describeMessageLoss(record)}`
   }
   const at = dueAt_us ?? time(endStep)
-  const when = at === undefined ? '' : ` (${virtualTime(at)})`
+  const when = at === undefined ? '' : ` (${formatSimulatedTime(at)})`
   return Number.isFinite(endStep)
     ? `${sent}, arrives in step ${numberOf(endStep)}${when}`
-    : `${sent}, still in flight${at === undefined ? '' : `, due at ${virtualTime(at)}`}`
+    : `${sent}, still in flight${at === undefined ? '' : `, due at ${formatSimulatedTime(at)}`}`
 }
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
-export function actionWords(
+export function describeUserAction(
   action: ScenarioAction,
   names: NarrationLabels,
   recording: Recording<unknown> | undefined,
@@ -132,18 +134,18 @@ export function actionWords(
   if (verb === 'steady') return 'stop random message loss'
   if (message !== undefined) {
     const record = recording?.message(Number(message))
-    const label = record === undefined ? `message ${shown(message)}` : names.label(record.message)
-    return ms === undefined ? `${verb} ${label}` : `${verb} ${label} by ${shown(ms)} ms`
+    const label = record === undefined ? `message ${formatValue(message)}` : names.label(record.message)
+    return ms === undefined ? `${verb} ${label}` : `${verb} ${label} by ${formatValue(ms)} ms`
   }
-  return partsOf(action).join(' ')
+  return getActionParts(action).join(' ')
 }
 
 /** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
-function partsOf(action: ScenarioAction): readonly string[] {
+function getActionParts(action: ScenarioAction): readonly string[] {
   const part = (before: string, value: unknown, after = '') =>
-    value === undefined || value === null ? '' : `${before}${shown(value)}${after}`
+    value === undefined || value === null ? '' : `${before}${formatValue(value)}${after}`
   const parts = [
-    spaced(action.do),
+    splitCamelCase(action.do),
     part('', action.key),
     part('= ', action.value),
     part('', action.node),
@@ -156,20 +158,24 @@ function partsOf(action: ScenarioAction): readonly string[] {
 }
 
 /** Describes the action that created a branch and the step after which it happened. */
-export function originWords(branch: Branch, names: NarrationLabels, recording: Recording<unknown> | undefined): string {
+export function describeBranchOrigin(
+  branch: Branch,
+  names: NarrationLabels,
+  recording: Recording<unknown> | undefined,
+): string {
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0
-  return `after step ${recording ? formatStepNumber(recording, step) : grouped(step)}: ${actionWords(origin.action, names, recording)}`
+  return `after step ${recording ? formatStepNumber(recording, step) : formatGroupedNumber(step)}: ${describeUserAction(origin.action, names, recording)}`
 }
 
 /** `fixFingers` → `fix fingers`. */
-function spaced(verb: string): string {
+function splitCamelCase(verb: string): string {
   return verb.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 }
 
 /** Formats an argument as the user would type it. */
-function shown(value: unknown): string {
-  if (Array.isArray(value)) return value.map(shown).join(', ')
+function formatValue(value: unknown): string {
+  if (Array.isArray(value)) return value.map(formatValue).join(', ')
   return typeof value === 'string' ? value : JSON.stringify(value)
 }

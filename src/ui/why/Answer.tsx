@@ -7,19 +7,19 @@ import { traceCauses, traceEffects } from '../../scene/why/story.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import type { WhyQuestion } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
-import { useExplaining } from './explaining.ts'
-import { LinkRow } from './LinkRow.tsx'
-import { useStory } from './useStory.ts'
+import { useLabExplanations } from './explaining.ts'
+import { CausalLinkRow } from './LinkRow.tsx'
+import { useCausalChain } from './useStory.ts'
 import styles from './Why.module.css'
 
-const AT_A_TIME = 8
+const PAGE_SIZE = 8
 
 /** Lists the causes or effects of the step or value in question. */
-export function Answer({ opened, question }: { opened: OpenRun; question: WhyQuestion }) {
+export function CausalChainList({ opened, question }: { opened: OpenRun; question: WhyQuestion }) {
   const { recording, protocol, listing, cursor, length } = opened
   const { scenario } = opened.tree.branch(opened.branch)
   const { tab, value } = question
-  const { wordTracing } = useExplaining()
+  const { wordTracing } = useLabExplanations()
   const word = tab === 'causes' && wordTracing ? question.word : undefined
   const horizon = opened.frame.revealsFuture ? undefined : cursor
   const causes = useMemo(
@@ -31,18 +31,18 @@ export function Answer({ opened, question }: { opened: OpenRun; question: WhyQue
     () => (value ? causes.lastWrite(value.node, value.path, at) : recording.step(at)),
     [value, causes, recording, at],
   )
-  const way = useMemo(
+  const wordTrace = useMemo(
     () => (word === undefined ? undefined : wordTracing?.traceWord(opened, word, horizon ?? length)),
     [word, wordTracing, opened, horizon, length],
   )
-  const tell = useCallback(() => {
+  const createChain = useCallback(() => {
     const run = { causes, recording, names: protocol, fieldLabels: protocol.fieldLabels, listing, horizon }
-    return way ?? (step ? (tab === 'causes' ? traceCauses : traceEffects)(run, step) : [])
-  }, [way, step, tab, causes, recording, protocol, listing, horizon])
-  const [most, setMost] = useState(AT_A_TIME)
-  const { links, state } = useStory(tell, most)
-  const end = () => {
-    if (way) return way.length === 0 ? 'No step has processed this word yet.' : ''
+    return wordTrace ?? (step ? (tab === 'causes' ? traceCauses : traceEffects)(run, step) : [])
+  }, [wordTrace, step, tab, causes, recording, protocol, listing, horizon])
+  const [limit, setLimit] = useState(PAGE_SIZE)
+  const { links, state } = useCausalChain(createChain, limit)
+  const endNote = () => {
+    if (wordTrace) return wordTrace.length === 0 ? 'No step has processed this word yet.' : ''
     if (step === undefined)
       return value
         ? 'This value has not changed since the start of the run.'
@@ -61,20 +61,25 @@ export function Answer({ opened, question }: { opened: OpenRun; question: WhyQue
           (step {formatStepNumber(recording, at)})
         </h3>
       )}
-      {way && <h3>Steps that processed “{word}”, latest first</h3>}
+      {wordTrace && <h3>Steps that processed “{word}”, latest first</h3>}
       <ol className={styles.links}>
         {links.map((link, i) => (
-          <LinkRow key={i} link={link} isShown={link.step === cursor} isAsked={i === 0 && tab === 'causes' && !way} />
+          <CausalLinkRow
+            key={i}
+            link={link}
+            isShown={link.step === cursor}
+            isAsked={i === 0 && tab === 'causes' && !wordTrace}
+          />
         ))}
       </ol>
       {state === 'more' && (
-        <Button onClick={() => setMost(most + AT_A_TIME)}>
+        <Button onClick={() => setLimit(limit + PAGE_SIZE)}>
           {tab === 'causes' ? 'Show earlier causes' : 'Show later effects'}
         </Button>
       )}
       <p className={styles.note} aria-live="polite">
         {state === 'searching' && `Searching… ${links.length} found so far. Press Esc to stop.`}
-        {state === 'whole' && end()}
+        {state === 'whole' && endNote()}
       </p>
     </>
   )

@@ -2,17 +2,17 @@ import { sentenceToText } from '../../engine/kernel/role.ts'
 import type { CausalLink } from '../../scene/why/story.ts'
 import { askWhy, visitCausalStep } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
-import { QuietNarration } from '../Narration.tsx'
-import { useStepNumber } from '../useStepNumber.ts'
+import { StaticNarration } from '../Narration.tsx'
+import { useStepNumberFormatter } from '../useStepNumber.ts'
 import styles from './Why.module.css'
 
 /**
  * Shows one step of a causal chain. Clicking its number moves to the step, and its "Why?" button shows the step's own
  * causes.
  */
-export function LinkRow({ link, isShown, isAsked }: { link: CausalLink; isShown: boolean; isAsked: boolean }) {
+export function CausalLinkRow({ link, isShown, isAsked }: { link: CausalLink; isShown: boolean; isAsked: boolean }) {
   const { step, kind, relation, sentence, lineResults, counterfactual } = link
-  const number = useStepNumber()(step)
+  const number = useStepNumberFormatter()(step)
   return (
     <li data-link={kind}>
       <button
@@ -34,7 +34,7 @@ export function LinkRow({ link, isShown, isAsked }: { link: CausalLink; isShown:
         )}
       </div>
       <div className={styles.told}>
-        <QuietNarration sentence={sentence} toneOf={() => 'plain'} />
+        <StaticNarration sentence={sentence} toneOf={() => 'plain'} />
         {lineResults?.map(({ line, result }, i) => (
           <p key={i} className={styles.found}>
             <span>{line}</span> <b>{result}</b>

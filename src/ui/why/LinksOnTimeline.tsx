@@ -5,16 +5,16 @@ import type { StepAxis } from '../../scene/stepAxis.ts'
 import { useSession } from '../../store/session.ts'
 import { useWhyStore } from '../../store/why.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
-import { useStepNumber } from '../useStepNumber.ts'
+import { useStepNumberFormatter } from '../useStepNumber.ts'
 import styles from './LinksOnTimeline.module.css'
 
-const HEIGHT = 18
+const LABEL_HEIGHT = 18
 
 /**
  * Draws the steps of the causal chain on their timeline lanes and connects them. Steps of a node without a lane are
  * drawn on the track.
  */
-export function LinksOnTimeline({
+export function CausalChainOverlay({
   axis,
   lanes,
   trackY,
@@ -26,39 +26,39 @@ export function LinksOnTimeline({
   const recording = useSession((session) => session.opened?.recording)
   const source = use(LaneSourceContext)
   const links = useWhyStore((why) => why.links)
-  const numberOf = useStepNumber()
+  const numberOf = useStepNumberFormatter()
   if (links.length === 0) return null
   const widthOf = (step: number) => 9 + 8 * numberOf(step).length
-  const isInSight = (step: number) => axis.first <= step && step <= axis.last
-  const placeOf = (step: number) => ({
+  const isVisible = (step: number) => axis.first <= step && step <= axis.last
+  const positionOf = (step: number) => ({
     x: axis.x(Math.max(axis.first, Math.min(axis.last, step))),
     y:
       lanes.find(
         ({ address }) => address === laneOfNode(source, recording?.step(step)?.node, recording?.step(step)?.input),
       )?.y ?? trackY,
   })
-  const marks = links.filter(({ step }) => isInSight(step)).map((link) => ({ ...link, ...placeOf(link.step) }))
-  const numbered: typeof marks = []
-  for (const mark of marks) {
+  const markers = links.filter(({ step }) => isVisible(step)).map((link) => ({ ...link, ...positionOf(link.step) }))
+  const numbered: typeof markers = []
+  for (const marker of markers) {
     const isCovered = numbered.some(
-      ({ x, y }) => Math.abs(x - mark.x) < widthOf(mark.step) && Math.abs(y - mark.y) < HEIGHT - 4,
+      ({ x, y }) => Math.abs(x - marker.x) < widthOf(marker.step) && Math.abs(y - marker.y) < LABEL_HEIGHT - 4,
     )
-    if (!isCovered && mark.y !== trackY) numbered.push(mark)
+    if (!isCovered && marker.y !== trackY) numbered.push(marker)
   }
   return (
     <g className={styles.links}>
       {links.map(
         ({ step, parentStep, kind }, i) =>
           parentStep !== undefined &&
-          (isInSight(step) || isInSight(parentStep)) && (
+          (isVisible(step) || isVisible(parentStep)) && (
             <path
               key={i}
               className={styles[kind]}
-              d={`M${formatSvgPoint(placeOf(step))}L${formatSvgPoint(placeOf(parentStep))}`}
+              d={`M${formatSvgPoint(positionOf(step))}L${formatSvgPoint(positionOf(parentStep))}`}
             />
           ),
       )}
-      {marks.map(({ step, kind, x, y }, i) => (
+      {markers.map(({ step, kind, x, y }, i) => (
         <circle key={i} className={styles[kind]} cx={x} cy={y} r={3.5} data-cause={step} />
       ))}
       {numbered.map(({ step, kind, x, y }) => (
@@ -66,9 +66,9 @@ export function LinksOnTimeline({
           <rect
             className={styles[kind]}
             x={-widthOf(step) / 2}
-            y={-HEIGHT / 2}
+            y={-LABEL_HEIGHT / 2}
             width={widthOf(step)}
-            height={HEIGHT}
+            height={LABEL_HEIGHT}
             rx={4}
           />
           <text dy="0.36em">{numberOf(step)}</text>

@@ -2,19 +2,19 @@ import { sentenceToText } from '../../engine/kernel/role.ts'
 import { frameCaption } from '../../scene/caption.ts'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/terms.ts'
 import type { OpenRun } from '../../store/opened.ts'
-import { useExplaining } from './explaining.ts'
+import { useLabExplanations } from './explaining.ts'
 import styles from './Why.module.css'
 
 /** Shows the lab's glossary, starting with the terms in the current narration. */
-export function TermList({ opened }: { opened: OpenRun }) {
-  const { glossary } = useExplaining()
-  const said = splitAtGlossaryTerms(sentenceToText(frameCaption(opened.frame, opened.protocol, '')), glossary).map(
+export function GlossaryTab({ opened }: { opened: OpenRun }) {
+  const { glossary } = useLabExplanations()
+  const mentioned = splitAtGlossaryTerms(sentenceToText(frameCaption(opened.frame, opened.protocol, '')), glossary).map(
     ({ term }) => term,
   )
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
-    'Terms in this step': all.filter((term) => said.includes(term)),
-    'Other terms in this lab': all.filter((term) => !said.includes(term)),
+    'Terms in this step': all.filter((term) => mentioned.includes(term)),
+    'Other terms in this lab': all.filter((term) => !mentioned.includes(term)),
   }
   return Object.entries(parts).map(
     ([title, terms]) =>

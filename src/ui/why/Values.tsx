@@ -9,18 +9,18 @@ import type { OpenRun } from '../../store/opened.ts'
 import { useView } from '../../store/view.ts'
 import { askWhy } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
-import { askAbout } from './askAbout.ts'
-import { useExplaining } from './explaining.ts'
+import { askWhyAboutMention } from './askAbout.ts'
+import { useLabExplanations } from './explaining.ts'
 import styles from './Why.module.css'
 
-const AT_A_TIME = 16
+const PAGE_SIZE = 16
 
 /**
  * Lists the values that the user can ask about. It also gives keyboard access to the items that the narration mentions.
  */
-export function Values({ opened }: { opened: OpenRun }) {
+export function WhyValuesTab({ opened }: { opened: OpenRun }) {
   const { frame, protocol } = opened
-  const { wordTracing } = useExplaining()
+  const { wordTracing } = useLabExplanations()
   const selected = useView((view) => view.selected)
   const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined
   const follow = (word: string) => {
@@ -29,34 +29,34 @@ export function Values({ opened }: { opened: OpenRun }) {
   }
   return (
     <>
-      <Choices title="Mentioned in this step">
+      <ButtonGroup title="Mentioned in this step">
         {listMentions(frameCaption(frame, protocol, '')).map((mention, i) => (
           <Button
             key={i}
             data-mention={mention.kind}
             data-text={mention.text}
-            onClick={() => askAbout(mention, opened)}
+            onClick={() => askWhyAboutMention(mention, opened)}
           >
             {mention.text}
           </Button>
         ))}
-      </Choices>
-      <Choices title="Words in the input">
+      </ButtonGroup>
+      <ButtonGroup title="Words in the input">
         {(wordTracing?.listWords(opened) ?? []).map((word) => (
           <Button key={word} onClick={() => follow(word)}>
             {word}
           </Button>
         ))}
-      </Choices>
+      </ButtonGroup>
       {node !== undefined && (
-        <Choices title={`Values that have changed at ${formatNodeName(node)}`}>
+        <ButtonGroup title={`Values that have changed at ${formatNodeName(node)}`}>
           {findChangedStatePaths(frame, node).map((path, i) => (
             <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
               {formatFieldPath(path, protocol.fieldLabels)}{' '}
               <b>{formatShortValue(valueAtStatePath(frame.state(node), path))}</b>
             </Button>
           ))}
-        </Choices>
+        </ButtonGroup>
       )}
       <p className={styles.note}>
         Click a value to see which steps caused it. To list the values of another node, select that node in the figure.
@@ -65,17 +65,17 @@ export function Values({ opened }: { opened: OpenRun }) {
   )
 }
 
-function Choices({ title, children }: { title: string; children: readonly ReactNode[] }) {
-  const [most, setMost] = useState(AT_A_TIME)
+function ButtonGroup({ title, children }: { title: string; children: readonly ReactNode[] }) {
+  const [limit, setLimit] = useState(PAGE_SIZE)
   if (children.length === 0) return null
   return (
     <>
       <h3>{title}</h3>
       <div className={styles.choices}>
-        {children.slice(0, most)}
-        {children.length > most && (
-          <Button weight="quiet" onClick={() => setMost(2 * most)}>
-            {children.length - most} more
+        {children.slice(0, limit)}
+        {children.length > limit && (
+          <Button weight="quiet" onClick={() => setLimit(2 * limit)}>
+            {children.length - limit} more
           </Button>
         )}
       </div>

@@ -5,12 +5,12 @@ import { useView } from '../../store/view.ts'
 import { closeWhyPanel, selectWhyTab, showPreviousWhyQuestion, useWhyStore } from '../../store/why.ts'
 import { Button } from '../Button.tsx'
 import { useFocusWhileOpen } from '../futures/useFocusWhileOpen.ts'
-import { Answer } from './Answer.tsx'
-import { TermList } from './TermList.tsx'
-import { Values } from './Values.tsx'
+import { CausalChainList } from './Answer.tsx'
+import { GlossaryTab } from './TermList.tsx'
+import { WhyValuesTab } from './Values.tsx'
 import styles from './Why.module.css'
 
-const SIDES = [
+const TABS = [
   ['causes', 'Causes'],
   ['effects', 'Effects'],
   ['values', 'Values'],
@@ -18,7 +18,7 @@ const SIDES = [
 ] as const
 
 /** The "Why?" panel, with tabs for a step's causes, its effects, state values and the glossary. */
-export function Why() {
+export function WhyPanel() {
   const opened = useSession((session) => session.opened)
   const questions = useWhyStore((why) => why.questions)
   const presenting = useView((view) => view.presenting)
@@ -29,7 +29,7 @@ export function Why() {
     if (question === undefined) return
     // The clicked button was unmounted with the previous answer, so move the focus to the panel.
     if (document.activeElement === document.body) box.current?.focus({ preventScroll: true })
-    for (const around of ['[data-pane]', 'aside']) box.current?.closest(around)?.scrollTo(0, 0)
+    for (const containerSelector of ['[data-pane]', 'aside']) box.current?.closest(containerSelector)?.scrollTo(0, 0)
   }, [question])
   if (opened === undefined || question === undefined) return null
   const { tab } = question
@@ -37,7 +37,7 @@ export function Why() {
     <section ref={box} className={styles.why} tabIndex={-1} aria-label="Why?" data-presenting={presenting || undefined}>
       <header>
         <h2 className="visually-hidden">Why?</h2>
-        {SIDES.map(([name, title]) => (
+        {TABS.map(([name, title]) => (
           <button
             key={name}
             type="button"
@@ -57,10 +57,10 @@ export function Why() {
           <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
         </Button>
       )}
-      {tab === 'values' && <Values opened={opened} />}
-      {tab === 'terms' && <TermList opened={opened} />}
+      {tab === 'values' && <WhyValuesTab opened={opened} />}
+      {tab === 'terms' && <GlossaryTab opened={opened} />}
       {(tab === 'causes' || tab === 'effects') && (
-        <Answer key={`${tab} ${questions.length}`} opened={opened} question={question} />
+        <CausalChainList key={`${tab} ${questions.length}`} opened={opened} question={question} />
       )}
     </section>
   )

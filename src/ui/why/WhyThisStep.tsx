@@ -4,7 +4,7 @@ import { describeDirectCause } from '../../scene/why/directCause.ts'
 import type { OpenRun } from '../../store/opened.ts'
 import { SessionOverride, useSession } from '../../store/session.ts'
 import { toggleWhyPanel, useWhyStore } from '../../store/why.ts'
-import { QuietNarration } from '../Narration.tsx'
+import { StaticNarration } from '../Narration.tsx'
 import styles from './WhyThisStep.module.css'
 
 /** Shows the direct cause of the current step, with a button that opens the whole chain of causes. */
@@ -39,7 +39,7 @@ function Cause({ opened: { recording, protocol, tree, branch, frame } }: { opene
     () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
     [step, causes, recording, protocol, scenario],
   )
-  return <QuietNarration sentence={sentence} toneOf={() => 'plain'} />
+  return <StaticNarration sentence={sentence} toneOf={() => 'plain'} />
 }
 
 export function WhyButton({ label }: { label: string }) {

@@ -6,8 +6,8 @@ import { useView } from '../../store/view.ts'
 import { askWhy } from '../../store/why.ts'
 
 /** Opens the causes of an item that the narration mentions. For a node, opens the list of its values instead. */
-export function askAbout(mention: Mention, { frame, protocol }: OpenRun): void {
-  if (mention.kind === 'node') askAboutField(mention.text, '')
+export function askWhyAboutMention(mention: Mention, { frame, protocol }: OpenRun): void {
+  if (mention.kind === 'node') askWhyAboutField(mention.text, '')
   else askWhy({ step: resolveMention(mention, frame, protocol).origin ?? 0 })
 }
 
@@ -15,7 +15,7 @@ export function askAbout(mention: Mention, { frame, protocol }: OpenRun): void {
  * Opens the causes of a node's field. If the field combines several state values, opens the list of the node's values
  * instead.
  */
-export function askAboutField(address: string | undefined, name: string): void {
+export function askWhyAboutField(address: string | undefined, name: string): void {
   const frame = getVisibleRun()?.frame
   const node = frame?.addresses.find((one) => String(one) === address)
   const path = node === undefined ? undefined : findStatePathOfField(frame?.state(node), name)

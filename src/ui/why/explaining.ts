@@ -6,7 +6,7 @@ import type { OpenRun } from '../../store/opened.ts'
 import { LaneSourceContext } from '../useNodeTone.ts'
 
 /** The lab-specific content of the "Why?" panel. */
-export interface Explaining {
+export interface LabExplanations {
   readonly glossary: Glossary
   /**
    * For labs that can trace input data. Lists the words that the user can ask about, and returns the steps that
@@ -19,6 +19,6 @@ export interface Explaining {
 }
 
 /** Returns the current lab's explanations. They are empty in an embed and on pages without a lab. */
-export function useExplaining(): Explaining {
+export function useLabExplanations(): LabExplanations {
   return { glossary: {}, ...(isEmbedded ? undefined : use(LaneSourceContext)) }
 }

@@ -1,4 +1,10 @@
-import { Why } from './Why.tsx'
+import { WhyPanel } from './Why.tsx'
 
 /** Replaces the sidebar while the "Why?" panel is open. */
-export const WHY = { id: 'Why', label: 'Why?', Content: Why, kind: 'state', showsInPresenterMode: true } as const
+export const WHY_PANE = {
+  id: 'Why',
+  label: 'Why?',
+  Content: WhyPanel,
+  kind: 'state',
+  showsInPresenterMode: true,
+} as const

@@ -8,19 +8,19 @@ const SLICE_ms = 25
  * Collects the first `limit` links of a causal chain in short time slices, so that the page stays responsive. Stores
  * the links for the timeline to highlight.
  */
-export function useStory(tell: () => CausalChain, most: number) {
+export function useCausalChain(createChain: () => CausalChain, limit: number) {
   const [state, setState] = useState<'searching' | 'more' | 'whole'>('searching')
   useEffect(() => {
-    const story = tell()[Symbol.iterator]()
+    const chain = createChain()[Symbol.iterator]()
     const links: CausalLink[] = []
     let timer: ReturnType<typeof setTimeout> | undefined
     const search = () => {
       const until = performance.now() + SLICE_ms
       let now: typeof state = 'searching'
       while (now === 'searching' && performance.now() < until) {
-        const next = story.next()
+        const next = chain.next()
         if (next.done) now = 'whole'
-        else if (next.value && links.length === most) now = 'more'
+        else if (next.value && links.length === limit) now = 'more'
         else if (next.value) links.push(next.value)
       }
       useWhyStore.setState({ links: [...links] })
@@ -32,6 +32,6 @@ export function useStory(tell: () => CausalChain, most: number) {
       clearTimeout(timer)
       useWhyStore.setState({ links: [] })
     }
-  }, [tell, most])
+  }, [createChain, limit])
   return { links: useWhyStore((why) => why.links), state }
 }

@@ -13,7 +13,7 @@ import { generateQuestion } from '../../../src/scene/predict/series.ts'
 import { traceCauses, traceEffects } from '../../../src/scene/why/story.ts'
 import { withLineVariant } from '../../../src/store/explore/bending.ts'
 import { CounterexampleSearch } from '../../../src/store/explore/search.ts'
-import { answerTo } from '../../../src/ui/explore/words.ts'
+import { formatModelCheckAnswer } from '../../../src/ui/explore/words.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function traceOf(name: string, ...actions) {
@@ -133,7 +133,7 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
     const protocol = getLoadedProtocol(scenario.lab)
     const found = new CounterexampleSearch(protocol, { scenario, step, property: name, bounds: {} }).runFor(Infinity)
     const property = protocol.suite.properties.find((one) => one.name === name)
-    return { length: found.way?.steps.length, answer: answerTo(found, property) }
+    return { length: found.way?.steps.length, answer: formatModelCheckAnswer(found, property) }
   }
   const join = publicScenario('chord-join-50')
   const results = [

@@ -7,7 +7,7 @@ import { frameFocus } from '../../../src/scene/focus.ts'
 import { applyUserActions } from '../../../src/store/byHand.ts'
 import type { OpenRun } from '../../../src/store/opened.ts'
 import { useSession } from '../../../src/store/session.ts'
-import { outcomeOf } from '../../../src/ui/hands/messageFate.ts'
+import { previewMessageDrop } from '../../../src/ui/hands/messageFate.ts'
 import { chordResult, publicScenario, recorded } from '../../support/scenarios.ts'
 
 async function openAt(name: string, cursor: number): Promise<OpenRun> {
@@ -55,11 +55,11 @@ test.each(['quorum-cap-stock', 'quorum-stale-read'])(
       for (const { id } of inFlight.filter((one) => one !== held)) {
         const isFirst = (run: typeof original) =>
           Number(run.message(held.id)?.endStep) < Number(run.message(id)?.endStep)
-        const { description, actions } = outcomeOf(opened, held, id)
+        const { description, actions } = previewMessageDrop(opened, held, id)
         expect(isFirst(recorded(opened.protocol, branchOf(opened, actions)))).toBe(!isFirst(original))
         told[isFirst(original) ? 'later' : 'earlier'].add(changeIn(description))
         const predicting = { ...opened, frame: opened.recording.frame(1, false) }
-        const predicted = outcomeOf(predicting, held, id)
+        const predicted = previewMessageDrop(predicting, held, id)
         expect(predicted.actions).toEqual([{ do: 'deliver', message: held.id }])
         told.atOnce.add(changeIn(predicted.description))
       }

@@ -16,7 +16,7 @@ import { performAction } from '../../../src/store/perform.ts'
 import { usePlayer } from '../../../src/store/player.ts'
 import { useSession } from '../../../src/store/session.ts'
 import { impliedSteppingMode, openLesson, steppingModeForLink } from '../../../src/store/steppingMode.ts'
-import { counterAt } from '../../../src/ui/timeline/counter.ts'
+import { getStepCounterText } from '../../../src/ui/timeline/counter.ts'
 import { publicScenario, publicText } from '../../support/scenarios.ts'
 
 beforeAll(() => {
@@ -211,7 +211,9 @@ test('in All messages the counter rises by one up to the end, although backgroun
 
 test('the counter labels key steps, the steps between them and the end', async () => {
   await openBuiltIn('chord-join-50')
-  expect([7, 8, 16].map((step) => Object.values(counterAt(opened(), 'beats', step)).join(' '))).toMatchInlineSnapshot(`
+  expect(
+    [7, 8, 16].map((step) => Object.values(getStepCounterText(opened(), 'beats', step)).join(' ')),
+  ).toMatchInlineSnapshot(`
     [
       "Key step 2 of 6",
       "After key step 2",

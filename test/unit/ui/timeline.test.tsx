@@ -10,7 +10,7 @@ import { useSession } from '../../../src/store/session.ts'
 import { useView } from '../../../src/store/view.ts'
 import { PresenterBar } from '../../../src/ui/timeline/PresenterBar.tsx'
 import { Timeline } from '../../../src/ui/timeline/Timeline.tsx'
-import { eventWords, flightWords } from '../../../src/ui/timeline/words.ts'
+import { describeStepEvent, formatInFlightCount } from '../../../src/ui/timeline/words.ts'
 import { timeline } from '../locators/shell.ts'
 
 const lab: LaneSource = {
@@ -44,7 +44,7 @@ describe('the step counter', () => {
     const count = region().querySelector('[data-counter]').textContent
     expect(numbersIn(count)).toEqual([8, 16])
     expect(count).toMatchInlineSnapshot(`"Step 8 of 16"`)
-    expect(region().querySelector('[data-counter]').title).toContain(flightWords(1))
+    expect(region().querySelector('[data-counter]').title).toContain(formatInFlightCount(1))
     expect(region()).toHaveTextContent('t = 60 ms')
     expect(region()).toHaveAttribute('data-step', '8')
     expect(region()).toHaveAttribute('data-steps', '16')
@@ -213,7 +213,7 @@ describe('the diagram', () => {
     render(<Timeline lab={lab} />)
     const rows = within(screen.getByRole('table')).getAllByRole('row')
     expect(rows).toHaveLength(17)
-    expect(rows[2]).toHaveTextContent(`210 ms${eventWords(opened().recording.step(2), opened().protocol)}`)
+    expect(rows[2]).toHaveTextContent(`210 ms${describeStepEvent(opened().recording.step(2), opened().protocol)}`)
   })
 })
 

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
 import type { MessageRecord, Step } from '../../../src/engine/record/step.ts'
 import {
-  actionWords,
-  eventWords,
-  flightWords,
-  grouped,
-  messageWords,
-  virtualTime,
+  describeMessageTiming,
+  describeStepEvent,
+  describeUserAction,
+  formatGroupedNumber,
+  formatInFlightCount,
+  formatSimulatedTime,
 } from '../../../src/ui/timeline/words.ts'
 
 const names = { label: (message: unknown) => String(message) }
 const numbersIn = (text: string) => text.match(/\d+/g)?.map(Number) ?? []
 
 test('large numbers have thousands separators', () => {
-  expect(grouped(200_000)).toBe('200,000')
+  expect(formatGroupedNumber(200_000)).toBe('200,000')
 })
 
 test('virtual time is shown in the most readable unit', () => {
-  expect([0, 350, 90_000, 999_999, 1_250_000].map(virtualTime)).toEqual([
+  expect([0, 350, 90_000, 999_999, 1_250_000].map(formatSimulatedTime)).toEqual([
     '0 ms',
     '0.35 ms',
     '90 ms',
@@ -27,8 +27,8 @@ test('virtual time is shown in the most readable unit', () => {
 })
 
 test('the number of messages in flight is described in a phrase', () => {
-  expect(numbersIn(flightWords(2))).toEqual([2])
-  expect([0, 1, 2].map(flightWords)).toMatchInlineSnapshot(`
+  expect(numbersIn(formatInFlightCount(2))).toEqual([2])
+  expect([0, 1, 2].map(formatInFlightCount)).toMatchInlineSnapshot(`
     [
       "Nothing in flight",
       "1 message in flight",
@@ -38,7 +38,9 @@ test('the number of messages in flight is described in a phrase', () => {
 })
 
 describe('the description of a user action', () => {
-  const recording = { message: () => ({ message: 'notify(50)' }) } as unknown as Parameters<typeof actionWords>[2]
+  const recording = { message: () => ({ message: 'notify(50)' }) } as unknown as Parameters<
+    typeof describeUserAction
+  >[2]
 
   test.each([
     [{ do: 'drop', message: 9 }, [50]],
@@ -50,14 +52,14 @@ describe('the description of a user action', () => {
     [{ do: 'fixFingers', node: 8 }, [8]],
     [{ do: 'advance', seconds: 3 }, [3]],
   ])('%j', (action, numbers) => {
-    const text = actionWords(action, names, recording)
+    const text = describeUserAction(action, names, recording)
     expect(numbersIn(text)).toEqual(numbers)
     expect(text).toMatchSnapshot()
   })
 
   test('names a message by its id if the recording is not available', () => {
-    expect(numbersIn(actionWords({ do: 'drop', message: 9 }, names, undefined))).toEqual([9])
-    expect(actionWords({ do: 'drop', message: 9 }, names, undefined)).toMatchInlineSnapshot(`"drop message 9"`)
+    expect(numbersIn(describeUserAction({ do: 'drop', message: 9 }, names, undefined))).toEqual([9])
+    expect(describeUserAction({ do: 'drop', message: 9 }, names, undefined)).toMatchInlineSnapshot(`"drop message 9"`)
   })
 })
 
@@ -70,7 +72,7 @@ describe('the description of an event', () => {
     [{ kind: 'command', input: { do: 'fixFingers' } }, [80]],
     [{ kind: 'message', input: 'at 45' }, [80, 45]],
   ] as const)('%j', (fields, numbers) => {
-    const text = eventWords(step(fields), names)
+    const text = describeStepEvent(step(fields), names)
     expect(numbersIn(text)).toEqual(numbers)
     expect(text).toMatchSnapshot()
   })
@@ -92,23 +94,25 @@ describe('the description of a message', () => {
   const never = () => undefined
 
   test('gives the send time and the arrival time', () => {
-    expect(numbersIn(messageWords(record, never))).toEqual([10, 80, 11, 90])
-    expect(messageWords(record, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms), arrives in step 11 (90 ms)"`)
+    expect(numbersIn(describeMessageTiming(record, never))).toEqual([10, 80, 11, 90])
+    expect(describeMessageTiming(record, never)).toMatchInlineSnapshot(
+      `"sent in step 10 (80 ms), arrives in step 11 (90 ms)"`,
+    )
   })
 
   test('gives the due time of a message that is still in flight', () => {
-    expect(numbersIn(messageWords({ ...record, endStep: Infinity }, never))).toEqual([10, 80, 90])
-    expect(messageWords({ ...record, endStep: Infinity }, never)).toMatchInlineSnapshot(
+    expect(numbersIn(describeMessageTiming({ ...record, endStep: Infinity }, never))).toEqual([10, 80, 90])
+    expect(describeMessageTiming({ ...record, endStep: Infinity }, never)).toMatchInlineSnapshot(
       `"sent in step 10 (80 ms), still in flight, due at 90 ms"`,
     )
   })
 
   test('says whether the message was lost immediately or later', () => {
     const lost = { ...record, endStep: 10, lost: 'network' as const }
-    expect(numbersIn(messageWords(lost, never))).toEqual([10, 80])
-    expect(messageWords(lost, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms): lost in the network"`)
-    expect(numbersIn(messageWords({ ...lost, endStep: 13, lost: 'dropped' }, never))).toEqual([10, 80, 13])
-    expect(messageWords({ ...lost, endStep: 13, lost: 'dropped' }, never)).toMatchInlineSnapshot(
+    expect(numbersIn(describeMessageTiming(lost, never))).toEqual([10, 80])
+    expect(describeMessageTiming(lost, never)).toMatchInlineSnapshot(`"sent in step 10 (80 ms): lost in the network"`)
+    expect(numbersIn(describeMessageTiming({ ...lost, endStep: 13, lost: 'dropped' }, never))).toEqual([10, 80, 13])
+    expect(describeMessageTiming({ ...lost, endStep: 13, lost: 'dropped' }, never)).toMatchInlineSnapshot(
       `"sent in step 10 (80 ms), lost in step 13: dropped"`,
     )
   })

@@ -1,12 +1,12 @@
 import { useMemo, useRef } from 'react'
 import { placeMilestones } from '../../../scene/milestones.ts'
 import { createStepAxis } from '../../../scene/stepAxis.ts'
-import { movesAlong } from '../../../ui/movesAlong.ts'
+import { createTimelineMoves } from '../../../ui/movesAlong.ts'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
-import { textWidth } from '../../../ui/timeline/measureText.ts'
-import { useFonts } from '../../../ui/timeline/useFonts.ts'
-import { grouped } from '../../../ui/timeline/words.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { measureTextWidth } from '../../../ui/timeline/measureText.ts'
+import { useFontsLoaded } from '../../../ui/timeline/useFonts.ts'
+import { formatGroupedNumber } from '../../../ui/timeline/words.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { useStepKeys } from '../../../ui/useStepKeys.ts'
 import styles from './CompareTimeline.module.css'
 import type { Comparison } from './comparison.ts'
@@ -32,11 +32,11 @@ export function CompareTimeline({
   onGo: (position: number) => void
 }) {
   const { alignment, columns } = comparison
-  const moves = movesAlong(comparison.alignment.length, actionStarts(comparison), position, onGo)
+  const moves = createTimelineMoves(comparison.alignment.length, actionStarts(comparison), position, onGo)
   useStepKeys(moves)
   const box = useRef<HTMLDivElement>(null)
-  const width = useSize(box)?.width ?? 0
-  const fonts = useFonts()
+  const width = useElementSize(box)?.width ?? 0
+  const fonts = useFontsLoaded()
   const axis = useMemo(() => createStepAxis({ first: 0, last: alignment.length }, width), [alignment.length, width])
   const labels = useMemo(
     () =>
@@ -45,7 +45,8 @@ export function CompareTimeline({
         right: axis.width + 8,
         gap: LABEL_GAP,
         dotGap: 0,
-        width: (text) => textWidth(text, `500 ${labelSize(axis.width)}px Inter, system-ui, sans-serif`, fonts) + 2,
+        width: (text) =>
+          measureTextWidth(text, `500 ${labelSize(axis.width)}px Inter, system-ui, sans-serif`, fonts) + 2,
       }),
     [comparison, axis, fonts],
   )
@@ -56,7 +57,7 @@ export function CompareTimeline({
       <div className={styles.left}>
         <p className={styles.place}>
           {/* This is the position on the shared timeline. Each run has its own step numbers. */}
-          Position <b>{grouped(position)}</b> of {grouped(alignment.length)}
+          Position <b>{formatGroupedNumber(position)}</b> of {formatGroupedNumber(alignment.length)}
           <span className={styles.action}>{words}</span>
         </p>
         <div data-aside>
@@ -98,7 +99,7 @@ export function CompareTimeline({
           type="range"
           className={styles.input}
           aria-label="Position"
-          aria-valuetext={`${grouped(position)} of ${grouped(alignment.length)}: ${words}`}
+          aria-valuetext={`${formatGroupedNumber(position)} of ${formatGroupedNumber(alignment.length)}: ${words}`}
           min={0}
           max={alignment.length}
           step={1}

@@ -7,7 +7,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { frameCaption } from '../../../scene/caption.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { ScenarioSource } from '../../../store/opened.ts'
-import { QuietNarration } from '../../../ui/Narration.tsx'
+import { StaticNarration } from '../../../ui/Narration.tsx'
 import { goingOnWords } from '../drawing/bestSuccessors.ts'
 import { standingsOf as nodeStandings } from '../picture/ground.ts'
 import { ringMembers, ringsWords } from '../picture/rings.ts'
@@ -80,7 +80,7 @@ export function VariantColumn({
         )}
       </header>
       <div className={styles.voice}>
-        <QuietNarration sentence={frameCaption(frame, protocol, opening)} toneOf={tonesIn(frame)} />
+        <StaticNarration sentence={frameCaption(frame, protocol, opening)} toneOf={tonesIn(frame)} />
       </div>
       <VariantRing
         frame={frame}

@@ -3,7 +3,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { frameFocus } from '../../../scene/focus.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 import { MessageLayer } from '../../../ui/MessageLayer.tsx'
-import { type Size, useSize } from '../../../ui/useSize.ts'
+import { type ElementSize, useElementSize } from '../../../ui/useSize.ts'
 import { withRings } from '../drawing/bestSuccessors.ts'
 import { ringMarks } from '../drawing/marks.ts'
 import { RingFigure } from '../figure/RingFigure.tsx'
@@ -32,7 +32,7 @@ export function VariantRing({
   faint: boolean
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const layout = useMemo(() => size && layoutFor(size, 2 ** bits), [size, bits])
   const marks = useMemo(
     () => layout && withRings(ringMarks(frame, frameFocus(frame), layout, undefined, LAYERS), frame),
@@ -59,7 +59,7 @@ export function VariantRing({
 /** Messages are not interactive here, because the figure ignores pointer events. */
 function nothing(): void {}
 
-function layoutFor({ width, height }: Size, size: number): RingLayout {
+function layoutFor({ width, height }: ElementSize, size: number): RingLayout {
   const zoom = Math.max(ZOOM.min, Math.min(ZOOM.max, Math.min(width, height) / NORMAL))
   // Leave space for the pointers outside the ring.
   const beside = 50 * zoom

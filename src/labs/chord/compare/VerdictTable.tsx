@@ -1,6 +1,6 @@
 import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import { TwinTable } from '../../../ui/TwinTable.tsx'
+import { DataTable } from '../../../ui/TwinTable.tsx'
 import { ringMembers, ringsWords } from '../picture/rings.ts'
 import { type Comparison, cursorOf, type Standing, standingsOf } from './comparison.ts'
 import styles from './VariantsPage.module.css'
@@ -21,7 +21,7 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
   )
   return (
     <div className={styles.table}>
-      <TwinTable
+      <DataTable
         caption="The three versions at this point on the timeline"
         titles={['', ...VARIANTS.map(({ id }) => id)]}
       >
@@ -56,7 +56,7 @@ export function VerdictTable({ comparison, position }: { comparison: Comparison;
             ))}
           </tr>
         ))}
-      </TwinTable>
+      </DataTable>
     </div>
   )
 }

@@ -1,6 +1,6 @@
 import type { StepPositions } from '../../../scene/stepAxis.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import type { Standing } from './comparison.ts'
 import styles from './Verdicts.module.css'
 
@@ -28,7 +28,7 @@ export function Verdicts({
           data-state={state}
           data-since={since}
         >
-          <PropertyIcon state={state} />
+          <InvariantStatusIcon state={state} />
           <span className={styles.label}>{property.label}</span>
           <span className="visually-hidden">{WORDS[state]}</span>
           {state === 'violated' && since !== undefined && (

@@ -7,7 +7,7 @@ import type { AnyProtocol } from '../../../protocols/registry.ts'
 import { type RunParts, splitRunByActions } from '../../../scene/alignment.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { recordInSlices } from '../../../store/recordInSlices.ts'
-import { actionWords } from '../../../ui/timeline/words.ts'
+import { describeUserAction } from '../../../ui/timeline/words.ts'
 import { counterpart } from './counterpart.ts'
 import { underVariant, VARIANTS } from './variants.ts'
 
@@ -79,7 +79,7 @@ export function recordVariants(
     if (own === undefined) return { variant, scenario: current, recording, parts, notes }
     let earliest = 0
     for (const [number, action] of byHand(scenario).entries()) {
-      const words = actionWords(action, protocol, own.recording)
+      const words = describeUserAction(action, protocol, own.recording)
       const carried =
         number < MAX_CARRIED ? counterpart(action, own, { scenario: current, recording, parts }, earliest) : undefined
       if (carried?.at_step === undefined) {

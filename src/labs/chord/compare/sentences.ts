@@ -1,4 +1,4 @@
-import { actionWords } from '../../../ui/timeline/words.ts'
+import { describeUserAction } from '../../../ui/timeline/words.ts'
 import type { Comparison, Standing } from './comparison.ts'
 
 /**
@@ -42,5 +42,5 @@ export function placeWords({ alignment, script, protocol }: Comparison, position
   const part = alignment.partAt(position)
   const action = script[part - 1]
   if (position === 0 || action === undefined) return 'Start'
-  return `Action ${part} of ${script.length}: ${actionWords(action, protocol, undefined)}`
+  return `Action ${part} of ${script.length}: ${describeUserAction(action, protocol, undefined)}`
 }

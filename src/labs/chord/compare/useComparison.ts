@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { getLoadedProtocol } from '../../../protocols/registry.ts'
-import { grouped } from '../../../ui/timeline/words.ts'
+import { formatGroupedNumber } from '../../../ui/timeline/words.ts'
 import { type Comparison, compare } from './comparison.ts'
 import { recordVariants } from './recordVariants.ts'
 
@@ -24,7 +24,7 @@ export function useComparison(scenario: Scenario | undefined): Recorded {
     const set = (what: Recorded) => setRecorded({ of: scenario, what })
     const count = nodesIn(scenario)
     if (count > MAX_NODES) {
-      const words = `This ring has ${grouped(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
+      const words = `This ring has ${formatGroupedNumber(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
       set({ state: 'failed', words })
       return
     }
@@ -33,7 +33,7 @@ export function useComparison(scenario: Scenario | undefined): Recorded {
       progress(variant, steps) {
         set({
           state: 'recording',
-          words: `Simulating the ${variant} version: ${grouped(steps)} steps so far.`,
+          words: `Simulating the ${variant} version: ${formatGroupedNumber(steps)} steps so far.`,
         })
       },
       done: (runs) => set({ state: 'ready', comparison: compare(protocol, scenario, runs) }),

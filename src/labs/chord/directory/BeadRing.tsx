@@ -1,8 +1,8 @@
 import { type MouseEvent, useMemo, useRef, useState } from 'react'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import { PointMenu } from '../../../ui/Menu.tsx'
-import { pointIn } from '../../../ui/pointIn.ts'
-import { type Size, useSize } from '../../../ui/useSize.ts'
+import { ContextMenu } from '../../../ui/Menu.tsx'
+import { getPointerPosition } from '../../../ui/pointIn.ts'
+import { type ElementSize, useElementSize } from '../../../ui/useSize.ts'
 import { RingFigure } from '../figure/RingFigure.tsx'
 import styles from './BeadRing.module.css'
 import {
@@ -36,7 +36,7 @@ export function BeadRing({
   onChange(change: Change): void
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const [menu, setMenu] = useState<{ id: DhtId; x: number; y: number }>()
   const { keys, after, hashing } = directories
   const owner = findKeyOwner(selected, after) as DhtId
@@ -56,7 +56,7 @@ export function BeadRing({
       if (!after.includes(Number(node))) return
       return setMenu({ id: Number(node), x: event.clientX, y: event.clientY })
     }
-    const at = pointIn(event)
+    const at = getPointerPosition(event)
     const [x, y] = [at.x - layout.centre.x, at.y - layout.centre.y]
     if (Math.abs(Math.hypot(x, y) - layout.radius) > 22 * layout.zoom) return
     const turn = (Math.atan2(x, -y) / (2 * Math.PI) + 1) % 1
@@ -94,7 +94,7 @@ export function BeadRing({
         </svg>
       )}
       {menu && (
-        <PointMenu
+        <ContextMenu
           at={menu}
           title={`Node ${menu.id}`}
           items={[
@@ -171,7 +171,7 @@ function Bead({
   id: DhtId
   angle: number
   radius: number
-  svgSize: Size
+  svgSize: ElementSize
   zoom: number
   moved: boolean
   /** The distance from the key to its label, toward the center. Undefined if the key has no label. */

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
 import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../scene/geometry.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './DesignFigure.module.css'
 import { DIRECTORY_BOX, designMarks } from './designMarks.ts'
 import type { Measured } from './measure.ts'
@@ -9,7 +9,7 @@ import { percent } from './scenes.ts'
 /** Draws a lookup design: its machines, the share of queries that each handles, and the path of one example query. */
 export function DesignFigure({ measured, label }: { measured: Measured | undefined; label: string }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const marks = useMemo(() => size && measured && designMarks(measured, size), [measured, size])
   return (
     <div ref={box} className={styles.figure} role="img" aria-label={label}>

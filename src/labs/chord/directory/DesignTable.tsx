@@ -1,4 +1,4 @@
-import { Diff } from '../../../ui/Diff.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
 import styles from './DesignTable.module.css'
 import { type Measured, QUERIES } from './measure.ts'
 import { DESIGNS, type Design } from './place.ts'
@@ -102,7 +102,7 @@ function Cell({ row, pair: { now, base } }: { row: Row; pair: Pair }) {
   const note = row.note?.(now)
   return (
     <>
-      {hasChanged(row, now, base) ? <Diff before={row.text(base)} after={text} /> : <b>{text}</b>}
+      {hasChanged(row, now, base) ? <ValueDiff before={row.text(base)} after={text} /> : <b>{text}</b>}
       {note ? <small data-aside>{note}</small> : null}
     </>
   )

@@ -1,5 +1,5 @@
-import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { KeysPart } from './KeysPart.tsx'
 import { formatPlace, type Place, readPlace } from './place.ts'
@@ -12,8 +12,8 @@ const read = (rest: string): Place => readPlace(rest).place
  * (slides 11 and 12).
  */
 export function DirectoryPage({ urlState, saveUrlState }: PageProps) {
-  const [place, setPlace] = useAddressState(urlState, saveUrlState, read, formatPlace)
-  useAddressFaults(urlState, readPlace)
+  const [place, setPlace] = useUrlState(urlState, saveUrlState, read, formatPlace)
+  useUrlErrorNotice(urlState, readPlace)
   const onPart = (part: Place['part']) => setPlace((old) => ({ ...old, part }))
   return place.part === 'keys' ? (
     <KeysPart place={place.keys} onPlace={(keys) => setPlace((old) => ({ ...old, keys }))} onPart={onPart} />

@@ -2,7 +2,7 @@ import { Minus, Plus } from 'lucide-react'
 import { useState } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { Stepper } from '../../../ui/Stepper.tsx'
+import { NumberStepper } from '../../../ui/Stepper.tsx'
 import styles from './Bar.module.css'
 import { byChance } from './moves.ts'
 import { type Change, isPossible, KEYS, type KeysPlace, MAX_SEED, nodesAfter, SIZE } from './place.ts'
@@ -54,7 +54,7 @@ export function KeysBar({
           ))}
         </select>
       </label>
-      <Stepper
+      <NumberStepper
         label="Keys"
         title="Number of keys"
         value={place.keys}
@@ -63,7 +63,7 @@ export function KeysBar({
         step={KEYS.step}
         onChange={(count) => onEdit({ keys: count })}
       />
-      <Stepper
+      <NumberStepper
         label="Seed"
         title="Random seed. The same seed gives the same keys."
         value={place.seed}

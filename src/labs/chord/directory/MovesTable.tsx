@@ -1,7 +1,7 @@
 import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import { Diff } from '../../../ui/Diff.tsx'
-import { TwinTable } from '../../../ui/TwinTable.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
+import { DataTable } from '../../../ui/TwinTable.tsx'
 import styles from './MovesTable.module.css'
 import { type Directories, rangeText } from './moves.ts'
 
@@ -11,7 +11,7 @@ export function MovesTable({ directories }: { directories: Directories }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
     <div className={styles.tables} role="region" aria-label="Tables" tabIndex={0}>
-      <TwinTable
+      <DataTable
         caption="The node that stores each key, before → after the change"
         titles={['Key', 'Modulo hashing', 'Consistent hashing']}
       >
@@ -22,8 +22,8 @@ export function MovesTable({ directories }: { directories: Directories }) {
             <Node before={findKeyOwner(key, before) as DhtId} after={findKeyOwner(key, after) as DhtId} />
           </tr>
         ))}
-      </TwinTable>
-      <TwinTable caption="Nodes in the ring" titles={['Node', 'Key range', 'Stored keys']}>
+      </DataTable>
+      <DataTable caption="Nodes in the ring" titles={['Node', 'Key range', 'Stored keys']}>
         {after.map((id) => (
           <tr key={id} data-range={id}>
             <th scope="row">{id}</th>
@@ -31,11 +31,11 @@ export function MovesTable({ directories }: { directories: Directories }) {
             <td>{keys.filter((key) => findKeyOwner(key, after) === id).join(', ') || 'none'}</td>
           </tr>
         ))}
-      </TwinTable>
+      </DataTable>
     </div>
   )
 }
 
 function Node({ before, after }: { before: number; after: number }) {
-  return <td>{before === after ? after : <Diff before={before} after={after} />}</td>
+  return <td>{before === after ? after : <ValueDiff before={before} after={after} />}</td>
 }

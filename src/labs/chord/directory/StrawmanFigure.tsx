@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { boxesIn } from './boxes.ts'
 import { cssTranslate } from './cssTranslate.ts'
 import { KeyMark } from './KeyMark.tsx'
@@ -24,7 +24,7 @@ export function StrawmanFigure({
   inMotion: boolean
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const { keys, after, before, modulo } = directories
   const layout = useMemo(() => size && boxesIn(size, keys, after.length, counts), [size, keys, after.length, counts])
   const font = layout?.cell.font ?? 0

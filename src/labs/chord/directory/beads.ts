@@ -1,7 +1,7 @@
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { type RingLayout, ringBandPath, ringPointOf } from '../../../scene/ring.ts'
 import { idFitsInsideNode, ringNodeRadius } from '../../../scene/ringNodes.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { ArcMark } from '../drawing/groundMarks.ts'
 import type { RingMarks } from '../drawing/marks.ts'
 import type { NodeMark } from '../drawing/nodeMarks.ts'
@@ -23,7 +23,7 @@ export interface Bead {
 const DEPTH = 35
 const LABEL_DEPTH = 23
 
-export function ringIn(size: Size): RingLayout {
+export function ringIn(size: ElementSize): RingLayout {
   const room = Math.min(size.width, size.height)
   const zoom = Math.max(0.72, Math.min(1.45, room / 520))
   return {

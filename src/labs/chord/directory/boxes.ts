@@ -1,7 +1,7 @@
 import { nodeByModuloHashing } from '../../../protocols/chord/directory.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/geometry.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 
 /** The box of one node in the modulo hashing figure. */
 export interface Box {
@@ -22,7 +22,7 @@ export interface Boxes {
 }
 
 /** The space for one key, in pixels. */
-export interface Cell extends Size {
+export interface Cell extends ElementSize {
   /** The font size of the key's number, or 0 to hide the number. */
   readonly font: number
 }
@@ -42,7 +42,7 @@ const CELLS: readonly Cell[] = [
  * Lays out a grid of node boxes that are as square as possible, with the keys in rows.
  * @param counts the number of nodes at each step. The grid fits the largest count, so that no box moves between steps.
  */
-export function boxesIn(size: Size, keys: readonly DhtId[], nodes: number, counts: readonly number[]): Boxes {
+export function boxesIn(size: ElementSize, keys: readonly DhtId[], nodes: number, counts: readonly number[]): Boxes {
   const places = placesFor(Math.max(nodes, ...counts))
   const fullest = Math.max(1, ...[nodes, ...counts].map((count) => fullestOf(keys, count)))
   const grids = Array.from({ length: places }, (_, i) => gridOf(size, places, i + 1))
@@ -94,7 +94,7 @@ interface Grid {
   readonly height: number
 }
 
-function gridOf(size: Size, places: number, columns: number): Grid {
+function gridOf(size: ElementSize, places: number, columns: number): Grid {
   const rows = Math.ceil(places / columns)
   return {
     empty: rows * columns - places,
@@ -112,8 +112,8 @@ function badness({ width, height, empty }: Grid): number {
 /** The extra penalty that is acceptable in exchange for larger keys. */
 const TOLERANCE = 0.7
 
-const columnsIn = (width: number, cell: Size) => Math.max(0, Math.floor((width - 2 * PADDING) / cell.width))
-const capacity = ({ width, height }: Grid, cell: Size) =>
+const columnsIn = (width: number, cell: ElementSize) => Math.max(0, Math.floor((width - 2 * PADDING) / cell.width))
+const capacity = ({ width, height }: Grid, cell: ElementSize) =>
   columnsIn(width, cell) * Math.max(0, Math.floor((height - HEAD - PADDING) / cell.height))
 
 /** Returns a cell that is small enough to fit all keys, for when even the smallest standard cell is too large. */
@@ -127,7 +127,7 @@ function boxAt({ columns, width, height }: Grid, i: number): Box {
   return { node: i + 1, x: column * (width + GAP), y: row * (height + GAP), width, height }
 }
 
-function placeIn(box: Box, cell: Size, i: number): Point {
+function placeIn(box: Box, cell: ElementSize, i: number): Point {
   const columns = Math.max(1, columnsIn(box.width, cell))
   return {
     x: box.x + PADDING + cell.width * ((i % columns) + 0.5),

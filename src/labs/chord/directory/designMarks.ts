@@ -4,7 +4,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type BezierCurve, formatSvgPoint, lerp, type Point } from '../../../scene/geometry.ts'
 import { clockwiseAngle, type RingLayout, ringPointOf } from '../../../scene/ring.ts'
 import { ringMessageCurve } from '../../../scene/ringPointers.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { BITS } from './designs.ts'
 import type { Measured } from './measure.ts'
 
@@ -16,7 +16,7 @@ const MOST_NODES = 128
 const MOST_HOPS = 40
 
 /** In pixels. */
-export const DIRECTORY_BOX: Size = { width: 92, height: 46 }
+export const DIRECTORY_BOX: ElementSize = { width: 92, height: 46 }
 
 /** The shapes in the figure of one lookup design. */
 export interface DesignMarks {
@@ -40,7 +40,7 @@ export interface DesignMarks {
   readonly lost: BezierCurve | undefined
 }
 
-export function designMarks(measured: Measured, size: Size): DesignMarks {
+export function designMarks(measured: Measured, size: ElementSize): DesignMarks {
   const room = Math.min(size.width, size.height)
   const whole = room * 0.17
   const layout: RingLayout = {

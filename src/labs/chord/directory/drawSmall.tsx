@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { directoriesAt } from './moves.ts'
 import { readPlace } from './place.ts'
 
@@ -9,7 +9,7 @@ const COLUMNS = 8
  * Draws all keys twice, highlighting the keys that move under modulo hashing (left) and under consistent hashing
  * (right).
  */
-export function drawSmall(rest: string, { width, height }: Size): ReactNode {
+export function drawSmall(rest: string, { width, height }: ElementSize): ReactNode {
   const { keys, modulo, hashing } = directoriesAt(readPlace(rest).place.keys)
   const cell = width / 2 / (COLUMNS + 1)
   const top = (height - (keys.length / COLUMNS) * cell) / 2

@@ -1,5 +1,5 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { Tried } from '../picture/decision.ts'
 import { isChanged } from '../picture/fingers.ts'
 import { type FingerRange, type FingerTableModel, overlaps } from '../picture/fingerTable.ts'
@@ -38,7 +38,7 @@ const STRIP_HEADING_WIDTH = 42
  * Lays out a finger table. If width is short, drops the calculations and then the intervals. If height is short, merges
  * equal fingers.
  */
-export function fingerTableLayout(table: FingerTableModel, { width, height }: Size): FingerTableLayout {
+export function fingerTableLayout(table: FingerTableModel, { width, height }: ElementSize): FingerTableLayout {
   const bits = table.rows.length
   const digits = String(2 ** bits - 1).length
   const space = height - HEADING_HEIGHT
@@ -60,7 +60,7 @@ export function fingerTableLayout(table: FingerTableModel, { width, height }: Si
  * Lays out the table for presenter mode, where columns and rows do not move between steps. The search results use the
  * space that is otherwise reserved for a changed entry.
  */
-export function steadyFingerTableLayout(table: FingerTableModel, size: Size): FingerTableLayout {
+export function steadyFingerTableLayout(table: FingerTableModel, size: ElementSize): FingerTableLayout {
   const bits = table.rows.length
   const number = String(2 ** bits - 1).length * DIGIT_WIDTH
   const space = size.height - HEADING_HEIGHT

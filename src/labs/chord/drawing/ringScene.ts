@@ -10,7 +10,7 @@ import {
   ringNodeRadius,
 } from '../../../scene/ringNodes.ts'
 import { nodeIndicesOnArcs, type RingArc, visibleRingArcs, zoomRingLayout } from '../../../scene/ringView.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { RingGround } from '../picture/ground.ts'
 
 /**
@@ -57,7 +57,7 @@ export function ringScene(
   ground: RingGround,
   layout: RingLayout,
   camera: Camera = DEFAULT_CAMERA,
-  size?: Size,
+  size?: ElementSize,
   painted = false,
 ): RingScene {
   const { ids } = ground

@@ -1,11 +1,11 @@
 import type { PixelBounds } from '../../../scene/camera.ts'
 import type { RingLayout } from '../../../scene/ring.ts'
 import { tickLabelExtent } from '../../../scene/ringDial.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { ACTIONS_HEIGHT, MEDIUM } from './stageLayout.ts'
 
 /** The space for the finger table or for compared lookups, in pixels. */
-export interface SidePanel extends Size {
+export interface SidePanel extends ElementSize {
   /** The distance from the right edge of the stage. */
   readonly right: number
   /** The scale factor of the panel's content. */
@@ -33,7 +33,7 @@ const AROUND_RING = { x: 56, y: 56 } as const
  * stage.
  */
 export function sidePanelLayout(
-  stage: Size,
+  stage: ElementSize,
   size: number,
   zoom: number,
   presenting: boolean,
@@ -49,7 +49,7 @@ export function sidePanelLayout(
   return { ring: { centre, radius, size, zoom, height: bounds.bottom }, panel, bounds }
 }
 
-function panelIn({ width, height }: Size, size: number, zoom: number, presenting: boolean): SidePanel {
+function panelIn({ width, height }: ElementSize, size: number, zoom: number, presenting: boolean): SidePanel {
   const isPhone = width < MEDIUM
   if (isPhone && width < 1.7 * height)
     return {

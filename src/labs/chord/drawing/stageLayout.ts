@@ -1,6 +1,6 @@
 import type { RingLayout } from '../../../scene/ring.ts'
 import { tickLabelExtent } from '../../../scene/ringDial.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 
 /**
  * From the wide breakpoint, the node cards have their full size. Below the medium breakpoint, they appear under the
@@ -25,7 +25,7 @@ const TWO_CARDS = 300
 /** The space for pointers and labels around a ring between two card columns, in pixels before zoom. */
 const AROUND = 48
 /** Returns whether cards appear on both sides of the ring, which happens in presenter mode on a wide, short stage. */
-export function hasTwoColumns({ width, height }: Size, zoom: number, presenting: boolean): boolean {
+export function hasTwoColumns({ width, height }: ElementSize, zoom: number, presenting: boolean): boolean {
   const between = width - MARGIN.left - MARGIN.right - 2 * COLUMN * zoom
   return presenting && between >= height && height >= TWO_CARDS * zoom
 }
@@ -48,7 +48,7 @@ const SUMMARY = {
 const cardsRight = (size: number) => (size > MAX_SIZE_OF_PLAIN_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
 
 /** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
-export function summaryWidth(stage: Size, size: number): number | undefined {
+export function summaryWidth(stage: ElementSize, size: number): number | undefined {
   if (stage.width < WIDE || stage.height < SUMMARY.minHeight) return undefined
   const width = Math.min(SUMMARY.maxWidth, Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)))
   return stageLayout(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
@@ -60,7 +60,7 @@ export function summaryWidth(stage: Size, size: number): number | undefined {
  * @param summary the width to keep free during the whole run, so that the ring does not move when the summary appears.
  */
 export function stageLayout(
-  stage: Size,
+  stage: ElementSize,
   size: number,
   zoom: number,
   presenting: boolean,

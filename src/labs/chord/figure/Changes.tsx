@@ -1,6 +1,6 @@
 import { type SVGProps, useRef } from 'react'
 import { type RingLayout, ringPointOf } from '../../../scene/ring.ts'
-import { useChanging } from '../../../ui/useChanging.ts'
+import { useChangeAnimation } from '../../../ui/useChanging.ts'
 import { type Handover, partWay } from '../drawing/changeMarks.ts'
 import styles from './RingFigure.module.css'
 
@@ -10,7 +10,7 @@ export function SwingingPath({
   ...path
 }: SVGProps<SVGPathElement> & { swing: ((t: number) => string) | undefined }) {
   const element = useRef<SVGPathElement>(null)
-  useChanging((t) => {
+  useChangeAnimation((t) => {
     const d = swing && t < 1 ? swing(t) : path.d
     if (d !== undefined && element.current?.getAttribute('d') !== d) element.current?.setAttribute('d', d)
   })
@@ -24,7 +24,7 @@ const LAG = 0.4
 export function SlidingKeys({ handover: { to, keys }, layout }: { handover: Handover; layout: RingLayout }) {
   const element = useRef<SVGPathElement>(null)
   const reach = 9 * layout.zoom
-  useChanging((t) => {
+  useChangeAnimation((t) => {
     const diamonds = keys.map((key, i) => {
       const own = Math.min(1, Math.max(0, (t - (LAG * i) / keys.length) / (1 - LAG)))
       const { x, y } = ringPointOf(layout, partWay(layout, to, Number(key), own))

@@ -1,6 +1,6 @@
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { NodeId } from '../../../ui/NodeId.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
 import type { FingerColumn, FingerLine, FingerTableLayout } from '../drawing/fingerTableLayout.ts'
 import { TRIED_TEXT } from '../picture/decision.ts'
 import { isChanged, startText } from '../picture/fingers.ts'
@@ -144,7 +144,7 @@ function Entry({ line, frame, isChip }: { line: FingerLine; frame: Frame<unknown
         <span className={styles.nil}>nil</span>
       ) : (
         <b className={isDown ? styles.down : undefined} title={isDown ? `Node ${after} is down` : undefined}>
-          {isChip ? <NodeId address={after} tone={isDown ? 'down' : 'plain'} /> : after}
+          {isChip ? <NodeChip address={after} tone={isDown ? 'down' : 'plain'} /> : after}
         </b>
       )}
     </>

@@ -4,7 +4,7 @@ import { usePlayer } from '../../../store/player.ts'
 import { CompareSideContext } from '../../../store/versus/side.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { InLayer } from '../../../ui/inLayer.ts'
+import { StackLayerContext } from '../../../ui/inLayer.ts'
 import { fingerTableLayout, HEADING_HEIGHT, steadyFingerTableLayout } from '../drawing/fingerTableLayout.ts'
 import type { SidePanel } from '../drawing/sidePanelLayout.ts'
 import { tableCompletionStep } from '../picture/fingerTable.ts'
@@ -34,7 +34,7 @@ export function FingerTablePanel({
 }) {
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
-  const isOwnPage = use(CompareSideContext) === undefined && use(InLayer) === undefined
+  const isOwnPage = use(CompareSideContext) === undefined && use(StackLayerContext) === undefined
   const completion =
     isOwnPage && !presenting && frame.revealsFuture ? tableCompletionStep(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }

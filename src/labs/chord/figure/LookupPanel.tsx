@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { NodeId } from '../../../ui/NodeId.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
 import { type ShownPaths, useShownPaths } from '../pathLayers.ts'
 import { type Comparison, lookupText, type ShownLookup } from '../picture/lookups.ts'
 import { HopsPlot } from './HopsPlot.tsx'
@@ -95,13 +95,13 @@ function Way({ path }: { path: readonly DhtId[] }) {
       {first.map((id, i) => (
         // A path may visit a node twice, so the key is the index.
         <li key={i}>
-          <NodeId address={id} tone={i === 0 ? 'plain' : 'faint'} />
+          <NodeChip address={id} tone={i === 0 ? 'plain' : 'faint'} />
         </li>
       ))}
       {cut && <li className={styles.more}>{path.length - FIRST - LAST} more</li>}
       {last.map((id, i) => (
         <li key={path.length - LAST + i}>
-          <NodeId address={id} tone="faint" />
+          <NodeChip address={id} tone="faint" />
         </li>
       ))}
     </ol>

@@ -2,8 +2,8 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
-import { Diff } from '../../../ui/Diff.tsx'
-import { NodeId } from '../../../ui/NodeId.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
 import { StoredKeys } from '../../dht/StoredKeys.tsx'
 import { MAX_SIZE_OF_PLAIN_CARDS } from '../drawing/stageLayout.ts'
 import { listText } from '../listText.ts'
@@ -62,7 +62,7 @@ export function NodeCards({
             data-card={id}
           >
             <span className={styles.head}>
-              <NodeId address={id} tone={toneOfStanding(standing)} selected={chosen} />
+              <NodeChip address={id} tone={toneOfStanding(standing)} selected={chosen} />
               {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
                 <small className={styles.keys}>
                   {keyCount === 1 ? 'key' : 'keys'}
@@ -124,7 +124,7 @@ function Pointer({
       {change === undefined ? (
         <b>{state[kind] ?? 'nil'}</b>
       ) : (
-        <Diff before={pointerText(change.before)} after={pointerText(change.after)} />
+        <ValueDiff before={pointerText(change.before)} after={pointerText(change.after)} />
       )}
       {kind === 'successor' && <Backups id={id} state={state} focus={focus} />}
     </span>

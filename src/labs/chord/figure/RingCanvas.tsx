@@ -1,6 +1,6 @@
 import { memo, useLayoutEffect, useRef } from 'react'
-import { coloursNow, useLook } from '../../../ui/look.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import { readThemeColors, useCanvasRepaintKey } from '../../../ui/look.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { RingScene } from '../drawing/ringScene.ts'
 import type { Layers } from '../layers.ts'
 import { paintRing, RING_COLOURS } from './paintRing.ts'
@@ -12,11 +12,11 @@ export const RingCanvas = memo(function RingCanvas({
   layers: { keys, ownership, pointers },
 }: {
   scene: RingScene
-  size: Size
+  size: ElementSize
   layers: Pick<Layers, 'keys' | 'ownership' | 'pointers'>
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
-  const look = useLook()
+  const look = useCanvasRepaintKey()
   // biome-ignore lint/correctness/useExhaustiveDependencies: another look has other colours and pixels
   useLayoutEffect(() => {
     const context = canvas.current?.getContext('2d')
@@ -25,7 +25,7 @@ export const RingCanvas = memo(function RingCanvas({
     context.canvas.width = Math.round(width * ratio)
     context.canvas.height = Math.round(height * ratio)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    paintRing(context, scene, { keys, ownership, pointers }, coloursNow(RING_COLOURS))
+    paintRing(context, scene, { keys, ownership, pointers }, readThemeColors(RING_COLOURS))
   }, [scene, width, height, keys, ownership, pointers, look])
   return <canvas ref={canvas} style={{ width, height }} data-nodes={scene.snapshot.ids.length} />
 })

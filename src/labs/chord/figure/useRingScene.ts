@@ -9,9 +9,9 @@ import { keepRingVisible, maxRingZoom, transferRingCamera } from '../../../scene
 import { useCamera } from '../../../store/camera.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
-import { useKept } from '../../../ui/useKept.ts'
-import type { Size } from '../../../ui/useSize.ts'
-import { type Sized, useStageCamera } from '../../../ui/useStageCamera.ts'
+import { useStableValue } from '../../../ui/useKept.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
+import { type SizedLayout, useStageCamera } from '../../../ui/useStageCamera.ts'
 import { MOST_SVG, type RingScene, ringScene } from '../drawing/ringScene.ts'
 import { groundOf, isSameGround, keysOf, type RingGround } from '../picture/ground.ts'
 
@@ -22,7 +22,7 @@ interface Stage {
   readonly focus: FrameFocus | undefined
   readonly selected: DhtId | undefined
   readonly layout: RingLayout | undefined
-  readonly size: Size | undefined
+  readonly size: ElementSize | undefined
   /** Whether keys are shown. */
   readonly keys: boolean
   /** Whether the table view replaces the figure. */
@@ -42,7 +42,7 @@ export function useRingScene(
 } {
   const subject = useSession((session) => session.opened?.source.builtIn ?? session.opened?.scenario.title)
   const now = useMemo(() => (frame && focus ? groundOf(frame, focus) : EMPTY), [frame, focus])
-  const ground = useKept(now, isSameGround)
+  const ground = useStableValue(now, isSameGround)
   const marks = useMemo(() => ground.ids.length + (keys ? keysOf(ground).length : 0), [ground, keys])
   const movable = isRingDense(ground.ids.length) && !table
   const painted = marks > MOST_SVG
@@ -66,7 +66,11 @@ export function useRingScene(
   return { scene, movable, hovered: painted ? hovered : undefined, hover: painted ? hover : undefined }
 }
 
-function carry(camera: Parameters<typeof transferRingCamera>[0], before: Sized<RingLayout>, after: Sized<RingLayout>) {
+function carry(
+  camera: Parameters<typeof transferRingCamera>[0],
+  before: SizedLayout<RingLayout>,
+  after: SizedLayout<RingLayout>,
+) {
   return transferRingCamera(camera, framed(before), framed(after))
 }
 
@@ -74,7 +78,7 @@ function keepRing(camera: Parameters<typeof transferRingCamera>[0], layout: Ring
   return keepRingVisible(layout, camera)
 }
 
-function framed({ layout, size }: Sized<RingLayout>) {
+function framed({ layout, size }: SizedLayout<RingLayout>) {
   return { layout, middle: { x: size.width / 2, y: size.height / 2 } }
 }
 

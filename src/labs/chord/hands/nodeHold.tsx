@@ -3,8 +3,8 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { distance } from '../../../scene/geometry.ts'
 import { ringIdAtPoint, ringPointOf } from '../../../scene/ring.ts'
 import { startDrag } from '../../../store/hand.ts'
-import { GhostRing, GhostTag } from '../../../ui/hands/Ghost.tsx'
-import type { Hold } from '../../../ui/hands/hold.ts'
+import { DragGhostRing, DragGhostTag } from '../../../ui/hands/Ghost.tsx'
+import type { DragBehavior } from '../../../ui/hands/hold.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
 import type { RingMarks } from '../drawing/marks.ts'
 import { indexOf } from '../picture/ground.ts'
@@ -18,7 +18,7 @@ const LEAST_STEP = 4
 const MOST_MARKED = 200
 
 /** Describes dragging a member along the ring, with a preview of the keys that would move. */
-export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: DhtId): Hold<DhtId> | undefined {
+export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: DhtId): DragBehavior<DhtId> | undefined {
   if (snapshot.statuses[indexOf(snapshot, id) ?? -1] !== 'member') return undefined
   const { size, zoom, radius, centre } = layout
   const step = Math.max(1, Math.floor((LEAST_STEP * size) / (2 * Math.PI * radius)))
@@ -29,7 +29,7 @@ export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: D
       Math.abs(distance(to, centre) - radius) > OFF_RING * zoom ? id : Math.round(ringIdAtPoint(layout, to)) % size,
     adjacentTarget: (place, side) => (place + side * step + size) % size,
     preview(place) {
-      const tag = <GhostTag at={ringPointOf(layout, place)} text={String(place)} height={38} zoom={zoom} />
+      const tag = <DragGhostTag at={ringPointOf(layout, place)} text={String(place)} height={38} zoom={zoom} />
       if (indexOf(snapshot, place) !== undefined) {
         const says =
           place === id
@@ -44,7 +44,7 @@ export function nodeHold({ scene: { snapshot, layout }, keys }: RingMarks, id: D
         ghost: (
           <>
             {moves.slice(0, MOST_MARKED).map(({ key }) => (
-              <GhostRing
+              <DragGhostRing
                 key={key}
                 at={keys.find((mark) => mark.key === key)?.at ?? ringPointOf(layout, key)}
                 width={24 * zoom}

@@ -4,10 +4,10 @@ import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messa
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
-import { Diff } from '../../../ui/Diff.tsx'
-import { EmptyInspector, Field, Inspector } from '../../../ui/Inspector.tsx'
-import { NodeId } from '../../../ui/NodeId.tsx'
-import { useMedia } from '../../../ui/timeline/useMedia.ts'
+import { ValueDiff } from '../../../ui/Diff.tsx'
+import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
+import { useMediaQuery } from '../../../ui/timeline/useMedia.ts'
 import { NameList } from '../../dht/NameList.tsx'
 import { StoredKeys } from '../../dht/StoredKeys.tsx'
 import { ActionBar } from '../ActionBar.tsx'
@@ -38,7 +38,7 @@ const PHONE = '(max-width: 559px)'
 /** The state of one node, before and after the event. */
 function NodePane() {
   const opened = useSession((session) => session.opened)
-  const onPhone = useMedia(PHONE)
+  const onPhone = useMediaQuery(PHONE)
   const id = useInspectedNode()
   if (opened === undefined) return null
   const config = opened.scenario.config as ChordConfig
@@ -59,7 +59,7 @@ function NodePane() {
   const focus = frameFocus(opened.frame)
   const standing = standingsOf(opened.frame, [id]).get(id) ?? 'down'
   return (
-    <Inspector
+    <NodeInspector
       address={id}
       tone={toneOfStanding(standing)}
       title={`Node ${id}`}
@@ -79,14 +79,14 @@ function NodePane() {
       <Pointer name="successor" id={id} state={state} focus={focus} />
       {config.successors > 1 && <SuccessorList id={id} state={state} focus={focus} />}
       {hasKeyRange && (
-        <Field title="Key range" name="owns">
+        <InspectorField title="Key range" name="owns">
           {ownedWords(id, state, 2 ** config.bits)}
-        </Field>
+        </InspectorField>
       )}
-      <Field title="Stored keys" name="keys">
+      <InspectorField title="Stored keys" name="keys">
         <StoredKeys id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
-      </Field>
-    </Inspector>
+      </InspectorField>
+    </NodeInspector>
   )
 }
 
@@ -102,10 +102,14 @@ function Pointer({
   focus: FrameFocus
 }) {
   const change = findFocusedChange(focus, id, name)
-  const shown = (value: unknown) => (typeof value === 'number' ? <NodeId address={value} /> : 'nil')
+  const shown = (value: unknown) => (typeof value === 'number' ? <NodeChip address={value} /> : 'nil')
   return (
-    <Field title={name === 'successor' ? 'Successor' : 'Predecessor'} name={name}>
-      {change === undefined ? shown(state[name]) : <Diff before={shown(change.before)} after={shown(change.after)} />}
-    </Field>
+    <InspectorField title={name === 'successor' ? 'Successor' : 'Predecessor'} name={name}>
+      {change === undefined ? (
+        shown(state[name])
+      ) : (
+        <ValueDiff before={shown(change.before)} after={shown(change.after)} />
+      )}
+    </InspectorField>
   )
 }

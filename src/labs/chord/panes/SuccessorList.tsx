@@ -1,10 +1,10 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FrameFocus } from '../../../scene/focus.ts'
-import { Diff } from '../../../ui/Diff.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
-import { Field } from '../../../ui/Inspector.tsx'
-import { NodeId } from '../../../ui/NodeId.tsx'
+import { InspectorField } from '../../../ui/Inspector.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
 import { countThatFits, listText } from '../listText.ts'
 import { concatenationAt } from '../picture/concatenation.ts'
 import { successorLists } from '../picture/successorLists.ts'
@@ -22,21 +22,26 @@ export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordSta
   const shown = countThatFits(after.map(widthOf), ROOM, MORE)
   return (
     <>
-      <Field title="Successor list" name="successors" wraps hint={`Successor list: ${after.join(', ') || 'empty'}`}>
+      <InspectorField
+        title="Successor list"
+        name="successors"
+        wraps
+        hint={`Successor list: ${after.join(', ') || 'empty'}`}
+      >
         {changed ? (
-          <Diff before={listText(before, ROOM_OF_TEXT)} after={listText(after, ROOM_OF_TEXT)} />
+          <ValueDiff before={listText(before, ROOM_OF_TEXT)} after={listText(after, ROOM_OF_TEXT)} />
         ) : (
           <>
             {after.slice(0, shown).map((one, i) => (
               // A list can contain a node twice in a very small or artificial ring, so the key is the index.
-              <NodeId key={i} address={one} />
+              <NodeChip key={i} address={one} />
             ))}
             {after.length === 0 && <span className={pane.none}>empty</span>}
             {after.length > shown && <span className={pane.none}>and {after.length - shown} more</span>}
           </>
         )}
-      </Field>
-      <Field title="Built from" name="concatenation">
+      </InspectorField>
+      <InspectorField title="Built from" name="concatenation">
         {pieces === undefined ? (
           <span className={pane.none}>–</span>
         ) : (
@@ -45,7 +50,7 @@ export function SuccessorList({ id, state, focus }: { id: DhtId; state: ChordSta
             <small className={pane.none}>(node {pieces.from}’s list)</small>
           </>
         )}
-      </Field>
+      </InspectorField>
     </>
   )
 }

@@ -1,4 +1,4 @@
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import {
   BASE_WIDTH,
   COLUMNS,
@@ -31,7 +31,7 @@ export type Scale = 'boxes' | 'tiles'
 
 /** The positions of the nodes, headings, columns and rows on the job stage. */
 export interface JobLayout {
-  readonly size: Size
+  readonly size: ElementSize
   /** The scale factor for everything except the column widths. */
   readonly zoom: number
   readonly scale: Scale
@@ -123,7 +123,7 @@ const MOST_REDUCERS = 8
  * Lays out the job figure for a stage of the given size. In presenter mode, no space is reserved for action buttons.
  */
 export function layOut(
-  size: Size,
+  size: ElementSize,
   zoom: number,
   shape: JobShape,
   part: Part,
@@ -226,13 +226,13 @@ function weighted(rows: JobLayout['rows'], keys: readonly number[], least: numbe
   })
 }
 
-const lowest = ({ width }: Size) => (width < ONE_LINE ? LOWEST.upright : LOWEST.wide)
+const lowest = ({ width }: ElementSize) => (width < ONE_LINE ? LOWEST.upright : LOWEST.wide)
 
 /**
  * Returns the height to reserve below the columns for a backup task and the action buttons. Presenter mode has no
  * buttons.
  */
-function roomBelow(size: Size, phone: boolean, presenting: boolean, zoom: number, hasBackups: boolean): number {
+function roomBelow(size: ElementSize, phone: boolean, presenting: boolean, zoom: number, hasBackups: boolean): number {
   const { height } = size
   if ((height < lowest(size) || !hasBackups) && (phone || presenting)) return 8
   if (phone) return 40

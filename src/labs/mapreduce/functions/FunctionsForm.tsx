@@ -17,7 +17,7 @@ import { createStreamingBundle } from '../../../protocols/mapreduce/streaming/bu
 import { editScenario, getRunBeingEdited } from '../../../store/editScenario.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { download } from '../../../ui/download.ts'
+import { downloadFile } from '../../../ui/download.ts'
 import menu from '../Menus.module.css'
 import { CodeField } from './CodeField.tsx'
 import { openEditor } from './codeEditor.ts'
@@ -135,7 +135,7 @@ function takeAway(): void {
     // The input data is already a byte string, so it must not be encoded again.
     ...Object.fromEntries(Object.entries(input).map(([name, data]) => [name, strToU8(data, true)])),
   }
-  download('hadoop-job.zip', 'application/zip', zipSync(files))
+  downloadFile('hadoop-job.zip', 'application/zip', zipSync(files))
 }
 
 const FOLD = {

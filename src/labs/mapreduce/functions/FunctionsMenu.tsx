@@ -1,6 +1,6 @@
 import { lazy, Suspense, use, useState } from 'react'
 import { Button } from '../../../ui/Button.tsx'
-import { CloseMoreActions } from '../../../ui/MoreActions.tsx'
+import { CloseMoreActionsContext } from '../../../ui/MoreActions.tsx'
 import { Popup } from '../../../ui/Popup.tsx'
 
 // Loaded on demand, because the editor is larger than the rest of the lab.
@@ -9,7 +9,7 @@ const FunctionsForm = lazy(async () => ({ default: (await import('./FunctionsFor
 /** A popup for choosing map, combine and reduce, either from an example job or as the user's own code. */
 export function FunctionsMenu() {
   const [open, setOpen] = useState(false)
-  const closeMoreActions = use(CloseMoreActions)
+  const closeMoreActions = use(CloseMoreActionsContext)
   const close = () => {
     setOpen(false)
     closeMoreActions?.()

@@ -5,10 +5,10 @@ import type { NamenodeState } from '../../../protocols/mapreduce/hdfs/state.ts'
 import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
-import { Diff } from '../../../ui/Diff.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
 import shared from '../../../ui/Inspector.module.css'
-import { Field, Inspector } from '../../../ui/Inspector.tsx'
-import { NodeId } from '../../../ui/NodeId.tsx'
+import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
 import { counted } from '../words.ts'
 import styles from './BlockPane.module.css'
 import { BlockWhy } from './BlockWhy.tsx'
@@ -39,7 +39,7 @@ export function BlockPane() {
   const block = blocks.find((one) => one.id === id)
   if (chosen !== undefined && world.status(chosen) !== undefined) {
     return (
-      <Inspector
+      <NodeInspector
         address={chosen}
         tone={world.status(chosen) === 'up' ? 'plain' : 'down'}
         statusText={datanodeWords(String(chosen), world, picture)}
@@ -99,30 +99,30 @@ function Block({
         </span>
       </header>
       <dl className={shared.fields}>
-        <Field title="Replicas" name="copies">
-          {isComing ? <Diff before={live} after={live + 1} /> : <b>{live}</b>}
+        <InspectorField title="Replicas" name="copies">
+          {isComing ? <ValueDiff before={live} after={live + 1} /> : <b>{live}</b>}
           <span className={styles.wanted}>
             of {picture.targetReplicas}
             {isComing && ', once copied'}
           </span>
-        </Field>
-        <Field title="Locations" name="places" wraps>
+        </InspectorField>
+        <InspectorField title="Locations" name="places" wraps>
           {locations.map(({ datanode, status }) => (
             <span key={datanode} className={styles.place} data-copy={datanode}>
-              <NodeId address={datanode} tone={TONES[status]} />
+              <NodeChip address={datanode} tone={TONES[status]} />
               {status !== 'dead' && reasons.get(datanode)}
             </span>
           ))}
           {isOnNone && <span className={styles.wanted}>none yet</span>}
-        </Field>
+        </InspectorField>
         {primary !== undefined && (
-          <Field
+          <InspectorField
             title="Primary"
             name="primary"
             hint="The primary is the replica that holds the lease. It decides the order of appends to this block."
           >
-            <NodeId address={primary} />
-          </Field>
+            <NodeChip address={primary} />
+          </InspectorField>
         )}
       </dl>
       <BlockWhy block={id} picture={picture} namenode={namenode} />

@@ -1,6 +1,6 @@
 import { formatBlockMoveReason } from '../../../protocols/mapreduce/hdfs/reasonTexts.ts'
 import type { NamenodeState } from '../../../protocols/mapreduce/hdfs/state.ts'
-import { NodeId, type NodeTone } from '../../../ui/NodeId.tsx'
+import { NodeChip, type NodeChipStyle } from '../../../ui/NodeId.tsx'
 import styles from './BlockPane.module.css'
 import type { HdfsPicture } from './picture/picture.ts'
 import { type CandidateStatus, formatStatus, type Reason, reasonsFor, sentenceOf } from './picture/reasons.ts'
@@ -57,7 +57,7 @@ function Singles({ reasons }: { reasons: readonly Reason[] }) {
           data-reason={`${reason.datanode} ${reason.status}`}
           className={reason.status === 'chosen' ? styles.chosen : ''}
         >
-          <NodeId address={reason.datanode} tone={toneOf(reason.status)} />
+          <NodeChip address={reason.datanode} tone={toneOf(reason.status)} />
           <span>{formatStatus(reason)}</span>
         </li>
       ))}
@@ -86,6 +86,6 @@ function Groups({ reasons }: { reasons: readonly Reason[] }) {
   )
 }
 
-function toneOf(status: CandidateStatus): NodeTone {
+function toneOf(status: CandidateStatus): NodeChipStyle {
   return status === 'dead' ? 'down' : status === 'chosen' || status === 'eligible' ? 'plain' : 'faint'
 }

@@ -7,10 +7,10 @@ import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protoc
 import { performAction } from '../../../store/perform.ts'
 import { ActionForm } from '../../../ui/ActionForm.tsx'
 import { Button } from '../../../ui/Button.tsx'
-import { InLayer } from '../../../ui/inLayer.ts'
-import { LayerMenu } from '../../../ui/LayerSwitches.tsx'
-import { MoreActions } from '../../../ui/MoreActions.tsx'
-import { useOneOpen } from '../../../ui/useOneOpen.ts'
+import { StackLayerContext } from '../../../ui/inLayer.ts'
+import { PhoneViewMenu } from '../../../ui/LayerSwitches.tsx'
+import { MoreActionsMenu } from '../../../ui/MoreActions.tsx'
+import { useExclusiveOpen } from '../../../ui/useOneOpen.ts'
 import styles from '../ActionBar.module.css'
 import { useStageLayers } from '../layers.ts'
 import { workersIn } from '../picture/picture.ts'
@@ -18,7 +18,7 @@ import { workersIn } from '../picture/picture.ts'
 /** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
 export function HdfsActions({ world, selected }: { world: World<MapReduceState>; selected: Address | undefined }) {
   const { layers } = useStageLayers()
-  const control = useOneOpen()
+  const control = useExclusiveOpen()
   const datanodes = workersIn(world)
   const up = datanodes.filter((name) => world.status(name) === 'up')
   const down = datanodes.filter((name) => world.status(name) !== 'up')
@@ -41,7 +41,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
     initial: files[0] ?? '',
   } as const
   const canRebalance = mapReducePreconditionErrors({ do: 'rebalance' }, world).length === 0
-  if (use(InLayer)) return <LayerMenu layers={layers} />
+  if (use(StackLayerContext)) return <PhoneViewMenu layers={layers} />
   return (
     <div className={styles.row}>
       <ActionForm
@@ -78,7 +78,7 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
         />
       )}
       {(files.length > 0 || down.length > 0) && (
-        <MoreActions>
+        <MoreActionsMenu>
           {files.length > 0 && (
             <>
               <ActionForm
@@ -110,9 +110,9 @@ export function HdfsActions({ world, selected }: { world: World<MapReduceState>;
               onSubmit={({ node }) => performAction({ do: 'recover', node: node as string })}
             />
           )}
-        </MoreActions>
+        </MoreActionsMenu>
       )}
-      <LayerMenu layers={layers} />
+      <PhoneViewMenu layers={layers} />
     </div>
   )
 }

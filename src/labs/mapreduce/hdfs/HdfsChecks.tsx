@@ -1,6 +1,6 @@
-import { Checks } from '../../../ui/Checks.tsx'
+import { InvariantsPane } from '../../../ui/Checks.tsx'
 
 /** Lists the invariants of the file system. The job invariants are hidden because they do not apply. */
 export function HdfsChecks() {
-  return <Checks hidden={['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount']} />
+  return <InvariantsPane hidden={['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount']} />
 }

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { editScenario } from '../../../store/editScenario.ts'
-import { Stepper } from '../../../ui/Stepper.tsx'
+import { NumberStepper } from '../../../ui/Stepper.tsx'
 import { fewestWorkers, withWorkers } from '../sizes.ts'
 import { inRacks, racksOf } from './racks.ts'
 
@@ -16,7 +16,7 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
     editScenario(what, (old) => ({ ...old, config: change(old.config as MapReduceConfig) }))
   return (
     <>
-      <Stepper
+      <NumberStepper
         label="Nodes"
         title="Number of datanodes"
         value={datanodes}
@@ -24,7 +24,7 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
         max={MAPREDUCE_LIMITS.workers}
         onChange={(count) => edit('datanodes', (old) => inRacks(withWorkers(old, count), racks))}
       />
-      <Stepper
+      <NumberStepper
         label="Replicas"
         title="Replication factor: the number of datanodes that store each block"
         value={config.replication}
@@ -32,7 +32,7 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
         max={MOST_COPIES}
         onChange={(replication) => edit('copies', (old) => ({ ...old, replication }))}
       />
-      <Stepper
+      <NumberStepper
         label="Racks"
         title="Number of racks"
         value={racks}

@@ -4,10 +4,10 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { OpenRun } from '../../../store/opened.ts'
 import { useView } from '../../../store/view.ts'
-import { Figure } from '../../../ui/Figure.tsx'
+import { StageFigure } from '../../../ui/Figure.tsx'
 import { useFigureZoom } from '../../../ui/figureZoom.ts'
-import { useLayers } from '../../../ui/useLayers.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { useLayerVisibility } from '../../../ui/useLayers.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { ActionBar } from '../ActionBar.tsx'
 import { useStageLayers } from '../layers.ts'
 import { drawHdfs } from './drawing/drawing.ts'
@@ -26,11 +26,11 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
   const presenting = useView((view) => view.presenting)
   const chosen = useView((view) => view.selected)
   const viewMenu = useStageLayers().layers
-  const layers = useLayers(viewMenu)
+  const layers = useLayerVisibility(viewMenu)
   const hasJob = config.input !== undefined
   const Actions = hasJob ? ActionBar : HdfsActions
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const zoom = useFigureZoom()
   const picture = useMemo(() => hdfsPictureOf(frame, config), [frame, config])
   const blocks = useMemo(
@@ -53,7 +53,7 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
   const world = frame as World<MapReduceState>
   const datanodes = picture.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
   return (
-    <Figure
+    <StageFigure
       box={box}
       size={size}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}

@@ -1,5 +1,5 @@
 import { formatBlockOrdinal } from '../../../protocols/mapreduce/hdfs/nthBlock.ts'
-import { TwinTable, TwinTables } from '../../../ui/TwinTable.tsx'
+import { DataTable, TableView } from '../../../ui/TwinTable.tsx'
 import type { BlockPicture, HdfsPicture } from './picture/picture.ts'
 
 /** Nobody reads a longer table. The figure still counts the remaining blocks. */
@@ -10,8 +10,8 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
   const { files, lacking, racks } = picture
   const blocks = files.flatMap((file) => file.blocks.map((block) => ({ block, file })))
   return (
-    <TwinTables>
-      <TwinTable
+    <TableView>
+      <DataTable
         caption={<>Namenode metadata</>}
         titles={['Block', 'File', 'Live replicas', 'On dead datanodes', 'In transfer to', 'Re-replication queue']}
       >
@@ -32,8 +32,8 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
             </tr>
           )
         })}
-      </TwinTable>
-      <TwinTable caption={<>Datanodes</>} titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}>
+      </DataTable>
+      <DataTable caption={<>Datanodes</>} titles={['Datanode', 'Rack', 'Status', 'Blocks', 'Blocks to delete']}>
         {racks.flatMap(({ name: rack, datanodes }) =>
           datanodes.map(({ name, isUp, missed, silent_s, blocks: onDisk }) => {
             const some = (garbage: boolean) =>
@@ -49,8 +49,8 @@ export function HdfsTable({ picture }: { picture: HdfsPicture }) {
             )
           }),
         )}
-      </TwinTable>
-    </TwinTables>
+      </DataTable>
+    </TableView>
   )
 }
 

@@ -6,7 +6,7 @@ import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/world.ts'
 import { editScenario } from '../../../store/editScenario.ts'
 import type { OpenRun } from '../../../store/opened.ts'
-import { InLayer } from '../../../ui/inLayer.ts'
+import { StackLayerContext } from '../../../ui/inLayer.ts'
 import { jobOf } from '../picture/picture.ts'
 import { type Amount, type ShuffledBytes, shuffledBytes } from '../picture/shuffledBytes.ts'
 import styles from './BytesShuffled.module.css'
@@ -25,7 +25,7 @@ export function BytesShuffled({ opened }: { opened: OpenRun }) {
     <>
       <header className={styles.head}>
         <span>With and without a combiner</span>
-        {!use(InLayer) && <CombinerSwitch on={config.combiner} />}
+        {!use(StackLayerContext) && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
         <Bar name="with" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />

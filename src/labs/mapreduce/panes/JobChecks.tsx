@@ -1,5 +1,5 @@
 import { useView } from '../../../store/view.ts'
-import { Checks } from '../../../ui/Checks.tsx'
+import { InvariantsPane } from '../../../ui/Checks.tsx'
 
 /** The invariants that concern only HDFS. */
 const OF_HDFS = ['BlocksReplicated', 'NoDataThroughNamenode', 'ReadsReturnWhatWasWritten', 'AppendedAtLeastOnce']
@@ -10,5 +10,5 @@ const OF_HDFS_ALONE = ['AppendedAtLeastOnce']
 /** Lists the invariants of a job. While a word is followed, only the invariants about counts are shown. */
 export function JobChecks() {
   const following = useView((view) => view.followedWord !== undefined)
-  return <Checks hidden={following ? OF_HDFS : OF_HDFS_ALONE} />
+  return <InvariantsPane hidden={following ? OF_HDFS : OF_HDFS_ALONE} />
 }

@@ -1,7 +1,7 @@
 import { usePlayer } from '../../../store/player.ts'
 import { useSession } from '../../../store/session.ts'
-import { Listing } from '../../../ui/Listing.tsx'
-import { useNodeTone } from '../../../ui/useNodeTone.ts'
+import { PseudocodeListing } from '../../../ui/Listing.tsx'
+import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
 
 /** The lines that run the user's combine and reduce. The same step goes on to write their output. */
 const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.emit']
@@ -10,10 +10,10 @@ const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.
 export function JobCode() {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
-  const toneOf = useNodeTone()
+  const toneOf = useNodeChipStyle()
   if (opened === undefined) return null
   const { last } = opened.frame
   const end = isInKeySteps && last ? last.notes.findIndex(({ line }) => FUNCTION_LINES.includes(line)) : -1
   const done = last && end >= 0 ? { node: last.node, notes: last.notes.slice(0, end + 1) } : last
-  return <Listing lastStep={done} listing={opened.listing} toneOf={toneOf} />
+  return <PseudocodeListing lastStep={done} listing={opened.listing} toneOf={toneOf} />
 }

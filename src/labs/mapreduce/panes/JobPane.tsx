@@ -7,7 +7,7 @@ import type { OpenRun } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
 import shared from '../../../ui/Inspector.module.css'
-import { Inspector } from '../../../ui/Inspector.tsx'
+import { NodeInspector } from '../../../ui/Inspector.tsx'
 import { ActionBar } from '../ActionBar.tsx'
 import { nodeActions } from '../nodeActions.ts'
 import { detailsOf } from '../picture/details.ts'
@@ -68,7 +68,7 @@ function Sections({ opened }: { opened: OpenRun }) {
         </div>
       </section>
       {selected !== undefined && world.state(selected) !== undefined && (
-        <Inspector
+        <NodeInspector
           address={selected}
           tone={world.status(selected) === 'up' ? 'plain' : 'down'}
           statusText={nodeWords(world, String(selected))}

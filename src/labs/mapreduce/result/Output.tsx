@@ -1,9 +1,9 @@
 import { Download, Search } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { Button } from '../../../ui/Button.tsx'
-import { download } from '../../../ui/download.ts'
-import { Segments } from '../../../ui/Segments.tsx'
-import { useSize } from '../../../ui/useSize.ts'
+import { downloadFile } from '../../../ui/download.ts'
+import { SegmentedControl } from '../../../ui/Segments.tsx'
+import { useElementSize } from '../../../ui/useSize.ts'
 import type { WrittenPair } from './brought.ts'
 import own from './Output.module.css'
 import styles from './Result.module.css'
@@ -39,8 +39,10 @@ export function Output({ name, pairs }: { name: string; pairs: readonly WrittenP
             onChange={({ target }) => setSearch(target.value)}
           />
         </label>
-        <Segments label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
-        <Button onClick={() => download(`${name}-result.csv`, 'text/csv', csvOf(['reducer', 'key', 'value'], rows))}>
+        <SegmentedControl label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
+        <Button
+          onClick={() => downloadFile(`${name}-result.csv`, 'text/csv', csvOf(['reducer', 'key', 'value'], rows))}
+        >
           <Download size={16} aria-hidden="true" />
           CSV
         </Button>
@@ -53,7 +55,7 @@ export function Output({ name, pairs }: { name: string; pairs: readonly WrittenP
 /** Renders only the visible rows. */
 function Rows({ pairs }: { pairs: readonly WrittenPair[] }) {
   const box = useRef<HTMLElement>(null)
-  const height = useSize(box)?.height ?? 0
+  const height = useElementSize(box)?.height ?? 0
   const [top, setTop] = useState(0)
   // Scroll to the top when the order or the search changes.
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list itself is what changes.

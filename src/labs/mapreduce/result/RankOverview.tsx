@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './RankOverview.module.css'
 import type { CountedWord } from './tally.ts'
 
@@ -23,7 +23,7 @@ export function RankOverview({
   onGo(rank: number): void
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const height = useSize(box)?.height ?? 0
+  const height = useElementSize(box)?.height ?? 0
   const total = Math.max(2, words.length)
   const placeOf = (rank: number) => (Math.log(Math.max(1, rank)) / Math.log(total)) * (height - 4) + 2
   const rankAt = (y: number) => Math.round(total ** Math.max(0, Math.min(1, (y - 2) / (height - 4))))

@@ -3,8 +3,8 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { reducerForKey } from '../../../protocols/mapreduce/partition.ts'
 import { encodeUtf8 } from '../../../protocols/mapreduce/text.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { download } from '../../../ui/download.ts'
-import { Segments } from '../../../ui/Segments.tsx'
+import { downloadFile } from '../../../ui/download.ts'
+import { SegmentedControl } from '../../../ui/Segments.tsx'
 import styles from './Result.module.css'
 import { SplitStrip } from './SplitStrip.tsx'
 import { stepLines } from './stepThrough.ts'
@@ -86,10 +86,10 @@ export function Result({
               onChange={({ target }) => setSearch(target.value)}
             />
           </label>
-          <Segments label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
+          <SegmentedControl label="Sort order" options={ORDERS} value={order} onChange={(to) => setOrder(to)} />
           <span className={styles.gap} />
           <div className={styles.mode}>
-            <Segments
+            <SegmentedControl
               label="Word matching"
               options={MODES}
               value={mode}
@@ -98,7 +98,7 @@ export function Result({
           </div>
           <Button
             onClick={() =>
-              download(
+              downloadFile(
                 `${text.name.replace(/\.\w+$/, '')}-words.csv`,
                 'text/csv',
                 csvOf(

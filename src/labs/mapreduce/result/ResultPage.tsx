@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { addressOfFile, addressOfOpen, type Brought, broughtAt } from './brought.ts'
 import { Output } from './Output.tsx'
@@ -44,7 +44,7 @@ export function ResultPage({ lab, urlState, saveUrlState }: PageProps) {
   useEffect(() => {
     if (place !== urlState) saveUrlState(place)
   })
-  const [{ text, mode, word }, show] = useAddressState(place, saveUrlState, read, format)
+  const [{ text, mode, word }, show] = useUrlState(place, saveUrlState, read, format)
   const brought = useMemo(() => broughtAt(text), [text])
   // Adds an entry to the browser history, so that Back returns to the previous text.
   const goTo = (place: string) => {

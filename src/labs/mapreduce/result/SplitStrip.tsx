@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useRef } from 'react'
 import { Button } from '../../../ui/Button.tsx'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { type Found, stepOf } from './find.ts'
 import type { TextSplit } from './openText.ts'
 import styles from './SplitStrip.module.css'
@@ -39,7 +39,7 @@ export function SplitStrip({
   onHit(hit: number): void
 }) {
   const row = useRef<HTMLDivElement>(null)
-  const room = useSize(row)?.width ?? 0
+  const room = useElementSize(row)?.width ?? 0
   const width = Math.max(LEAST, (room - 2) / splits.length - GAP)
   const hits = found?.splits[split]?.hits ?? []
   const having = found?.splits.filter((one) => one.count > 0).length

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { RankOverview } from './RankOverview.tsx'
 import { type CountedWord, scaleFor } from './tally.ts'
 import styles from './WordList.module.css'
@@ -29,7 +29,7 @@ export function WordList({
 }) {
   const frame = useRef<HTMLDivElement>(null)
   const box = useRef<HTMLDivElement>(null)
-  const height = Math.max(0, (useSize(frame)?.height ?? 0) - HEAD)
+  const height = Math.max(0, (useElementSize(frame)?.height ?? 0) - HEAD)
   const [top, setTop] = useState(0)
   const first = Math.min(Math.floor(top / ROW), Math.max(0, words.length - 1))
   const last = Math.min(words.length, MOST_ROWS, Math.ceil((top + height) / ROW))

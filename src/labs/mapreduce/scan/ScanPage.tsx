@@ -1,9 +1,9 @@
 import { useId, useMemo, useState } from 'react'
-import { bytesText, countText, timeText } from '../../../ui/amounts.ts'
-import { ChartFigure } from '../../../ui/chart/ChartFigure.tsx'
-import { numberText } from '../../../ui/chart/picture.ts'
+import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../../ui/amounts.ts'
+import { ChartPanel } from '../../../ui/chart/ChartFigure.tsx'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import { PageNarration } from '../../../ui/Narration.tsx'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { formatUpdate, readUpdate, readValue, VALUES } from './address.ts'
 import { pictureOf } from './chart.ts'
@@ -15,11 +15,11 @@ import { comparison } from './words.ts'
  * Compares sequential with random access (R7): updating some records in place, or reading and rewriting all of them.
  */
 export function ScanPage({ urlState, saveUrlState }: PageProps) {
-  const [update, change] = useAddressState(urlState, saveUrlState, readUpdate, formatUpdate)
+  const [update, change] = useUrlState(urlState, saveUrlState, readUpdate, formatUpdate)
   const picture = useMemo(() => pictureOf(update), [update])
   const set = (name: keyof Update, value: number) => change((old) => ({ ...old, [name]: value }))
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
-  const all = bytesText(records * bytes)
+  const all = formatByteSize(records * bytes)
   return (
     <div className={styles.page} data-projected>
       <form data-aside className={styles.setup} aria-label="Parameters" noValidate onSubmit={(e) => e.preventDefault()}>
@@ -28,12 +28,12 @@ export function ScanPage({ urlState, saveUrlState }: PageProps) {
           <Field key={value.name} value={value} now={update[value.name]} onChange={(to) => set(value.name, to)} />
         ))}
         <p className={styles.note}>
-          {countText(records)} records, {all} in total, on one disk.
+          {formatLargeNumber(records)} records, {all} in total, on one disk.
         </p>
       </form>
       <div className={styles.result} data-percent={percent}>
         <PageNarration sentence={[comparison(update).join(' ')]} />
-        <ChartFigure
+        <ChartPanel
           chart={picture}
           height={380}
           fileName="seek-against-scan"
@@ -44,17 +44,17 @@ export function ScanPage({ urlState, saveUrlState }: PageProps) {
             <tr data-way="seek">
               <th scope="row">Random access</th>
               <td>
-                {countText(updated(update))} updates × ({SEEKS} seeks × {numberText(seek_ms)} ms + time to read and
-                write one record)
+                {formatLargeNumber(updated(update))} updates × ({SEEKS} seeks × {formatChartNumber(seek_ms)} ms + time
+                to read and write one record)
               </td>
-              <td>{timeText(seeking_s(update))}</td>
+              <td>{formatHumanDuration(seeking_s(update))}</td>
             </tr>
             <tr data-way="scan">
               <th scope="row">Sequential scan</th>
               <td>
-                2 × {all} / {numberText(rate_mb_s)} MB/s (read everything, then write everything)
+                2 × {all} / {formatChartNumber(rate_mb_s)} MB/s (read everything, then write everything)
               </td>
-              <td>{timeText(scanning_s(update))}</td>
+              <td>{formatHumanDuration(scanning_s(update))}</td>
             </tr>
           </tbody>
         </table>
@@ -92,7 +92,7 @@ function Field({ value, now, onChange }: { value: (typeof VALUES)[number]; now: 
       />
       {isBad && (
         <p id={`${id}-fault`} className={styles.fault}>
-          Enter a number from {numberText(value.min)} to {numberText(value.max)}.
+          Enter a number from {formatChartNumber(value.min)} to {formatChartNumber(value.max)}.
         </p>
       )}
     </div>

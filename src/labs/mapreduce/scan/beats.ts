@@ -49,7 +49,7 @@ export const scanBeats: PageBeats = {
     },
   ],
   draw: async (rest, size) =>
-    (await import('../../../ui/chart/drawSilent.tsx')).drawSilent(pictureOf(readUpdate(rest)), size),
+    (await import('../../../ui/chart/drawSilent.tsx')).drawChartThumbnail(pictureOf(readUpdate(rest)), size),
   async facts(rest) {
     const update = readUpdate(rest)
     return {

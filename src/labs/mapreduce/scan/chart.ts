@@ -1,4 +1,4 @@
-import type { Picture, Point } from '../../../ui/chart/picture.ts'
+import type { ChartModel, ChartPoint } from '../../../ui/chart/picture.ts'
 import { LEAST_PERCENT } from './address.ts'
 import { scanning_s, seeking_s, turningPoint, type Update } from './times.ts'
 
@@ -12,11 +12,11 @@ const PERCENTS = [0, 1, 2, 3, 4, 5]
  * Charts the time of both access methods against the percentage of updated records. Vertical lines mark the user's
  * setting and the break-even point.
  */
-export function pictureOf(update: Update): Picture {
+export function pictureOf(update: Update): ChartModel {
   const percents = [...new Set([...PERCENTS, update.percent])].sort((a, b) => a - b)
-  const hours = (of: (update: Update) => number): readonly Point[] =>
+  const hours = (of: (update: Update) => number): readonly ChartPoint[] =>
     percents.map((percent) => [percent, of({ ...update, percent }) / 3600])
-  const upright = (x: number): readonly Point[] => [
+  const upright = (x: number): readonly ChartPoint[] => [
     [x, hours(scanning_s)[0]?.[1] ?? 0],
     [x, hours(seeking_s)[0]?.[1] ?? 0],
   ]

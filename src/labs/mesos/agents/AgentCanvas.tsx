@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import { useFigureZoom } from '../../../ui/figureZoom.ts'
-import { coloursNow, useLook } from '../../../ui/look.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import { readThemeColors, useCanvasRepaintKey } from '../../../ui/look.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { Identity } from '../identity.ts'
 import type { AgentCell } from './cells.ts'
 import type { AgentGrid } from './grid.ts'
@@ -17,10 +17,10 @@ export const AgentCanvas = memo(function AgentCanvas({
   cells: readonly AgentCell[]
   grid: AgentGrid
   identities: ReadonlyMap<string, Identity>
-  size: Size
+  size: ElementSize
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
-  const look = useLook()
+  const look = useCanvasRepaintKey()
   const zoom = useFigureZoom()
   // biome-ignore lint/correctness/useExhaustiveDependencies: another look has other colours and pixels
   useLayoutEffect(() => {
@@ -30,7 +30,7 @@ export const AgentCanvas = memo(function AgentCanvas({
     context.canvas.width = Math.round(width * ratio)
     context.canvas.height = Math.round(height * ratio)
     context.setTransform(ratio, 0, 0, ratio, 0, 0)
-    paintAgents(context, cells, grid, identities, coloursNow(MAP_COLOURS), zoom)
+    paintAgents(context, cells, grid, identities, readThemeColors(MAP_COLOURS), zoom)
   }, [cells, grid, identities, width, height, look, zoom])
   return <canvas ref={canvas} style={{ width, height }} data-agents={cells.length} />
 })

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { Identity } from '../identity.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
 import styles from './AgentMap.module.css'
@@ -21,7 +21,7 @@ export function AgentMap({
 }: {
   cells: readonly AgentCell[]
   identities: ReadonlyMap<string, Identity>
-  size: Size
+  size: ElementSize
   selected: string | undefined
   onChoose: (name: string | undefined) => void
 }) {

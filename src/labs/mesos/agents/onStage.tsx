@@ -3,7 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import type { PixelRect, Point } from '../../../scene/geometry.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { AgentSquares, StageLayout } from '../drawing/layout.ts'
 import { allIdentities } from '../identity.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
@@ -23,7 +23,7 @@ export function AgentGround({
 }: {
   world: World<MesosState>
   squares: AgentSquares
-  size: Size
+  size: ElementSize
 }) {
   const cells = useMemo(() => agentCells(world, names), [world, names])
   const identities = useMemo(() => allIdentities(world), [world])

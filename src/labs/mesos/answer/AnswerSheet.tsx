@@ -4,7 +4,7 @@ import { isSameData } from '../../../engine/record/difference.ts'
 import type { FrameworkState, MesosState } from '../../../protocols/mesos/state.ts'
 import { useView } from '../../../store/view.ts'
 import { useFigureZoom } from '../../../ui/figureZoom.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { type Identity, identitiesOf, taskLabel } from '../identity.ts'
 import type { OpenAnswer } from '../picture/answers.ts'
 import styles from './AnswerSheet.module.css'
@@ -30,7 +30,7 @@ export function AnswerSheet({ world, answer, draft }: { world: World<MesosState>
   const identity = useMemo(() => identitiesOf(world).get(framework) as Identity, [world, framework])
   const zoom = useFigureZoom()
   const sheet = useRef<HTMLElement>(null)
-  const size = useSize(sheet)
+  const size = useElementSize(sheet)
   const hand = useRef<HTMLDivElement>(null)
   const [scale, setScale] = useState<Scale>({})
   useSentence(answer, draft, identity, formatFeedback(checkGoal(world, framework, draft.places)))

@@ -4,7 +4,7 @@ import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { largeAgents } from '../drawing/layout.ts'
 import { AgentBars } from '../figure/AgentBars.tsx'
 import { allIdentities } from '../identity.ts'
@@ -38,7 +38,7 @@ export function OfferedAgents({
   onScale(scale: Scale): void
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const { offered, framework } = answer
   const names = useMemo(() => [...offered.keys()], [offered])
   const identities = useMemo(() => allIdentities(world), [world])

@@ -6,7 +6,7 @@ import {
   sumResources,
 } from '../../../protocols/mesos/resources.ts'
 import type { PixelRect } from '../../../scene/geometry.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { type AgentGrid, gridOf } from '../agents/grid.ts'
 
 /** The position of an agent's resource bars and of the text next to or below them. */
@@ -74,7 +74,7 @@ export interface Cast {
 }
 
 /** Lays out the stage: the frameworks at the top, the master below them, and the agents at the bottom. */
-export function layOut(cast: Cast, size: Size, zoom: number, below: number): StageLayout {
+export function layOut(cast: Cast, size: ElementSize, zoom: number, below: number): StageLayout {
   const narrow = size.width < NARROW
   const side = narrow ? 14 : 32
   const width = size.width - 2 * side

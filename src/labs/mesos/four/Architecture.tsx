@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './Architecture.module.css'
 import { wordsOf } from './architectures.ts'
 import { Gantt, scaleOf } from './Gantt.tsx'
@@ -19,7 +19,7 @@ export function Architecture({
   now_us: number
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const scale = useMemo(() => size && scaleOf(outcomes, size), [outcomes, size])
   const { scheduler, figures } = outcome
   const { name, description, decisions } = wordsOf(outcome)

@@ -1,7 +1,7 @@
 import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../experiments/mesos/utilizationLoads.ts'
-import { Choice } from '../../../ui/Choice.tsx'
-import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { LabeledSelect } from '../../../ui/Choice.tsx'
+import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { Comparison } from './Comparison.tsx'
 import { formatPlace, type Place, readPlace } from './place.ts'
@@ -17,8 +17,8 @@ const LOAD_WORDS: Readonly<Record<SchedulerLoadName, string>> = {
 
 /** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
 export function FourPage({ urlState, saveUrlState }: PageProps) {
-  const [{ load, now_us }, setPlace] = useAddressState(urlState, saveUrlState, read, formatPlace)
-  useAddressFaults(
+  const [{ load, now_us }, setPlace] = useUrlState(urlState, saveUrlState, read, formatPlace)
+  useUrlErrorNotice(
     urlState,
     readPlace,
     `The workload must be one of ${SCHEDULER_LOAD_NAMES.join(', ')}. The time is given in seconds.`,
@@ -32,7 +32,7 @@ export function FourPage({ urlState, saveUrlState }: PageProps) {
       isReady={outcomes?.[0]?.load === load}
       onGo={(to_us) => setPlace((old) => ({ ...old, now_us: to_us }))}
     >
-      <Choice
+      <LabeledSelect
         label="Workload"
         options={LOAD_WORDS}
         value={load}

@@ -1,7 +1,7 @@
 import { memo, useMemo } from 'react'
 import { WORKLOAD_FRAMEWORKS } from '../../../experiments/mesos/utilizationLoads.ts'
 import type { SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { fillOf } from '../identity.ts'
 import styles from './Gantt.module.css'
 import { holesOf, momentOf, stopsOf } from './moment.ts'
@@ -23,7 +23,7 @@ export const fillOfFramework = (name: string) =>
   fillOf({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
 
 /** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
-export function scaleOf(outcomes: readonly SchedulerRunResult[], { width, height }: Size): Scale {
+export function scaleOf(outcomes: readonly SchedulerRunResult[], { width, height }: ElementSize): Scale {
   const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
   const machines = outcomes[0]?.machines.length ?? 1
   const deepest = Math.max(...outcomes.flatMap((one) => stopsOf([one]).map((at_us) => momentOf(one, at_us).waits)))
@@ -45,7 +45,7 @@ export function Gantt({
   outcome: SchedulerRunResult
   scale: Scale
   now_us: number
-  size: Size
+  size: ElementSize
 }) {
   const x = scale.x(now_us)
   return (

@@ -1,4 +1,4 @@
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { Comparison } from './Comparison.tsx'
 import { readTime } from './place.ts'
@@ -9,7 +9,7 @@ const format = (now_us: number) => String(now_us / 1e6)
 
 /** Compares the same work as a few long tasks and as many short tasks (CS162 slide 52). */
 export function GrainPage({ urlState, saveUrlState }: PageProps) {
-  const [now_us, setNow] = useAddressState(urlState, saveUrlState, read, format)
+  const [now_us, setNow] = useUrlState(urlState, saveUrlState, read, format)
   const outcomes = useOutcomes(GRAIN_RUNS)
   return (
     <Comparison

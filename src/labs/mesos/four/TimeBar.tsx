@@ -3,7 +3,7 @@ import { getSchedulerLoad } from '../../../experiments/mesos/utilizationLoads.ts
 import type { ScheduledTaskRun, SchedulerRunResult } from '../../../experiments/mesos/utilizationRun.ts'
 import { PlayButton } from '../../../ui/PlayButton.tsx'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
-import { usePlayback } from '../../../ui/usePlayback.ts'
+import { usePagePlayback } from '../../../ui/usePlayback.ts'
 import { stopsOf } from './moment.ts'
 import styles from './TimeBar.module.css'
 
@@ -24,7 +24,7 @@ export function TimeBar({
 }) {
   const stops = useMemo(() => stopsOf(outcomes), [outcomes])
   const arrivals = getSchedulerLoad(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
-  const { moves, playing, goTo } = usePlayback(
+  const { moves, playing, goTo } = usePagePlayback(
     { stops, milestones: arrivals, now: now_us, last: last_us },
     REST_ms,
     onGo,

@@ -1,6 +1,6 @@
 import { useSession } from '../../../store/session.ts'
-import { Field } from '../../../ui/Inspector.tsx'
-import { Stepper } from '../../../ui/Stepper.tsx'
+import { InspectorField } from '../../../ui/Inspector.tsx'
+import { NumberStepper } from '../../../ui/Stepper.tsx'
 import { changeFramework, settingsOf } from '../frameworkSettings.ts'
 import styles from './FrameworkControls.module.css'
 
@@ -16,7 +16,7 @@ export function FrameworkControls({ name }: { name: string }) {
   const refusals = [...new Set([...REFUSALS, refuse_s])].sort((a, b) => a - b)
   return (
     <>
-      <Field title="launches" name="tasksPerOffer">
+      <InspectorField title="launches" name="tasksPerOffer">
         <label className={styles.choice}>
           <select
             aria-label="Tasks per offer"
@@ -35,8 +35,8 @@ export function FrameworkControls({ name }: { name: string }) {
             ))}
           </select>
         </label>
-      </Field>
-      <Field title="filter time" name="refuse_s">
+      </InspectorField>
+      <InspectorField title="filter time" name="refuse_s">
         <label className={styles.choice}>
           <select
             aria-label="Time before declined resources are offered again"
@@ -50,7 +50,7 @@ export function FrameworkControls({ name }: { name: string }) {
             ))}
           </select>
         </label>
-        <Stepper
+        <NumberStepper
           label="Weight"
           title="A framework with twice the weight gets twice the share"
           value={weight}
@@ -58,7 +58,7 @@ export function FrameworkControls({ name }: { name: string }) {
           max={10}
           onChange={(value) => changeFramework(name, 'the weight', { weight: value })}
         />
-      </Field>
+      </InspectorField>
     </>
   )
 }

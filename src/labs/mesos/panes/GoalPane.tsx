@@ -5,7 +5,7 @@ import type { OpenRun } from '../../../store/opened.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import { answeredBy, useDraft } from '../answer/draft.ts'
 import { checkGoal, isGoalMet } from '../answer/goal.ts'
 import { openAnswers } from '../picture/answers.ts'
@@ -52,7 +52,7 @@ export function GoalPane() {
       <ul>
         {parts.map(({ id, label, status, feedback }) => (
           <li key={id} data-goal-part={id} data-status={status}>
-            <PropertyIcon state={status} />
+            <InvariantStatusIcon state={status} />
             <span>
               <span className="visually-hidden">{STATUS_LABELS[status]}: </span>
               {label}

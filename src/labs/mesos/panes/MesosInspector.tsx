@@ -2,7 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { MesosState } from '../../../protocols/mesos/state.ts'
 import { frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
-import { EmptyInspector, Inspector } from '../../../ui/Inspector.tsx'
+import { EmptyInspector, NodeInspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { ActionBar } from '../ActionBar.tsx'
 import { identitiesOf } from '../identity.ts'
@@ -26,7 +26,7 @@ export function MesosInspector() {
   }
   const focus = frameFocus(opened.frame)
   return (
-    <Inspector
+    <NodeInspector
       address={name}
       tone={world.status(name) === 'up' ? 'plain' : 'down'}
       actions={nodeButtons(String(name), world)}
@@ -35,6 +35,6 @@ export function MesosInspector() {
       {state.role === 'agent' && <AgentFields name={name} state={state} focus={focus} />}
       {state.role === 'framework' && <FrameworkFields name={name} state={state} focus={focus} />}
       {state.role === 'master' && <MasterFields state={state} identities={identitiesOf(world)} />}
-    </Inspector>
+    </NodeInspector>
   )
 }

@@ -16,7 +16,7 @@ import type { MesosMasterState, MesosState } from '../../../protocols/mesos/stat
 import { type FrameFocus, frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { Diff } from '../../../ui/Diff.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
 import { allIdentities, fillOf, type Identity, identitiesOf } from '../identity.ts'
 import { standingsBefore } from '../picture/standings.ts'
 import { usageOf } from '../picture/usage.ts'
@@ -165,7 +165,7 @@ function ShareRow({
         {old === undefined || old === formatResourceShare(dominant) ? (
           <b>{formatResourceShare(dominant)}</b>
         ) : (
-          <Diff before={old} after={formatResourceShare(dominant)} />
+          <ValueDiff before={old} after={formatResourceShare(dominant)} />
         )}
         {weight !== 1 && isWeighted && (
           <>

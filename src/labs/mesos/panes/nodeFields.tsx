@@ -8,9 +8,9 @@ import type {
   MesosMasterState,
 } from '../../../protocols/mesos/state.ts'
 import { type FrameFocus, findFocusedChange } from '../../../scene/focus.ts'
-import { Diff } from '../../../ui/Diff.tsx'
-import { Field } from '../../../ui/Inspector.tsx'
-import { InLayer } from '../../../ui/inLayer.ts'
+import { ValueDiff } from '../../../ui/Diff.tsx'
+import { InspectorField } from '../../../ui/Inspector.tsx'
+import { StackLayerContext } from '../../../ui/inLayer.ts'
 import type { Identity } from '../identity.ts'
 import { cut, decisionWords, executorWords, runningWords, taskCounts } from '../words.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
@@ -25,14 +25,14 @@ export function AgentFields({ name, state, focus }: { name: Address; state: Agen
   )
   return (
     <>
-      <Field title="executors" name="executors">
+      <InspectorField title="executors" name="executors">
         <span className={styles.executors} title={executorWords(state)}>
           {executorWords(state)}
         </span>
-      </Field>
-      <Field title="running" name="tasks">
+      </InspectorField>
+      <InspectorField title="running" name="tasks">
         <Changing before={before ?? ''} after={after ?? ''} />
-      </Field>
+      </InspectorField>
     </>
   )
 }
@@ -49,13 +49,13 @@ export function FrameworkFields({ name, state, focus }: { name: Address; state: 
   const words = (tasks: unknown) => taskCounts(tasks as FrameworkState['tasks'])
   return (
     <>
-      <Field title="tasks" name="tasks">
+      <InspectorField title="tasks" name="tasks">
         <Changing before={words(change?.before ?? state.tasks)} after={words(change?.after ?? state.tasks)} />
-      </Field>
-      <Field title="policy" name="policy">
+      </InspectorField>
+      <InspectorField title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
-      </Field>
-      {!use(InLayer) && <FrameworkControls name={String(name)} />}
+      </InspectorField>
+      {!use(StackLayerContext) && <FrameworkControls name={String(name)} />}
     </>
   )
 }
@@ -72,7 +72,7 @@ export function MasterFields({
   const [last, ...earlier] = state.ledger.toReversed()
   return (
     <>
-      <Field title="last offer" name="ledger">
+      <InspectorField title="last offer" name="ledger">
         <Text>{last === undefined ? 'none' : decisionWords(last, state.allocator)}</Text>
         {last && (
           <button
@@ -85,7 +85,7 @@ export function MasterFields({
             {open ? 'Hide' : 'Details'}
           </button>
         )}
-      </Field>
+      </InspectorField>
       {open && last && (
         <dd ref={showWhole} className={styles.ledger}>
           <Ledger decision={last} allocator={state.allocator} identities={identities} />
@@ -134,7 +134,7 @@ function Changing({ before, after }: { before: string; after: string }) {
   if (before === after) return <Text>{after}</Text>
   return (
     <span className={styles.text} title={after}>
-      <Diff before={cut(before, MOST)} after={cut(after, MOST)} />
+      <ValueDiff before={cut(before, MOST)} after={cut(after, MOST)} />
     </span>
   )
 }

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { AgentMap } from '../agents/AgentMap.tsx'
 import { cellWords } from '../agents/words.ts'
 import type { Moment } from './history.ts'
@@ -10,7 +10,7 @@ import styles from './SharingPage.module.css'
 /** Shows every agent at the playhead's time. */
 export function Agents({ moment, now_s }: { moment: Moment; now_s: number }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const [selected, setSelected] = useState<string>()
   const cell = moment.cells.find(({ name }) => name === selected)
   return (

@@ -1,6 +1,6 @@
 import { useRef } from 'react'
-import { pointIn } from '../../../ui/pointIn.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { getPointerPosition } from '../../../ui/pointIn.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './Areas.module.css'
 import { type History, USES, type Use } from './history.ts'
 import { AGENTS, END_s } from './load.ts'
@@ -22,7 +22,7 @@ export function Areas({
   onGo: (to_s: number) => void
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const { width, height } = size ?? { width: 0, height: 0 }
   const x = (at_s: number) => (Math.min(at_s, END_s) / END_s) * width
   const y = (agents: number) => height - (agents / AGENTS) * height
@@ -38,7 +38,9 @@ export function Areas({
       <div
         ref={box}
         className={styles.plot}
-        onClick={(event) => onGo(Math.min(END_s, Math.max(0, Math.round((pointIn(event).x / width) * END_s))))}
+        onClick={(event) =>
+          onGo(Math.min(END_s, Math.max(0, Math.round((getPointerPosition(event).x / width) * END_s))))
+        }
       >
         {size && (
           <svg width={width} height={height} aria-hidden="true">

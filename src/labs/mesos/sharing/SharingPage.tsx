@@ -1,6 +1,6 @@
 import { PageNarration } from '../../../ui/Narration.tsx'
-import { useAddressState } from '../../../ui/useAddressState.ts'
-import { usePlaying } from '../../../ui/usePlaying.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
+import { useAutoplay } from '../../../ui/usePlaying.ts'
 import type { PageProps } from '../../lab.ts'
 import { Agents } from './Agents.tsx'
 import { Areas } from './Areas.tsx'
@@ -22,9 +22,9 @@ const SECOND_ms = 120
  * remedy recomputes the rest of the run.
  */
 export function SharingPage({ urlState, saveUrlState }: PageProps) {
-  const [{ now_s, tried, applied }, setPlace] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
+  const [{ now_s, tried, applied }, setPlace] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
   const history = useHistory(applied)
-  const [playing, play] = usePlaying(SECOND_ms, () => {
+  const [playing, play] = useAutoplay(SECOND_ms, () => {
     setPlace((old) => ({ ...old, now_s: Math.min(END_s, old.now_s + 1) }))
     return now_s + 1 < END_s
   })

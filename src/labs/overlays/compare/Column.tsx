@@ -1,9 +1,9 @@
 import { ArrowRight } from 'lucide-react'
 import { memo, useRef } from 'react'
 import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
-import { Diff } from '../../../ui/Diff.tsx'
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
-import { useSize } from '../../../ui/useSize.ts'
+import { ValueDiff } from '../../../ui/Diff.tsx'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
+import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './Column.module.css'
 import { countsOf } from './counts.ts'
 import type { Means } from './field.ts'
@@ -25,7 +25,7 @@ export const Column = memo(function Column({
   means: Means | undefined
 }) {
   const frame = useRef<HTMLDivElement>(null)
-  const size = useSize(frame)
+  const size = useElementSize(frame)
   const title = comparedDhtTitle(trip.name)
   const { keyText, introduction, lessonPath, measure, distance } = READINGS[trip.name]
   const [before, after] = [distance(trip, Math.max(0, step - 1)), distance(trip, step)]
@@ -54,11 +54,11 @@ export const Column = memo(function Column({
         )}
       </div>
       <p className={styles.deed} data-aside={step < trip.end || undefined}>
-        {step >= trip.end && <PropertyIcon state={trip.isCorrect ? 'holds' : 'violated'} />}
+        {step >= trip.end && <InvariantStatusIcon state={trip.isCorrect ? 'holds' : 'violated'} />}
         {deedAt(trip, step)}
       </p>
       <p className={styles.measure} data-aside={step >= trip.end || undefined}>
-        {measure} {before === after ? <b>{after}</b> : <Diff before={before} after={after} />}
+        {measure} {before === after ? <b>{after}</b> : <ValueDiff before={before} after={after} />}
       </p>
       <table className={styles.counts}>
         <thead>

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { PageNarration } from '../../../ui/Narration.tsx'
-import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { Column } from './Column.tsx'
 import styles from './ComparePage.module.css'
@@ -18,8 +18,8 @@ const read = (rest: string): Place => readPlace(rest).place
 
 /** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
 export function ComparePage({ urlState, saveUrlState }: PageProps) {
-  const [place, setPlace] = useAddressState(urlState, saveUrlState, read, formatPlace)
-  useAddressFaults(urlState, readPlace)
+  const [place, setPlace] = useUrlState(urlState, saveUrlState, read, formatPlace)
+  useUrlErrorNotice(urlState, readPlace)
   const { nodes, fail, key, from } = place
   const { field, means, share } = useField(nodes, fail)
   const race = useMemo(() => field && raceOf(field, { key, from }), [field, key, from])

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { PlayButton } from '../../../ui/PlayButton.tsx'
 import { StepButtons } from '../../../ui/StepButtons.tsx'
-import { usePlayback } from '../../../ui/usePlayback.ts'
+import { usePagePlayback } from '../../../ui/usePlayback.ts'
 import styles from './HopBar.module.css'
 import { Lanes } from './Lanes.tsx'
 import type { Race } from './race.ts'
@@ -23,7 +23,7 @@ export function HopBar({
 }) {
   const stops = Array.from({ length: race.end + 1 }, (_, i) => i)
   const milestones = stops.filter((stop) => race.runs.some(({ end }) => end === stop))
-  const { moves, playing, goTo } = usePlayback({ stops, milestones, now: step, last: race.end }, REST_ms, onGo)
+  const { moves, playing, goTo } = usePagePlayback({ stops, milestones, now: step, last: race.end }, REST_ms, onGo)
   return (
     <section className={styles.bar} aria-label="Timeline" data-aside>
       <div className={styles.moves}>

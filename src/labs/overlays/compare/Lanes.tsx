@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import styles from './HopBar.module.css'
 import { legsAt, type Race } from './race.ts'
 import { stopAt } from './words.ts'
@@ -10,7 +10,7 @@ const LETTER = 8
 /** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */
 export function Lanes({ race, step }: { race: Race; step: number }) {
   const frame = useRef<HTMLDivElement>(null)
-  const room = (useSize(frame)?.width ?? 0) / race.end
+  const room = (useElementSize(frame)?.width ?? 0) / race.end
   const along = (at: number) => `${(100 * at) / race.end}%`
   return (
     <div className={styles.lanes} ref={frame} aria-hidden="true">

@@ -1,7 +1,7 @@
 import type { SVGProps } from 'react'
 import type { ComparedDhtName } from '../../../experiments/overlays/contenders.ts'
 import { type BezierCurve, curveSection, curveToSvgPath, distance, pointOnCurve } from '../../../scene/geometry.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { Trip } from './race.ts'
 import { prefixSketch } from './sketch/prefix.ts'
 import { ringSketch } from './sketch/ring.ts'
@@ -53,7 +53,7 @@ export function Picture({
 }: {
   trip: Trip
   step: number
-  size: Size
+  size: ElementSize
   isNamed?: boolean
 }) {
   const { shapes, arrows, words, pills } = SKETCHERS[trip.name](trip, step, size, isNamed)

@@ -1,5 +1,5 @@
 import { comparedDhtTitle } from '../../../experiments/overlays/contenders.ts'
-import { TwinTable } from '../../../ui/TwinTable.tsx'
+import { DataTable } from '../../../ui/TwinTable.tsx'
 import { countsOf } from './counts.ts'
 import { MANY, type Means } from './field.ts'
 import type { Race } from './race.ts'
@@ -20,7 +20,7 @@ export function RaceTable({
   const counts = runs.map((trip, i) => countsOf(trip, means?.[i]))
   return (
     <>
-      <TwinTable caption={`This lookup and the mean of ${MANY} lookups`} titles={['Metric', ...titles]}>
+      <DataTable caption={`This lookup and the mean of ${MANY} lookups`} titles={['Metric', ...titles]}>
         {counts[0]?.map(({ id, label }, row) => (
           <tr key={id} data-count={id}>
             <th scope="row">{label}</th>
@@ -31,8 +31,8 @@ export function RaceTable({
             ))}
           </tr>
         ))}
-      </TwinTable>
-      <TwinTable caption="Nodes contacted at each step so far (× marks a crashed node)" titles={['Step', ...titles]}>
+      </DataTable>
+      <DataTable caption="Nodes contacted at each step so far (× marks a crashed node)" titles={['Step', ...titles]}>
         {Array.from({ length: step + 1 }, (_, at) => (
           <tr key={at}>
             <th scope="row">{at}</th>
@@ -47,7 +47,7 @@ export function RaceTable({
             })}
           </tr>
         ))}
-      </TwinTable>
+      </DataTable>
     </>
   )
 }

@@ -5,8 +5,8 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isNumeral } from '../../../protocols/dht/naming.ts'
 import { linkToScenario } from '../../../store/linkToRun.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { Choice } from '../../../ui/Choice.tsx'
-import { MoreActions } from '../../../ui/MoreActions.tsx'
+import { LabeledSelect } from '../../../ui/Choice.tsx'
+import { MoreActionsMenu } from '../../../ui/MoreActions.tsx'
 import { scenarioOf } from './asRun.ts'
 import { Counting } from './Counting.tsx'
 import { LONGEST_NAME, needOf, type Place, withNodes } from './place.ts'
@@ -33,19 +33,19 @@ export function Settings({
   return (
     <div className={styles.settings} data-aside>
       <Button onClick={() => onPlace({ ...place, key: another })}>Look up another key</Button>
-      <Choice
+      <LabeledSelect
         label="Nodes"
         options={SIZE_WORDS}
         value={String(nodes)}
         onChange={(chosen) => onPlace(withNodes(place, Number(chosen)))}
       />
-      <Choice
+      <LabeledSelect
         label="Crashed nodes"
         options={FAILURES as Record<string, string>}
         value={String(place.fail)}
         onChange={(percent) => onPlace({ ...place, fail: Number(percent) })}
       />
-      <MoreActions>
+      <MoreActionsMenu>
         <NameField
           label="From"
           text={place.from}
@@ -69,7 +69,7 @@ export function Settings({
             Step through this lookup in {comparedDhtTitle(trip.name)}
           </Button>
         ))}
-      </MoreActions>
+      </MoreActionsMenu>
       <Counting trips={race?.runs ?? []} />
       {children}
     </div>

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { Picture } from './Picture.tsx'
 import type { Race } from './race.ts'
 
 const MARGIN = 12
 
 /** Draws only Chord's ring and CAN's square, because five diagrams would be too small to tell apart. */
-export function drawSmall({ runs }: Race, step: number, { width, height }: Size): ReactNode {
+export function drawSmall({ runs }: Race, step: number, { width, height }: ElementSize): ReactNode {
   const size = { width: width / 2 - 2 * MARGIN, height: height - 2 * MARGIN }
   return runs.slice(0, 2).map((trip, i) => (
     <g key={trip.name} transform={`translate(${MARGIN + (i * width) / 2} ${MARGIN})`}>

@@ -2,10 +2,10 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/fitText.ts'
 import type { BezierCurve, PixelRect, Point } from '../../../scene/geometry.ts'
 import type { WrappedCurve } from '../../../scene/way.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 
 /** A rectangle, given by its center and its size. */
-export interface Patch extends Size {
+export interface Patch extends ElementSize {
   readonly at: Point
 }
 

@@ -1,10 +1,10 @@
 import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
 import { getOtherOverlayProperties } from '../../../protocols/overlays/properties.ts'
 import { useSession } from '../../../store/session.ts'
-import { Checks } from '../../../ui/Checks.tsx'
+import { InvariantsPane } from '../../../ui/Checks.tsx'
 
 /** Lists the invariants of the current overlay and hides those of the other overlays. */
 export function OverlayChecks() {
   const config = useSession((session) => session.opened?.scenario.config) as OverlayConfig | undefined
-  return config && <Checks hidden={getOtherOverlayProperties(config.overlay)} />
+  return config && <InvariantsPane hidden={getOtherOverlayProperties(config.overlay)} />
 }

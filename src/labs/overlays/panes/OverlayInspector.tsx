@@ -1,11 +1,11 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { useView } from '../../../store/view.ts'
-import { Diff } from '../../../ui/Diff.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
-import { Field, Inspector } from '../../../ui/Inspector.tsx'
-import { NodeId } from '../../../ui/NodeId.tsx'
-import { useNodeTone } from '../../../ui/useNodeTone.ts'
+import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
+import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
 import { NameList } from '../../dht/NameList.tsx'
 import { StoredKeys } from '../../dht/StoredKeys.tsx'
 import { OverlayActions } from '../OverlayActions.tsx'
@@ -31,7 +31,7 @@ const valuesText = (keys: OverlayPeer['keys']): string =>
  */
 export function OverlayInspector() {
   const picture = usePicture()
-  const toneOf = useNodeTone()
+  const toneOf = useNodeChipStyle()
   const isSelected = useView((view) => view.selected !== undefined)
   if (picture === undefined) return null
   const { frame, focusedNode, before, after, focus } = inspected(picture)
@@ -42,7 +42,7 @@ export function OverlayInspector() {
     ([id]) => isSelected || nodesOf(old, id).join() !== nodesOf(now, id).join(),
   )
   return (
-    <Inspector
+    <NodeInspector
       address={focusedNode}
       tone={toneOf(focusedNode)}
       title={`Node ${focusedNode}`}
@@ -50,31 +50,31 @@ export function OverlayInspector() {
       smallScreenActions={<OverlayActions picture={picture} />}
     >
       <NameList />
-      <Field title={is.label} name="position">
+      <InspectorField title={is.label} name="position">
         <span className={styles.place}>
-          {was.text === is.text ? is.text : <Diff before={was.text} after={is.text} />}
+          {was.text === is.text ? is.text : <ValueDiff before={was.text} after={is.text} />}
         </span>
-      </Field>
+      </InspectorField>
       {rows.slice(0, MOST_LINES).map(([id, label]) => (
-        <Field key={id} title={label} name={id} wraps>
+        <InspectorField key={id} title={label} name={id} wraps>
           <Contacts before={nodesOf(old, id)} after={nodesOf(now, id)} />
-        </Field>
+        </InspectorField>
       ))}
       {rows.length > MOST_LINES && (
-        <Field title="and" name="more">
+        <InspectorField title="and" name="more">
           {rows.length - MOST_LINES} more entries
-        </Field>
+        </InspectorField>
       )}
-      <Field title="stored keys" name="keys">
+      <InspectorField title="stored keys" name="keys">
         <StoredKeys id={focusedNode} keys={after.keys} focus={focus} formatTooltip={valuesText} />
-      </Field>
-    </Inspector>
+      </InspectorField>
+    </NodeInspector>
   )
 }
 
 /** Lists the nodes in a routing entry, and highlights the nodes that were added or removed. */
 function Contacts({ before, after }: { before: readonly DhtId[]; after: readonly DhtId[] }) {
-  const toneOf = useNodeTone()
+  const toneOf = useNodeChipStyle()
   const all = [...new Set([...after, ...before])]
   const stays = (id: DhtId) => before.includes(id) && after.includes(id)
   const most = Math.floor(DIGITS / (String(Math.max(...all)).length + 0.5))
@@ -83,7 +83,7 @@ function Contacts({ before, after }: { before: readonly DhtId[]; after: readonly
     <>
       {shown.map((id) =>
         stays(id) ? (
-          <NodeId key={id} address={id} tone={toneOf(id)} />
+          <NodeChip key={id} address={id} tone={toneOf(id)} />
         ) : (
           <span key={id} className={`${pane.changed} ${styles.news}`}>
             {after.includes(id) ? (

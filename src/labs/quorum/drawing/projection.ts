@@ -1,10 +1,10 @@
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { Cast } from '../picture/row.ts'
 
 /** The division of a wide, short stage in presenter mode. It is the same at every step of a run. */
 export interface Projection {
   /** The size of the area for clients and replicas, which starts in the upper left corner. */
-  readonly figure: Size
+  readonly figure: ElementSize
   /**
    * The position of the replies and the explanation of a wrong result. They go below the figure if no client is there.
    */
@@ -26,7 +26,7 @@ const FEW = 4
 /** @param isCompared Whether replicas compare Merkle trees at any time in the run. */
 export function projectionOf(
   { replicas, others, bottom }: Pick<Cast, 'replicas' | 'others' | 'bottom'>,
-  { width, height }: Size,
+  { width, height }: ElementSize,
   zoom: number,
   isCompared: boolean,
 ): Projection | undefined {
@@ -43,6 +43,6 @@ const HEAD = 66
 const EDGE = 32
 
 /** Returns the size of the two Merkle trees beside the figure. */
-export function treesBeside({ figure }: Projection, { width }: Size, zoom: number): Size {
+export function treesBeside({ figure }: Projection, { width }: ElementSize, zoom: number): ElementSize {
   return { width: width - figure.width - EDGE * zoom, height: figure.height - HEAD * zoom }
 }

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { computeQuorumOverlapMatrix } from '../../../protocols/quorum/subsets.ts'
 import { useNotices } from '../../../store/notices.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { ChoiceTable } from './ChoiceTable.tsx'
 import { type Choice, formatChoice, readChoice, SIZES, withSizes } from './choice.ts'
@@ -20,7 +20,7 @@ const readOf = (rest: string) => readChoice(rest).settings
 
 /** A page with sliders for N, W and R that shows the resulting overlap, staleness and availability. */
 export function ExplorePage({ urlState, saveUrlState }: PageProps) {
-  const [choice, change] = useAddressState<Choice>(urlState, saveUrlState, readOf, formatChoice)
+  const [choice, change] = useUrlState<Choice>(urlState, saveUrlState, readOf, formatChoice)
   useEffect(() => {
     const { faults } = readChoice(urlState)
     if (faults.length === 0) return

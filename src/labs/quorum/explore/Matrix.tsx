@@ -1,6 +1,6 @@
 import { type KeyboardEvent, memo, type PointerEvent, useRef } from 'react'
 import { maskToIndices, type QuorumOverlapMatrix } from '../../../protocols/quorum/subsets.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { type Cell, movedCell } from './grid.ts'
 import styles from './Matrix.module.css'
 import { namesText, pairOf, pairText } from './pair.ts'
@@ -32,7 +32,7 @@ export function Matrix({
   onChoose(cell: Cell): void
 }) {
   const box = useRef<HTMLDivElement>(null)
-  const width = useSize(box)?.width || 480
+  const width = useElementSize(box)?.width || 480
   const { writeSets, held, readSets } = sets
   // Dots are no wider than cells, so that the headers line up with their columns.
   const narrow = Math.floor((width - 12) / (n + readSets.length)) - GAP_px

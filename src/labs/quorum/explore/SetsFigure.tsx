@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { outlineOf, runsOf } from '../drawing/setOutlines.ts'
 import { meeting, namesText, pairText, replicaName, type SetPair, shared } from './pair.ts'
 import styles from './SetsFigure.module.css'
@@ -22,7 +22,7 @@ const TINT_SIDE = 0.43
  */
 export function SetsFigure({ n, pair, label }: { n: number; pair: SetPair; label: string }) {
   const box = useRef<HTMLDivElement>(null)
-  const width = useSize(box)?.width || 640
+  const width = useElementSize(box)?.width || 640
   const description = `${label}: write quorum ${namesText(pair.write)}; read quorum ${namesText(pair.read)}. ${pairText(pair)}`
   const isMany = n > MOST_NAMED
   return (

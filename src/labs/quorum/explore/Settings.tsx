@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { Slider } from '../../../ui/Slider.tsx'
+import { ParameterSlider } from '../../../ui/Slider.tsx'
 import box from '../panes/Verdict.module.css'
 import { type Choice, SIZES, withSizes } from './choice.ts'
 import { FIGURES, type Figure, type FigureId, type System } from './figures.ts'
@@ -16,7 +16,7 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
   return (
     <div className={styles.settings}>
       <section aria-label="Quorum sizes">
-        <Slider
+        <ParameterSlider
           letter="N"
           description="replicas"
           min={0}
@@ -25,10 +25,17 @@ export function Settings({ choice, onChange }: { choice: Choice; onChange(choice
           text={String(n)}
           onChange={(at) => set({ n: NS[at] ?? n })}
         />
-        <Slider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
-        <Slider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
-        <Slider letter="k" description="lost disks" min={0} max={w} value={lost} onChange={(to) => set({ lost: to })} />
-        <Slider
+        <ParameterSlider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
+        <ParameterSlider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
+        <ParameterSlider
+          letter="k"
+          description="lost disks"
+          min={0}
+          max={w}
+          value={lost}
+          onChange={(to) => set({ lost: to })}
+        />
+        <ParameterSlider
           letter="p"
           description="failure chance"
           min={0}

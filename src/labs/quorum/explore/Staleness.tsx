@@ -4,7 +4,7 @@ import {
   worstMissProbability,
 } from '../../../protocols/quorum/subsets.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { numberText } from '../../../ui/chart/picture.ts'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import type { System } from './figures.ts'
 import styles from './Staleness.module.css'
 import { DRAWN_PAIRS, type Drawing, useSubsets } from './useSubsets.ts'
@@ -29,7 +29,7 @@ export function Staleness({ system, sets }: { system: System; sets: QuorumOverla
               <td>
                 {sets.stale.toLocaleString('en')} of {pairs.toLocaleString('en')} quorum pairs are stale
               </td>
-              <td>{numberText(sets.stale / pairs)}</td>
+              <td>{formatChartNumber(sets.stale / pairs)}</td>
             </tr>
           )}
           <tr data-way="formula">
@@ -37,7 +37,7 @@ export function Staleness({ system, sets }: { system: System; sets: QuorumOverla
             <td>
               C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
             </td>
-            <td>{numberText(worstMissProbability(n, w, r, lost))}</td>
+            <td>{formatChartNumber(worstMissProbability(n, w, r, lost))}</td>
           </tr>
           <tr data-way="drawn">
             <th scope="row">Simulation</th>
@@ -45,19 +45,20 @@ export function Staleness({ system, sets }: { system: System; sets: QuorumOverla
               {PAIRS} random quorum pairs
               {summary && (
                 <small>
-                  95% interval: {numberText(summary.simulatedLow ?? 0)} to {numberText(summary.simulatedHigh ?? 0)}
+                  95% interval: {formatChartNumber(summary.simulatedLow ?? 0)} to{' '}
+                  {formatChartNumber(summary.simulatedHigh ?? 0)}
                 </small>
               )}
             </td>
-            <td>{summary ? numberText(summary.simulated ?? 0) : '–'}</td>
+            <td>{summary ? formatChartNumber(summary.simulated ?? 0) : '–'}</td>
           </tr>
           <tr data-way="stepwise">
             <th scope="row">Stepwise</th>
             <td>
               Simulates adding one replica at a time to the read quorum, with {PAIRS} samples per replica
-              {summary && <small>95% interval: ± {numberText(1.96 * (summary.stepwiseError ?? 0))}</small>}
+              {summary && <small>95% interval: ± {formatChartNumber(1.96 * (summary.stepwiseError ?? 0))}</small>}
             </td>
-            <td>{summary ? numberText(summary.stepwise ?? 0) : '–'}</td>
+            <td>{summary ? formatChartNumber(summary.stepwise ?? 0) : '–'}</td>
           </tr>
           {lost > 0 && (
             <tr data-way="mean">
@@ -66,7 +67,7 @@ export function Staleness({ system, sets }: { system: System; sets: QuorumOverla
                 Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
                 every lost disk is in the write quorum.
               </td>
-              <td>{numberText(meanMissProbability(n, w, r, lost))}</td>
+              <td>{formatChartNumber(meanMissProbability(n, w, r, lost))}</td>
             </tr>
           )}
         </tbody>
@@ -95,5 +96,5 @@ function statusText(drawing: Drawing): string {
   if (drawing.state !== 'done') return ''
   const { simulated = 0, simulatedLow = 0, simulatedHigh = 0, probability = 0 } = drawing.summary
   const isIn = probability >= simulatedLow && probability <= simulatedHigh
-  return `The simulation gives ${numberText(simulated)}. The formula’s result is ${isIn ? 'within' : 'outside'} the simulation’s 95% confidence interval.`
+  return `The simulation gives ${formatChartNumber(simulated)}. The formula’s result is ${isIn ? 'within' : 'outside'} the simulation’s 95% confidence interval.`
 }

@@ -1,7 +1,7 @@
 import { binomialAtLeast } from '../../../experiments/quorum/exponential.ts'
 import { meanTimeOfKthReply } from '../../../experiments/quorum/orderStatistics.ts'
 import { toleratedFailures, worstMissProbability } from '../../../protocols/quorum/subsets.ts'
-import { numberText } from '../../../ui/chart/picture.ts'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
 
 /** The parameters of the quorum system on the Explore page. */
 export interface System {
@@ -83,7 +83,7 @@ export const FIGURES = [
     meaning:
       'The fraction of all operations that one replica serves: (W + R) / 2N. This assumes random quorums and equally many reads and writes.',
     of: ({ n, w, r }) => (w + r) / (2 * n),
-    text: (value) => numberText(Number(value.toPrecision(3))),
+    text: (value) => formatChartNumber(Number(value.toPrecision(3))),
   },
   {
     id: 'putWaits',
@@ -134,14 +134,14 @@ function waitText(value: number): string {
 /** Formats a probability compactly: `33.3%`, `1.88e-6`, `0%`. */
 export function chanceText(probability: number): string {
   if (probability === 0 || probability === 1) return `${100 * probability}%`
-  if (probability < 0.001) return numberText(Number(probability.toPrecision(3)))
+  if (probability < 0.001) return formatChartNumber(Number(probability.toPrecision(3)))
   return `${Number((100 * probability).toPrecision(3))}%`
 }
 
 /** Formats the availability with three digits after the leading nines: `99.9702%`. */
 function availabilityText(unavailability: number): string {
   if (unavailability === 0) return '100%'
-  if (unavailability < 1e-9) return `1 − ${numberText(Number(unavailability.toPrecision(3)))}`
+  if (unavailability < 1e-9) return `1 − ${formatChartNumber(Number(unavailability.toPrecision(3)))}`
   return `${(100 * (1 - unavailability)).toFixed(Math.max(1, Math.ceil(-Math.log10(unavailability))))}%`
 }
 

@@ -4,7 +4,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { formatReplyProgress } from '../../../protocols/quorum/words.ts'
-import { Diff } from '../../../ui/Diff.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
 import { messagesOf } from '../picture/operationMessages.ts'
 import type { Shown, ShownGet, ShownPut } from '../picture/shown.ts'
 import { missedBy } from '../picture/staleness.ts'
@@ -60,7 +60,7 @@ function OfGet({
         ) : missed ? (
           <b className={styles.stale}>{cut(best, 12)}, stale</b>
         ) : isNews ? (
-          <Diff before={cut(before, 12)} after={cut(best, 12)} />
+          <ValueDiff before={cut(before, 12)} after={cut(best, 12)} />
         ) : (
           <b>{cut(outcome, 16)}</b>
         )

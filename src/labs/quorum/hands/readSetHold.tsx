@@ -9,8 +9,8 @@ import {
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/geometry.ts'
 import { startDrag } from '../../../store/hand.ts'
-import { GhostLine, GhostRing } from '../../../ui/hands/Ghost.tsx'
-import type { Hold } from '../../../ui/hands/hold.ts'
+import { DragGhostLine, DragGhostRing } from '../../../ui/hands/Ghost.tsx'
+import type { DragBehavior } from '../../../ui/hands/hold.ts'
 import type { MenuItem } from '../../../ui/Menu.tsx'
 import type { StageLayout } from '../drawing/layout.ts'
 import { outlineOf } from '../drawing/setOutlines.ts'
@@ -38,7 +38,7 @@ export function readSetHold(
   { get, put }: Shown,
   replicas: readonly QuorumNodeName[],
   layout: StageLayout,
-): Hold<readonly QuorumNodeName[]> | undefined {
+): DragBehavior<readonly QuorumNodeName[]> | undefined {
   const row = layout.row.filter((name) => replicas.includes(name))
   const start = row.filter((name) => readSet(get).includes(name))
   if (get === undefined || start.length < get.need || start.length === row.length) return undefined
@@ -55,9 +55,9 @@ export function readSetHold(
       const outline = layout.dense ? undefined : outlineOf('read', layout.row.map(at), isMember, layout)
       const ghost = (
         <>
-          {outline && <GhostLine path={outline.path} zoom={zoom} />}
+          {outline && <DragGhostLine path={outline.path} zoom={zoom} />}
           {set.map((name) => (
-            <GhostRing key={name} at={at(name)} width={2 * radius + 8 * zoom} zoom={zoom} />
+            <DragGhostRing key={name} at={at(name)} width={2 * radius + 8 * zoom} zoom={zoom} />
           ))}
         </>
       )

@@ -6,10 +6,10 @@ import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import type { OpenRun } from '../../../store/opened.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
-import { textWidth } from '../../../ui/timeline/measureText.ts'
-import { useFonts } from '../../../ui/timeline/useFonts.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
+import { measureTextWidth } from '../../../ui/timeline/measureText.ts'
+import { useFontsLoaded } from '../../../ui/timeline/useFonts.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { messagesOf } from '../picture/operationMessages.ts'
 import { shownOf } from '../picture/shown.ts'
 import { cut } from '../words.ts'
@@ -53,7 +53,7 @@ function Histories({ opened }: { opened: OpenRun }) {
               aria-pressed={one === key}
               onClick={() => setChosen(one === chosen ? undefined : one)}
             >
-              <PropertyIcon state={stateOf(verdictOf(recording, one, cursor))} />
+              <InvariantStatusIcon state={stateOf(verdictOf(recording, one, cursor))} />
               {cut(one, 12)}
             </button>
           ))}
@@ -82,14 +82,14 @@ function OfKey({ opened, historyKey: key }: { opened: OpenRun; historyKey: strin
   const selected = selection?.of === scenario ? selection.id : undefined
   const point = usePointing(opened)
   const box = useRef<HTMLDivElement>(null)
-  const available = Math.max(0, (useSize(box)?.width ?? 0) - NAMES)
-  const fontsReady = useFonts()
+  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - NAMES)
+  const fontsReady = useFontsLoaded()
   const all = useMemo(() => (length < 0 ? [] : operationsOf(recording, key)), [recording, length, key])
   const verdict = verdictOf(recording, key, cursor)
   const fit = maxIntervalsInWidth(available)
   const drawn = useMemo(() => drawnOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
   const layout = useMemo(
-    () => historyLayout(drawn, available, (words) => textWidth(words, FONT, fontsReady) + AROUND),
+    () => historyLayout(drawn, available, (words) => measureTextWidth(words, FONT, fontsReady) + AROUND),
     [drawn, available, fontsReady],
   )
   const marks = historyMarks(drawn, layout, verdict, cursor, (one, standing) => intervalText(one, standing, recording))
@@ -143,7 +143,7 @@ function Verdict({ verdict, operations }: { verdict: KeyVerdict; operations: rea
   return (
     <div className={styles.verdict} data-linearizable={String(verdict.linearizable)}>
       <h2>
-        <PropertyIcon state={stateOf(verdict)} />
+        <InvariantStatusIcon state={stateOf(verdict)} />
         {verdict.linearizable === null ? 'Undecided' : verdict.linearizable ? 'Linearizable' : 'Not linearizable'}{' '}
         {verdict.linearizable === false && (
           <span>

@@ -1,10 +1,10 @@
 import { useMemo, useRef, useState } from 'react'
 import { maxIntervalsInWidth } from '../../../scene/intervals.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
-import { textWidth } from '../../../ui/timeline/measureText.ts'
-import { useFonts } from '../../../ui/timeline/useFonts.ts'
-import { useSize } from '../../../ui/useSize.ts'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
+import { measureTextWidth } from '../../../ui/timeline/measureText.ts'
+import { useFontsLoaded } from '../../../ui/timeline/useFonts.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import { cut } from '../words.ts'
 import { HistoryFigure, NAMES } from './HistoryFigure.tsx'
 import styles from './HistoryPage.module.css'
@@ -82,7 +82,7 @@ function Verdict({ name, count, histories }: { name: string; count: number; hist
   return (
     <section className={styles.verdict} data-linearizable={String(first)} aria-live="polite">
       <h2>
-        <PropertyIcon state={first === null ? 'pending' : first ? 'holds' : 'violated'} />
+        <InvariantStatusIcon state={first === null ? 'pending' : first ? 'holds' : 'violated'} />
         {first === null ? 'Undecided' : first ? 'Linearizable' : 'Not linearizable'}
       </h2>
       <p>
@@ -107,13 +107,13 @@ function OfKey({ history }: { history: KeyHistory }) {
   const [at, goTo] = useState(broken)
   const [selected, select] = useState<number>()
   const box = useRef<HTMLDivElement>(null)
-  const available = Math.max(0, (useSize(box)?.width ?? 0) - NAMES)
-  const fontsReady = useFonts()
+  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - NAMES)
+  const fontsReady = useFontsLoaded()
   const marks = useMemo(() => {
     const near = drawnOperations(operations, verdict, operations[at]?.call ?? 0, maxIntervalsInWidth(available))
     const ids = new Set(near.map(({ id }) => id))
     const drawn = operations.filter(({ id }) => ids.has(id))
-    const layout = historyLayout(drawn, available, (words) => textWidth(words, FONT, fontsReady) + AROUND)
+    const layout = historyLayout(drawn, available, (words) => measureTextWidth(words, FONT, fontsReady) + AROUND)
     return ownMarks(drawn, layout, verdict)
   }, [operations, verdict, at, available, fontsReady])
   const listed = new Set(verdict.linearizable === false ? verdict.violation : [])

@@ -2,7 +2,7 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import { formatQuorumMessage, type QuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useView } from '../../../store/view.ts'
-import { useStepNumber } from '../../../ui/useStepNumber.ts'
+import { useStepNumberFormatter } from '../../../ui/useStepNumber.ts'
 import { cut } from '../words.ts'
 import styles from './OperationMessages.module.css'
 
@@ -70,7 +70,7 @@ function End({ record: { endStep, lost } }: { record: MessageRecord }) {
 
 /** A button that moves the player to a step. */
 export function ToStep({ step, what }: { step: number; what: string }) {
-  const number = useStepNumber()(step)
+  const number = useStepNumberFormatter()(step)
   return (
     <button
       type="button"

@@ -1,5 +1,5 @@
 import { getMerkleLevel } from '../../../protocols/quorum/sync/merkle.ts'
-import { TwinTable } from '../../../ui/TwinTable.tsx'
+import { DataTable } from '../../../ui/TwinTable.tsx'
 import type { ShownComparison } from './comparison.ts'
 import { treeMarks } from './treeMarks.ts'
 import { fullText, spentText } from './words.ts'
@@ -18,7 +18,7 @@ export function ComparisonTable({ shown }: { shown: ShownComparison }) {
     (a, b) => getMerkleLevel(a.path) - getMerkleLevel(b.path) || (a.path < b.path ? -1 : 1),
   )
   return (
-    <TwinTable
+    <DataTable
       caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${spentText(shown)}, ${fullText(shown)}`}
       titles={['Tree node', shown.by, shown.other, 'Result', 'Keys']}
     >
@@ -36,6 +36,6 @@ export function ComparisonTable({ shown }: { shown: ShownComparison }) {
           </td>
         </tr>
       ))}
-    </TwinTable>
+    </DataTable>
   )
 }

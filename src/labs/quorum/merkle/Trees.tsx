@@ -1,5 +1,5 @@
 import { formatSvgPoint } from '../../../scene/geometry.ts'
-import { NodeId } from '../../../ui/NodeId.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
 import type { ShownComparison } from './comparison.ts'
 import styles from './Trees.module.css'
 import { type TreeNode, treeMarks } from './treeMarks.ts'
@@ -25,11 +25,11 @@ export function Trees({
   return (
     <figure className={styles.trees} data-comparison={`${shown.by} ${shown.other}`}>
       <figcaption className={styles.head}>
-        <NodeId address={shown.by} tone="plain" />
+        <NodeChip address={shown.by} tone="plain" />
         <span className={styles.cost}>
           <b>{spentText(shown)}</b>, {fullText(shown)}
         </span>
-        <NodeId address={shown.other} tone="plain" />
+        <NodeChip address={shown.other} tone="plain" />
       </figcaption>
       <svg width={width} height={height} viewBox={`0 0 ${wide} ${high}`} aria-hidden="true">
         {trees.map(({ nodes, edges }, side) => (

@@ -1,4 +1,4 @@
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { ShownComparison } from './comparison.ts'
 
 /** The position of the two Merkle trees on the stage, in pixels. */
@@ -40,7 +40,7 @@ const HEIGHT = { beside: 176, low: 116, lowBelow: 480, above: 114, head: 30 } as
  */
 export function treesPlace(
   shown: ShownComparison,
-  { width, height }: Size,
+  { width, height }: ElementSize,
   foot: number,
   { zoom, presenting, asTabs }: Mode,
 ): TreesPlace | undefined {

@@ -1,9 +1,9 @@
-import { Checks } from '../../../ui/Checks.tsx'
+import { InvariantsPane } from '../../../ui/Checks.tsx'
 import { violationText } from '../picture/violationText.ts'
 
 /** The History pane explains violations of these invariants. */
 const EXPLAINED_BY = { Linearizable: 'History', FreshReads: 'History' } as const
 
 export function QuorumChecks() {
-  return <Checks formatViolation={violationText} explainedBy={EXPLAINED_BY} />
+  return <InvariantsPane formatViolation={violationText} explainedBy={EXPLAINED_BY} />
 }

@@ -15,9 +15,9 @@ import { formatQuorumCount, formatReplyProgress } from '../../../protocols/quoru
 import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/focus.ts'
 import { useSession } from '../../../store/session.ts'
 import { useView } from '../../../store/view.ts'
-import { Diff } from '../../../ui/Diff.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
 import pane from '../../../ui/Inspector.module.css'
-import { EmptyInspector, Field, Inspector } from '../../../ui/Inspector.tsx'
+import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { ActionBar } from '../ActionBar.tsx'
 import { Answers } from '../figure/Answers.tsx'
@@ -43,7 +43,7 @@ export function QuorumInspector() {
   const focus = frameFocus(frame)
   const config = opened.scenario.config as QuorumConfig
   return (
-    <Inspector
+    <NodeInspector
       address={name}
       tone={frame.status(name) === 'up' ? 'plain' : 'down'}
       title={state.role === 'replica' ? 'Replica' : 'Client'}
@@ -61,7 +61,7 @@ export function QuorumInspector() {
       ) : (
         <Client state={state} frame={frame} />
       )}
-    </Inspector>
+    </NodeInspector>
   )
 }
 
@@ -91,52 +91,52 @@ function Replica({ name, state, focus }: { name: QuorumNodeName; state: QuorumRe
       {listed.map((key) => {
         const copy = after[key] as ReplicaValue
         return (
-          <Field key={key} title={`Key ${cut(key, 8)}`} name={`copy ${key}`}>
+          <InspectorField key={key} title={`Key ${cut(key, 8)}`} name={`copy ${key}`}>
             {isChanged(key) ? (
-              <Diff before={cut(formatReplicaValue(before[key]), 10)} after={cut(formatReplicaValue(copy), 14)} />
+              <ValueDiff before={cut(formatReplicaValue(before[key]), 10)} after={cut(formatReplicaValue(copy), 14)} />
             ) : (
               <>
                 <b>{cut(formatReplicaValue(copy), 14)}</b>
                 <small className={pane.none}>{versionText(copy.version)}</small>
               </>
             )}
-          </Field>
+          </InspectorField>
         )
       })}
       {keys.length > MOST && (
-        <Field title="" name="more">
+        <InspectorField title="" name="more">
           <span className={pane.none}>and {formatQuorumCount(keys.length - MOST, 'more key')}</span>
-        </Field>
+        </InspectorField>
       )}
       {keys.length === 0 && (
-        <Field title="Stored keys" name="copies">
+        <InspectorField title="Stored keys" name="copies">
           <span className={pane.none}>none</span>
-        </Field>
+        </InspectorField>
       )}
       {listed.flatMap((key) =>
         (after[key] as ReplicaValue).siblings === undefined
           ? []
           : listVersions(after[key]).map(({ value, version }) => (
-              <Field key={`${key} ${version.writer} ${version.seq}`} title="" name={`sibling ${value}`}>
+              <InspectorField key={`${key} ${version.writer} ${version.seq}`} title="" name={`sibling ${value}`}>
                 <b>{cut(value, 14)}</b>
                 <small className={pane.none}>{versionText(version)}</small>
-              </Field>
+              </InspectorField>
             )),
       )}
       {state.hints.slice(0, MOST).map(({ home, key, copy, tries }) => (
-        <Field key={`${home} ${key}`} title={`Hint for ${cut(home, 6)}`} name={`hint ${home}`}>
+        <InspectorField key={`${home} ${key}`} title={`Hint for ${cut(home, 6)}`} name={`hint ${home}`}>
           <b>
             {cut(key, 8)}: {cut(formatReplicaValue(copy), 10)}
           </b>
           <small className={pane.none}>
             {tries === 0 ? 'not sent yet' : `sent ${formatQuorumCount(tries, 'time')}`}
           </small>
-        </Field>
+        </InspectorField>
       ))}
       {state.refusing > 0 && (
-        <Field title="Will refuse" name="refusing">
+        <InspectorField title="Will refuse" name="refusing">
           <span>its next {state.refusing === 1 ? 'write' : formatQuorumCount(state.refusing, 'write')}</span>
-        </Field>
+        </InspectorField>
       )}
     </>
   )
@@ -147,19 +147,19 @@ function Client({ state, frame }: { state: QuorumClientState; frame: Frame<unkno
   return (
     <>
       {listed.map((one) => (
-        <Field key={one.id} title={`${one.do}(${cut(one.key, 7)})`} name={`operation ${one.id}`}>
+        <InspectorField key={one.id} title={`${one.do}(${cut(one.key, 7)})`} name={`operation ${one.id}`}>
           <Outcome one={one} frame={frame} />
-        </Field>
+        </InspectorField>
       ))}
       {listed.length === 0 && (
-        <Field title="Operations" name="operations">
+        <InspectorField title="Operations" name="operations">
           <span className={pane.none}>none</span>
-        </Field>
+        </InspectorField>
       )}
       {state.skew_us !== 0 && (
-        <Field title="Clock" name="clock">
+        <InspectorField title="Clock" name="clock">
           {Math.abs(state.skew_us) / 1000} ms {state.skew_us > 0 ? 'ahead' : 'behind'}
-        </Field>
+        </InspectorField>
       )}
     </>
   )

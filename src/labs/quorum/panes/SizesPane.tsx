@@ -6,8 +6,8 @@ import { usePlayer } from '../../../store/player.ts'
 import { useSession } from '../../../store/session.ts'
 import { CompareSideContext } from '../../../store/versus/side.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { Slider } from '../../../ui/Slider.tsx'
-import { useMedia } from '../../../ui/timeline/useMedia.ts'
+import { ParameterSlider } from '../../../ui/Slider.tsx'
+import { useMediaQuery } from '../../../ui/timeline/useMedia.ts'
 import { LOW_SCREEN } from '../drawing/layout.ts'
 import { editSizes } from '../editSizes.ts'
 import { conditionsOf } from '../picture/chances.ts'
@@ -25,7 +25,7 @@ import box from './Verdict.module.css'
  */
 export function SizesPane() {
   const opened = useSession((session) => session.opened)
-  const isLow = useMedia(LOW_SCREEN)
+  const isLow = useMediaQuery(LOW_SCREEN)
   const isCompared = use(CompareSideContext) !== undefined
   if (opened === undefined) return null
   const { scenario, frame } = opened
@@ -47,7 +47,7 @@ export function SizesPane() {
           Back to the overview
         </Button>
       )}
-      <Slider letter="N" description="replicas" value={n} max={most} onChange={(to) => editSizes({ n: to })} />
+      <ParameterSlider letter="N" description="replicas" value={n} max={most} onChange={(to) => editSizes({ n: to })} />
       {scheme === 'leader' ? <Followers config={config} /> : <Quorums config={config} />}
       {trouble ? (
         <p className={`${box.verdict} ${box.apart} ${styles.reason}`} data-trouble={trouble.kind}>
@@ -72,8 +72,14 @@ export function SizesPane() {
 function Quorums({ config: { n, w, r } }: { config: QuorumConfig }) {
   return (
     <>
-      <Slider letter="W" description="write quorum" value={w} max={n} onChange={(to) => editSizes({ w: to })} />
-      <Slider letter="R" description="read quorum" value={r} max={n} onChange={(to) => editSizes({ r: to })} />
+      <ParameterSlider
+        letter="W"
+        description="write quorum"
+        value={w}
+        max={n}
+        onChange={(to) => editSizes({ w: to })}
+      />
+      <ParameterSlider letter="R" description="read quorum" value={r} max={n} onChange={(to) => editSizes({ r: to })} />
     </>
   )
 }
@@ -81,7 +87,7 @@ function Quorums({ config: { n, w, r } }: { config: QuorumConfig }) {
 /** A leader waits for follower acks instead of quorums. */
 function Followers({ config }: { config: QuorumConfig }) {
   return (
-    <Slider
+    <ParameterSlider
       letter="F"
       description="follower acks"
       min={0}

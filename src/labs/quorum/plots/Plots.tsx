@@ -1,6 +1,6 @@
 import type { NetworkConfig } from '../../../engine/network/network.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { Chart } from '../../../ui/chart/Chart.tsx'
+import { InteractiveChart } from '../../../ui/chart/Chart.tsx'
 import { legsOf, measuredElsewhere } from './delays.ts'
 import styles from './Plots.module.css'
 import { answeredPicture, freshPicture } from './pictures.ts'
@@ -21,13 +21,13 @@ export function Plots({ config, network }: { config: QuorumConfig; network: Netw
           <figcaption>
             <b>Reads done</b> within t ms
           </figcaption>
-          <Chart chart={answeredPicture(drawn)} height={HEIGHT_px} small />
+          <InteractiveChart chart={answeredPicture(drawn)} height={HEIGHT_px} small />
         </figure>
         <figure>
           <figcaption>
             <b>Fresh reads</b> t ms after a write
           </figcaption>
-          <Chart chart={freshPicture(drawn)} height={HEIGHT_px} small />
+          <InteractiveChart chart={freshPicture(drawn)} height={HEIGHT_px} small />
         </figure>
       </div>
       <p className={styles.note}>

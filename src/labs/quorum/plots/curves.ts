@@ -1,7 +1,7 @@
 import type { WarsLegLatencies } from '../../../experiments/quorum/fits.ts'
 import { type QuorumSystemSizes, simulateWars } from '../../../experiments/quorum/wars.ts'
 import type { EmpiricalDistribution } from '../../../experiments/sample.ts'
-import type { Point } from '../../../ui/chart/picture.ts'
+import type { ChartPoint } from '../../../ui/chart/picture.ts'
 
 /** The quorum sizes and delays to simulate. */
 export interface PlotsAsked extends QuorumSystemSizes {
@@ -9,7 +9,7 @@ export interface PlotsAsked extends QuorumSystemSizes {
 }
 
 /** The fraction of gets as a function of time in milliseconds, up to the end of the axis. */
-export type CurvePoints = readonly Point[]
+export type CurvePoints = readonly ChartPoint[]
 
 /** The simulated curves for read latency (`answered`) and freshness (`fresh`). */
 export interface PlotCurves {
@@ -85,13 +85,13 @@ function endOf(samples: readonly EmpiricalDistribution[], share: number): number
  * vertical step.
  */
 function pointsOf(sample: EmpiricalDistribution, end_ms: number): CurvePoints {
-  const points: Point[] = [[0, sample.fractionAtMost(0)]]
+  const points: ChartPoint[] = [[0, sample.fractionAtMost(0)]]
   for (let i = 1; i <= POINTS; i++) {
     const x = sample.percentile(i / POINTS)
     if (x > 0 && x <= end_ms) points.push([x, i / POINTS])
   }
   // Add a point so that each step starts at the curve's previous height.
-  const upright = points.flatMap((point, i): Point[] => {
+  const upright = points.flatMap((point, i): ChartPoint[] => {
     const before = points[i - 1]
     const next = points[i + 1]
     const begins = before !== undefined && next !== undefined && next[0] === point[0] && before[0] !== point[0]

@@ -1,4 +1,4 @@
-import type { ChartAxis, Curve, Picture } from '../../../ui/chart/picture.ts'
+import type { ChartAxis, ChartCurve, ChartModel } from '../../../ui/chart/picture.ts'
 import type { CurvePoints } from './curves.ts'
 import type { Drawn } from './useCurves.ts'
 
@@ -16,7 +16,7 @@ const time = (end_ms: number | undefined): ChartAxis => ({
  * Returns the chart of the fraction of gets that have R responses within time t. It has only axes until a result
  * exists.
  */
-export function answeredPicture(drawn: Drawn | undefined): Picture {
+export function answeredPicture(drawn: Drawn | undefined): ChartModel {
   const { answered } = drawn?.curves ?? {}
   const chosen = drawn?.asked.r
   const byR = answered?.byR ?? []
@@ -24,7 +24,7 @@ export function answeredPicture(drawn: Drawn | undefined): Picture {
   // If all responses take exactly the same time, every R gives the same curve, so duplicates are removed.
   const others = byR.filter(({ r, points }) => r !== chosen && !sameCurve(points, own?.points))
   const isAlone = byR.length > 1 && others.length === 0
-  const curves: Curve[] = others.map(({ r, points }, i) => ({
+  const curves: ChartCurve[] = others.map(({ r, points }, i) => ({
     ...beside,
     name: `R = ${r}`,
     points,
@@ -46,21 +46,21 @@ export function answeredPicture(drawn: Drawn | undefined): Picture {
  * Returns the chart of the fraction of gets that are fresh when they start at time t after a put returned. It has only
  * axes until a result exists.
  */
-export function freshPicture(drawn: Drawn | undefined): Picture {
+export function freshPicture(drawn: Drawn | undefined): ChartModel {
   const title = 'Fresh reads t ms after a write'
   const { fresh } = drawn?.curves ?? {}
   if (drawn === undefined || fresh === undefined) return { title, x: time(undefined), y: SHARE, curves: [] }
   const { n, w, r } = drawn.asked
   const sizes = w === r ? `W = R = ${w}` : `W = ${w}, R = ${r}`
   const { end_ms } = fresh
-  const own: Curve = {
+  const own: ChartCurve = {
     ...now,
     // With constant delays, every write has arrived before the first ack, unless a write is lost.
     name: w + r > n ? `${sizes}, always` : isAlways(fresh.chosen) ? 'if no write is lost' : sizes,
     points: fresh.chosen,
   }
   const isLeast = sameCurve(fresh.least, fresh.chosen)
-  const least: Curve = {
+  const least: ChartCurve = {
     ...beside,
     name: 'W = R = 1',
     points: fresh.least,

@@ -1,4 +1,4 @@
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import styles from './RuleVerdict.module.css'
 
 /** A rule with the chosen numbers filled in, and whether it holds. */
@@ -7,7 +7,7 @@ export function RuleVerdict({ id, inequality, holds }: { id: string; inequality:
     <p className={styles.verdict} data-rule={id} data-holds={holds}>
       <b>{inequality}</b>
       <span>
-        <PropertyIcon state={holds ? 'holds' : 'violated'} />
+        <InvariantStatusIcon state={holds ? 'holds' : 'violated'} />
         {holds ? 'holds' : 'does not hold'}
       </span>
     </p>

@@ -1,5 +1,5 @@
 import { type ReactNode, useId, useRef } from 'react'
-import { type Size, useSize } from '../../../ui/useSize.ts'
+import { type ElementSize, useElementSize } from '../../../ui/useSize.ts'
 import { replicaName } from '../explore/pair.ts'
 import { centerOf, layOutWorstCase, type Rect, type WorstCaseLayout } from './layout.ts'
 import { formatFigureLabel } from './text.ts'
@@ -9,7 +9,7 @@ import { KEY, NEW_VALUE, OLD_VALUE, type QuorumSizes, worstCase } from './worstC
 /** A completed write, and the read that shares the fewest replicas with it. */
 export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
   const box = useRef<HTMLDivElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   return (
     <div ref={box} className={styles.figure} data-figure="">
       {size && <Drawing sizes={sizes} size={size} />}
@@ -17,7 +17,7 @@ export function WorstCaseFigure({ sizes }: { sizes: QuorumSizes }) {
   )
 }
 
-function Drawing({ sizes, size }: { sizes: QuorumSizes; size: Size }) {
+function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
   const marker = useId()
   const { write, read, overlap, isStale, result } = worstCase(sizes)
   const layout = layOutWorstCase(sizes, size)

@@ -1,4 +1,4 @@
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
 export interface Rect {
@@ -40,7 +40,7 @@ const clamp = (value: number, min: number, max: number) => Math.max(min, Math.mi
 
 export const centerOf = ({ x, width }: Rect): number => x + width / 2
 
-export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Size): WorstCaseLayout {
+export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: ElementSize): WorstCaseLayout {
   const pitch = Math.min(MAX_PITCH, (width - 4) / n)
   const left = (width - n * pitch) / 2
   const hasTwoLines = width < 2 * CLIENT_WIDTH + CLIENT_GAP

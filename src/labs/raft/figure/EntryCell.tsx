@@ -2,7 +2,7 @@ import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
 import { formatRaftCommand } from '../../../protocols/raft/words.ts'
 import { estimateTextWidth, fitText } from '../../../scene/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../scene/geometry.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { membersWords } from '../picture/words.ts'
 import styles from './figure.module.css'
 
@@ -15,7 +15,7 @@ export function EntryCell({
   y,
   width,
   height,
-}: Point & Size & { entry: RaftLogEntry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
+}: Point & ElementSize & { entry: RaftLogEntry; is: 'committed' | 'open' | 'deleted'; isNew?: boolean }) {
   const whole = formatRaftCommand(command)
   const band = 11 + 8 * String(term).length
   const isBeside = width >= 66

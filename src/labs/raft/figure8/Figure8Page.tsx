@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
 import { loadBuiltInScenario } from '../../../store/builtIn.ts'
 import { useNotices } from '../../../store/notices.ts'
-import { Segments } from '../../../ui/Segments.tsx'
-import { Sheet } from '../../../ui/sheet/Sheet.tsx'
-import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { SegmentedControl } from '../../../ui/Segments.tsx'
+import { CalculatorPage } from '../../../ui/sheet/Sheet.tsx'
+import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import { useStepKeys } from '../../../ui/useStepKeys.ts'
 import type { PageProps } from '../../lab.ts'
 import { formatPlace, LINES, PARTS, type Part, readAddress, readPlace } from './address.ts'
@@ -18,8 +18,8 @@ import { sentenceOf } from './words.ts'
 
 /** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
 export function Figure8Page({ urlState, saveUrlState }: PageProps) {
-  const [place, change] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
-  useAddressFaults(urlState, readAddress)
+  const [place, change] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
+  useUrlErrorNotice(urlState, readAddress)
   const goTo = (part: Part) => () => change((old) => ({ ...old, part }))
   const [back, forward] = [-1, 1].map((by) => PARTS[PARTS.indexOf(place.part) + by]).map((part) => part && goTo(part))
   useStepKeys({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
@@ -30,7 +30,7 @@ export function Figure8Page({ urlState, saveUrlState }: PageProps) {
   const chosen = panelOf(story, place.part)
   const outcomes = <Outcomes stories={stories} place={place} />
   return (
-    <Sheet
+    <CalculatorPage
       title="Figure 8 of the Raft paper"
       sentence={sentenceOf(story, chosen)}
       nodes={chosen.rows.map(({ name }) => name)}
@@ -62,7 +62,7 @@ export function Figure8Page({ urlState, saveUrlState }: PageProps) {
       tools={
         <div className={styles.switch}>
           Commit only current-term entries
-          <Segments
+          <SegmentedControl
             label="Current-term rule"
             options={LINES}
             value={place.line}

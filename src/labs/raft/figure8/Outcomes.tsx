@@ -1,4 +1,4 @@
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
 import type { Place } from './address.ts'
 import styles from './Outcomes.module.css'
 import { panelOf } from './picture.ts'
@@ -46,7 +46,7 @@ export function Outcomes({ stories, place }: { stories: Stories; place: Place })
                       data-lost={panel.isLost}
                       aria-current={line === place.line && ending === place.part}
                     >
-                      <PropertyIcon state={panel.isLost ? 'violated' : 'holds'} />
+                      <InvariantStatusIcon state={panel.isLost ? 'violated' : 'holds'} />
                       <b>{fateOf(panel)}</b> <span>{consequenceOf(stories[line], ending)}</span>
                     </a>
                   </td>

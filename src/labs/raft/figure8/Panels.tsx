@@ -1,5 +1,5 @@
-import { NodeId } from '../../../ui/NodeId.tsx'
-import { PlainTable } from '../../../ui/TwinTable.tsx'
+import { NodeChip } from '../../../ui/NodeId.tsx'
+import { PlainDataTable } from '../../../ui/TwinTable.tsx'
 import { EntryCell } from '../figure/EntryCell.tsx'
 import styles from './Figure8.module.css'
 import { DISPUTED, type Panel, type Row, termsOf } from './picture.ts'
@@ -18,7 +18,7 @@ export function PanelFigure({ panel, isChosen, onChoose }: { panel: Panel; isCho
       </button>
       {rows.map((row) => (
         <div key={row.name} className={styles.row} role="img" aria-label={`${row.name}: ${rowText(row)}`}>
-          <NodeId address={row.name} tone={row.role === 'down' ? 'down' : row.role === 'leads' ? 'plain' : 'faint'} />
+          <NodeChip address={row.name} tone={row.role === 'down' ? 'down' : row.role === 'leads' ? 'plain' : 'faint'} />
           {row.log.map((entry, i) => (
             <svg key={i} viewBox="0 0 28 22" aria-hidden="true">
               <EntryCell
@@ -44,7 +44,7 @@ export function PanelFigure({ panel, isChosen, onChoose }: { panel: Panel; isCho
 
 export function PanelTable({ panels }: { panels: readonly Panel[] }) {
   return (
-    <PlainTable
+    <PlainDataTable
       caption="The term of each log entry, by panel and server"
       titles={['Panel', ...(panels[0]?.rows ?? []).map(({ name }) => name), `Status of ${ENTRY}`]}
       rows={panels.map((panel) => [panel.part, ...panel.rows.map(rowText), fateOf(panel)])}

@@ -1,6 +1,6 @@
 import { raftProtocol } from '../../../protocols/raft/protocol.ts'
-import { PropertyIcon } from '../../../ui/PropertyIcon.tsx'
-import { Figures, Section } from '../../../ui/sheet/Sheet.tsx'
+import { InvariantStatusIcon } from '../../../ui/PropertyIcon.tsx'
+import { CalculatorSection, StatList } from '../../../ui/sheet/Sheet.tsx'
 import type { Part } from './address.ts'
 import { ballotOf, countingIn } from './picture.ts'
 import styles from './Rail.module.css'
@@ -16,13 +16,13 @@ export function Rail({ story, part }: { story: Story; part: Part }) {
       <Counting run={story.e} part="c" />
       <Counting run={story.e} part="e" />
       <Votes story={story} />
-      <Section title={`Invariants in panel (${part})`}>
-        <Figures
+      <CalculatorSection title={`Invariants in panel (${part})`}>
+        <StatList
           rows={raftProtocol.suite.properties.flatMap(({ label, kind }, i) =>
             kind === 'always' ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const] : [],
           )}
         />
-      </Section>
+      </CalculatorSection>
     </>
   )
 }
@@ -35,7 +35,7 @@ function Counting({ run, part }: { run: Run; part: Part }) {
     .flatMap((one) => one.lines)
     .filter(({ id }) => RULE.includes(id))
   return (
-    <Section title={`The leader’s commit check in panel (${part})`}>
+    <CalculatorSection title={`The leader’s commit check in panel (${part})`}>
       {lines.map(({ id, text, indent }) => {
         const note = notes.find(({ line }) => line === id)
         const isOut = run.scenario.without?.includes(id)
@@ -50,14 +50,14 @@ function Counting({ run, part }: { run: Run; part: Part }) {
           </div>
         )
       })}
-    </Section>
+    </CalculatorSection>
   )
 }
 
 function Votes({ story }: { story: Story }) {
   const { candidate, term, voters: all } = ballotOf(story.d)
   return (
-    <Section title={`Which servers vote for ${candidate} in term ${term}?`}>
+    <CalculatorSection title={`Which servers vote for ${candidate} in term ${term}?`}>
       <p>
         A server refuses its vote if its last log entry has a higher term than the last log entry of candidate{' '}
         {candidate}.
@@ -87,7 +87,7 @@ function Votes({ story }: { story: Story }) {
                     ) : (
                       <>
                         {lastTerm}
-                        <PropertyIcon state={says === 'yes' ? 'holds' : 'violated'} />
+                        <InvariantStatusIcon state={says === 'yes' ? 'holds' : 'violated'} />
                         <span className="visually-hidden">, {VOTE_LABELS[says]}</span>
                       </>
                     )}
@@ -103,6 +103,6 @@ function Votes({ story }: { story: Story }) {
           })}
         </tbody>
       </table>
-    </Section>
+    </CalculatorSection>
   )
 }

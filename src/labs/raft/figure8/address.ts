@@ -1,4 +1,4 @@
-import { namesOf, Query } from '../../../ui/sheet/query.ts'
+import { QueryParser, typedKeys } from '../../../ui/sheet/query.ts'
 
 export const PARTS = ['a', 'b', 'c', 'd', 'e'] as const
 export type Part = (typeof PARTS)[number]
@@ -13,8 +13,8 @@ export interface Place {
 
 /** Parses the page's part of the URL, such as `part=d&line=out`. */
 export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
-  const query = new Query(rest)
-  const place = { part: query.oneOf('part', PARTS) ?? 'a', line: query.oneOf('line', namesOf(LINES)) ?? 'in' }
+  const query = new QueryParser(rest)
+  const place = { part: query.oneOf('part', PARTS) ?? 'a', line: query.oneOf('line', typedKeys(LINES)) ?? 'in' }
   return { place, faults: query.faults }
 }
 

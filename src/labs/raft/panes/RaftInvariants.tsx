@@ -1,5 +1,5 @@
 import { useView } from '../../../store/view.ts'
-import { Checks } from '../../../ui/Checks.tsx'
+import { InvariantsPane } from '../../../ui/Checks.tsx'
 import { HistoryPane } from './HistoryPane.tsx'
 import { RulesPane } from './RulesPane.tsx'
 
@@ -8,7 +8,7 @@ export function RaftInvariants() {
   const presenting = useView((view) => view.presenting)
   return (
     <>
-      <Checks />
+      <InvariantsPane />
       {!presenting && (
         <>
           <RulesPane />

@@ -1,9 +1,9 @@
 import { latestConfiguration } from '../../../protocols/raft/log.ts'
 import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
 import { frameFocus } from '../../../scene/focus.ts'
-import { Diff } from '../../../ui/Diff.tsx'
-import { Field, Inspector } from '../../../ui/Inspector.tsx'
-import { useNodeTone } from '../../../ui/useNodeTone.ts'
+import { ValueDiff } from '../../../ui/Diff.tsx'
+import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
+import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { nodeActions } from '../menus.ts'
 import { isCampaigning, machineWords, membersWords, roleWords } from '../picture/words.ts'
@@ -15,7 +15,7 @@ import styles from './panes.module.css'
 export function StatePane() {
   const picture = usePicture()
   const selected = useSelectedNode()
-  const toneOf = useNodeTone()
+  const toneOf = useNodeChipStyle()
   if (picture === undefined) return null
   const { frame, servers, config } = picture
   const name = selected ?? (config.servers[0] as string)
@@ -29,12 +29,12 @@ export function StatePane() {
   ]
   const shown = (read: (s: RaftServerState) => string | number | undefined) => {
     const [old, next] = [read(before), read(after)]
-    return old === next || old === undefined ? next : <Diff before={old} after={next ?? '–'} />
+    return old === next || old === undefined ? next : <ValueDiff before={old} after={next ?? '–'} />
   }
   const field = (title: string, key: string, read: (s: RaftServerState) => string | number) => (
-    <Field title={title} name={key} wraps>
+    <InspectorField title={title} name={key} wraps>
       {shown(read)}
-    </Field>
+    </InspectorField>
   )
   const members = (s: RaftServerState) => membersWords(latestConfiguration(s, config.servers))
   // The "members" row is omitted as long as every server has always been a member.
@@ -42,7 +42,7 @@ export function StatePane() {
   const followers = Object.keys(seen?.s.nextIndex ?? {}).filter((one) => one !== name)
   return (
     <div className={styles.state}>
-      <Inspector
+      <NodeInspector
         address={name}
         tone={toneOf(name)}
         title={seen ? `${roleWords(seen)}, term ${seen.s.currentTerm}` : 'client'}
@@ -51,24 +51,24 @@ export function StatePane() {
       >
         {seen === undefined ? (
           <>
-            <Field title="sends to" name="server">
+            <InspectorField title="sends to" name="server">
               {(now as RaftClientState).server}
-            </Field>
-            <Field title="sequence no." name="seq">
+            </InspectorField>
+            <InspectorField title="sequence no." name="seq">
               {(now as RaftClientState).seq}
-            </Field>
+            </InspectorField>
           </>
         ) : (
           <>
             {followers.length > 0 ? (
               (['nextIndex', 'matchIndex'] as const).map((key) => (
-                <Field key={key} title={key} name={key} wraps>
+                <InspectorField key={key} title={key} name={key} wraps>
                   {followers.map((one) => (
                     <span key={one} className={styles.follower}>
                       <small>{one}</small> {shown((s) => s[key][one])}
                     </span>
                   ))}
-                </Field>
+                </InspectorField>
               ))
             ) : (
               <>
@@ -78,14 +78,14 @@ export function StatePane() {
                 {hasOtherMembers && field('members', 'log', members)}
               </>
             )}
-            <Field title="commitIndex" name="commitIndex" wraps>
+            <InspectorField title="commitIndex" name="commitIndex" wraps>
               <span className={styles.follower}>{shown((s) => s.commitIndex)}</span>
               <small className={styles.aside}>state machine</small>
               {shown(machineWords)}
-            </Field>
+            </InspectorField>
           </>
         )}
-      </Inspector>
+      </NodeInspector>
     </div>
   )
 }

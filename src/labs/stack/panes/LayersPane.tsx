@@ -1,7 +1,7 @@
 import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player.ts'
 import { useView } from '../../../store/view.ts'
-import { useStepNumber } from '../../../ui/useStepNumber.ts'
+import { useStepNumberFormatter } from '../../../ui/useStepNumber.ts'
 import { type Cost, costsOf, secondsSince } from '../picture/costs.ts'
 import { taken } from '../picture/outages.ts'
 import type { Picture } from '../picture/picture.ts'
@@ -73,7 +73,7 @@ function CostRow({
   span_s: number
   isActive: boolean
 }) {
-  const numberOf = useStepNumber()
+  const numberOf = useStepNumberFormatter()
   return (
     <tr data-cost={layer} aria-current={isActive}>
       <th scope="row">

@@ -1,7 +1,7 @@
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
-import { Diff } from '../../../ui/Diff.tsx'
-import { Field, Inspector } from '../../../ui/Inspector.tsx'
+import { ValueDiff } from '../../../ui/Diff.tsx'
+import { InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { nodeActions } from '../menus.ts'
 import { layerOf, MASTERS, machineOf, nodeOf, TITLES } from '../picture/places.ts'
@@ -29,7 +29,7 @@ export function StatePane() {
   const machine = machines.find(({ name }) => name === machineOf(node, config))
   const layer = layerOf(node)
   return (
-    <Inspector
+    <NodeInspector
       address={node}
       tone={machine?.isUp === false ? 'down' : 'plain'}
       statusText={TITLES[layer]}
@@ -41,19 +41,23 @@ export function StatePane() {
         STACK_LAYERS.filter((one) => nodeOf(one, machine.name) === node).map((one) => {
           const [before, after] = [cellWords(one, machine.before), cellWords(one, machine)]
           return (
-            <Field key={one} title={FIELDS[one][0]} name={FIELDS[one][1]} wraps>
-              {before === after || before.length + after.length > 26 ? after : <Diff before={before} after={after} />}
-            </Field>
+            <InspectorField key={one} title={FIELDS[one][0]} name={FIELDS[one][1]} wraps>
+              {before === after || before.length + after.length > 26 ? (
+                after
+              ) : (
+                <ValueDiff before={before} after={after} />
+              )}
+            </InspectorField>
           )
         })}
       {node === MASTERS[layer] && (
-        <Field title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
+        <InspectorField title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
           {machines
             .filter(({ name }) => layerConsidersAlive(frame, layer, name))
             .map(({ name, isUp }) => (isUp ? name : `${name} (crashed)`))
             .join(', ') || 'none'}
-        </Field>
+        </InspectorField>
       )}
-    </Inspector>
+    </NodeInspector>
   )
 }

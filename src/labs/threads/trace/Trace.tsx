@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'react'
-import { useSize } from '../../../ui/useSize.ts'
+import { useElementSize } from '../../../ui/useSize.ts'
 import tiles from '../orders/Orders.module.css'
 import type { Picture } from '../picture.ts'
 import styles from './Trace.module.css'
@@ -11,7 +11,7 @@ const [ROW_HEIGHT, HEAD_HEIGHT] = [2.2, 4.6]
 /** Shows the interleaving so far, one line per row. Only the latest lines that fit are shown. */
 export function Trace({ picture }: { picture: Picture }) {
   const box = useRef<HTMLElement>(null)
-  const size = useSize(box)
+  const size = useElementSize(box)
   const [heightInEm, setHeightInEm] = useState(0)
   useLayoutEffect(() => {
     if (size === undefined || box.current === null) return

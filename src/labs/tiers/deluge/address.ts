@@ -1,4 +1,4 @@
-import { namesOf, Query, wholeNumbers } from '../../../ui/sheet/query.ts'
+import { integersBetween, QueryParser, typedKeys } from '../../../ui/sheet/query.ts'
 import { type Growth, YEARS, yearly } from './growth.ts'
 
 export const FIGURES = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
@@ -23,7 +23,7 @@ export const START: Place = {
 
 /** Returns 1, 2, 5, 10, … from one power of ten to another. */
 const oneTwoFive = (from: number, to: number) =>
-  wholeNumbers(from, to)
+  integersBetween(from, to)
     .flatMap((power) => [1, 2, 5].map((digit) => Number(`${digit}e${power}`)))
     .slice(0, -2)
 
@@ -34,23 +34,23 @@ export const STOPS: Readonly<Record<ValueName, readonly number[]>> = {
   year: YEARS,
   machines: oneTwoFive(0, 4),
   data_tb: oneTwoFive(-2, 5),
-  data_percent: wholeNumbers(0, 130),
+  data_percent: integersBetween(0, 130),
   disk_tb: oneTwoFive(-1, 2),
-  disk_percent: wholeNumbers(0, 60),
+  disk_percent: integersBetween(0, 60),
   rate_mb_s: oneTwoFive(1, 4),
-  rate_percent: wholeNumbers(0, 60),
+  rate_percent: integersBetween(0, 60),
 }
 
 export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
-  const query = new Query(rest)
-  const place = { ...START, show: query.oneOf('show', namesOf(FIGURES)) ?? START.show }
-  for (const name of namesOf(STOPS)) place[name] = query.oneOf(name, STOPS[name]) ?? START[name]
+  const query = new QueryParser(rest)
+  const place = { ...START, show: query.oneOf('show', typedKeys(FIGURES)) ?? START.show }
+  for (const name of typedKeys(STOPS)) place[name] = query.oneOf(name, STOPS[name]) ?? START[name]
   return { place, faults: query.faults }
 }
 
 export const readPlace = (rest: string): Place => readAddress(rest).place
 
 export const formatPlace = (place: Place): string =>
-  namesOf(START)
+  typedKeys(START)
     .map((name) => `${name}=${place[name]}`)
     .join('&')

@@ -43,7 +43,7 @@ export const delugeBeats: PageBeats = {
     },
   ],
   draw: async (rest, size) =>
-    (await import('../../../ui/chart/drawSilent.tsx')).drawSilent(
+    (await import('../../../ui/chart/drawSilent.tsx')).drawChartThumbnail(
       pictureOf({ ...readPlace(rest), show: 'growth' }),
       size,
     ),

@@ -1,10 +1,10 @@
-import { bytesText } from '../../../ui/amounts.ts'
-import type { Curve, Picture, Tone } from '../../../ui/chart/picture.ts'
+import { formatByteSize } from '../../../ui/amounts.ts'
+import type { ChartCurve, ChartModel, CurveTone } from '../../../ui/chart/picture.ts'
 import { machinesText } from '../machinesText.ts'
 import type { Place } from './address.ts'
 import { DAY_s, FIRST_YEAR, increase, LAST_YEAR, MOORE_percent, standingIn, YEARS } from './growth.ts'
 
-const line = (name: string, tone: Tone, mark: number, of: (year: number) => number): Curve => ({
+const line = (name: string, tone: CurveTone, mark: number, of: (year: number) => number): ChartCurve => ({
   name,
   tone,
   mark,
@@ -13,7 +13,7 @@ const line = (name: string, tone: Tone, mark: number, of: (year: number) => numb
 })
 
 /** Returns the selected chart over all years, with a vertical line at the selected year. */
-export function pictureOf(place: Place): Picture {
+export function pictureOf(place: Place): ChartModel {
   const { title, y, curves } = figureOf(place)
   const { year } = place
   return {
@@ -42,7 +42,7 @@ export function pictureOf(place: Place): Picture {
   }
 }
 
-function figureOf(place: Place): Omit<Picture, 'x'> {
+function figureOf(place: Place): Omit<ChartModel, 'x'> {
   const { show, machines } = place
   const at = (year: number) => standingIn(place, year)
   const cluster = (of: (year: number) => number) => (machines > 1 ? [line(machinesText(machines), 'cat-3', 2, of)] : [])
@@ -59,7 +59,7 @@ function figureOf(place: Place): Omit<Picture, 'x'> {
   if (show === 'size')
     return {
       title: 'Data size',
-      y: { label: 'Data size and disk capacity (log scale)', scale: 'log10', text: bytesText },
+      y: { label: 'Data size and disk capacity (log scale)', scale: 'log10', text: formatByteSize },
       curves: [
         line('data', 'now', 0, (year) => at(year).data_bytes),
         line('1 machine', 'cat-2', 1, (year) => at(year).disk_bytes),

@@ -1,9 +1,9 @@
-import { wholeNumbers } from '../../../ui/sheet/query.ts'
+import { integersBetween } from '../../../ui/sheet/query.ts'
 
 /** The base year of the chart on slide 37. */
 export const FIRST_YEAR = 2010
 export const LAST_YEAR = 2030
-export const YEARS = wholeNumbers(FIRST_YEAR, LAST_YEAR)
+export const YEARS = integersBetween(FIRST_YEAR, LAST_YEAR)
 export const DAY_s = 86_400
 
 /**

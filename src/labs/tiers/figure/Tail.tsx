@@ -1,6 +1,6 @@
 import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
-import { numberText } from '../../../ui/chart/picture.ts'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import { useCrowds, useWhose } from '../crowd/crowds.ts'
 import type { Plan } from '../drawing/plan.ts'
 import { grouped } from '../picture/grouped.ts'
@@ -87,10 +87,10 @@ function wordsOf(
     lost > 0
       ? `${percentText(lost / (lost + answered))} unanswered`
       : `${percentText(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_ms} ms`
-  if (isTiny) return [share, `${numberText(answered + lost)} requests`]
+  if (isTiny) return [share, `${formatChartNumber(answered + lost)} requests`]
   return [
     name + share,
-    `${numberText(answered + lost)} requests sent`,
+    `${formatChartNumber(answered + lost)} requests sent`,
     misses > 0 ? `hit rate: ${percentText(hits / (hits + misses))}` : aside,
   ]
 }

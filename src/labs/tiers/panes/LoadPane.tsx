@@ -1,5 +1,5 @@
 import type { TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
-import { numberText } from '../../../ui/chart/picture.ts'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import { crowdsOf } from '../crowd/asked.ts'
 import { useCrowds } from '../crowd/crowds.ts'
 import { percentText } from '../picture/words.ts'
@@ -33,7 +33,7 @@ function Load({
   const most = Math.max(...load)
   const figures = [
     { id: 'hitRate', label: 'Hit rate', value: percentText(hits / asked) },
-    { id: 'databaseReads', label: 'Disk reads', value: numberText(databaseReads) },
+    { id: 'databaseReads', label: 'Disk reads', value: formatChartNumber(databaseReads) },
     { id: 'p99', label: 'p99 latency', value: `${percentiles_ms[98]?.toFixed(0) ?? '–'} ms` },
     { id: 'complete', label: 'Full pages', value: percentText((answered - incomplete) / sent) },
   ]
@@ -48,8 +48,8 @@ function Load({
         ))}
       </dl>
       <p>
-        The busiest shard received <b>{percentText(most / asked)}</b> of {numberText(asked)} reads.
-        {refused > 0 && ` The index dropped ${numberText(refused)} lookups because its queue was full.`}
+        The busiest shard received <b>{percentText(most / asked)}</b> of {formatChartNumber(asked)} reads.
+        {refused > 0 && ` The index dropped ${formatChartNumber(refused)} lookups because its queue was full.`}
       </p>
       <div className={styles.bars} role="img" aria-label={`Reads per shard: ${load.join(', ')}`}>
         {load.map((one, i) => (

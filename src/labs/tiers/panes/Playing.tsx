@@ -1,6 +1,6 @@
 import type { TiersLoadTestConfig } from '../../../experiments/tiers/crowd.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { numberText } from '../../../ui/chart/picture.ts'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
 import { play, stop, useCrowds, type Whose } from '../crowd/crowds.ts'
 import styles from './panes.module.css'
 
@@ -24,7 +24,7 @@ export function Playing({
       </Button>
       {state === 'failed'
         ? 'The load test failed to run.'
-        : (sent > 0 || state === 'playing') && `${numberText(sent)} of ${numberText(all)} requests sent`}
+        : (sent > 0 || state === 'playing') && `${formatChartNumber(sent)} of ${formatChartNumber(all)} requests sent`}
     </p>
   )
 }

@@ -1,6 +1,6 @@
 import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { editScenario } from '../../../store/editScenario.ts'
-import { Slider } from '../../../ui/Slider.tsx'
+import { ParameterSlider } from '../../../ui/Slider.tsx'
 import { leastFor, withValues } from '../edits.ts'
 import { useCloud } from '../useCloud.ts'
 import styles from './panes.module.css'
@@ -60,7 +60,7 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
         const value = cloud.config[name]
         const values = [...new Set([...stops, value])].filter((one) => one >= (least[name] ?? 0)).sort((a, b) => a - b)
         return (
-          <Slider
+          <ParameterSlider
             key={name}
             letter={letter}
             description={words}

@@ -2,8 +2,8 @@ import { wilsonInterval95 } from '../../../experiments/statistics.ts'
 import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/crowd.ts'
 import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
-import { numberText } from '../../../ui/chart/picture.ts'
-import { TwinTable } from '../../../ui/TwinTable.tsx'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
+import { DataTable } from '../../../ui/TwinTable.tsx'
 import { publishedCrowds } from '../crowd/asked.ts'
 import { useCrowds } from '../crowd/crowds.ts'
 import { percentText } from '../picture/words.ts'
@@ -23,7 +23,7 @@ export function TailPane() {
   const missed = misses / (hits + misses)
   return (
     <section className={styles.pane} aria-label="Tail latency">
-      <TwinTable
+      <DataTable
         caption={`Requests that take ≥ ${SLOW_REPLY_ms} ms, without hedging`}
         titles={['k', 'p', 'Predicted', 'Measured']}
       >
@@ -31,14 +31,14 @@ export function TailPane() {
           <Row
             key={i}
             cells={[
-              `${numberText(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
+              `${formatChartNumber(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
               formatOneInN(config.slow),
               percentText(slowRequestProbability(config)),
               measured(tallies[i]),
             ]}
           />
         ))}
-      </TwinTable>
+      </DataTable>
       <p>
         {missed > 0
           ? `Each of k replies is slow with probability p. The prediction 1 − (1 − p)^k ignores cache misses (here ${percentText(missed)} of the reads).`

@@ -1,5 +1,5 @@
-import { EmptyInspector, Field, Inspector } from '../../../ui/Inspector.tsx'
-import { useNodeTone } from '../../../ui/useNodeTone.ts'
+import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/Inspector.tsx'
+import { useNodeChipStyle } from '../../../ui/useNodeTone.ts'
 import { useSelectedNode } from '../../../ui/useSelectedNode.ts'
 import { nodeActions } from '../nodeActions.ts'
 import { fieldsOf, TITLES } from '../picture/words.ts'
@@ -9,13 +9,13 @@ import { useCloud } from '../useCloud.ts'
 export function TiersInspector() {
   const cloud = useCloud()
   const name = useSelectedNode() ?? ''
-  const toneOf = useNodeTone()
+  const toneOf = useNodeChipStyle()
   if (cloud === undefined) return null
   const state = cloud.frame.state(name)
   const narrow = <TiersActions config={cloud.config} />
   if (state === undefined) return <EmptyInspector hint="Select a node to see its state." smallScreenActions={narrow} />
   return (
-    <Inspector
+    <NodeInspector
       address={name}
       tone={toneOf(name)}
       title={TITLES[state.role]}
@@ -23,10 +23,10 @@ export function TiersInspector() {
       smallScreenActions={narrow}
     >
       {fieldsOf(state, cloud.config).map(({ id, label, value }) => (
-        <Field key={id} title={label} name={id} wraps>
+        <InspectorField key={id} title={label} name={id} wraps>
           {value}
-        </Field>
+        </InspectorField>
       ))}
-    </Inspector>
+    </NodeInspector>
   )
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { patternTile } from '../../../ui/patternTile.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import { patternTileAttributes } from '../../../ui/patternTile.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { readPlace } from './address.ts'
 import { costsOf } from './costs.ts'
 import { type Load, MOST_MACHINES } from './loads.ts'
@@ -18,13 +18,13 @@ export function LoadBars({
   load: Load
   owned: number
   marked?: number
-  size: Size
+  size: ElementSize
 }) {
   const band = width / load.length
   const y = (machines: number) => height * (1 - machines / MOST_MACHINES)
   return (
     <g>
-      <pattern id="hatch-idle" {...patternTile(9)} patternTransform="rotate(45)">
+      <pattern id="hatch-idle" {...patternTileAttributes(9)} patternTransform="rotate(45)">
         <rect width="9" height="9" fill="var(--page)" />
         <rect width="1.3" height="9" fill="var(--band-b)" />
       </pattern>
@@ -52,7 +52,7 @@ export function LoadBars({
   )
 }
 
-export function drawSmall(rest: string, { width, height }: Size): ReactNode {
+export function drawSmall(rest: string, { width, height }: ElementSize): ReactNode {
   const place = readPlace(rest)
   return (
     <g transform="translate(16 16)">

@@ -1,7 +1,7 @@
 import { Pencil } from 'lucide-react'
 import { type PointerEvent, useState } from 'react'
-import { numberText } from '../../../ui/chart/picture.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import { formatChartNumber } from '../../../ui/chart/picture.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { machinesText } from '../machinesText.ts'
 import type { Costs } from './costs.ts'
 import { idlePlace } from './idlePlace.ts'
@@ -26,7 +26,7 @@ export function LoadFigure({
 }: {
   load: Load
   costs: Costs
-  room: Size
+  room: ElementSize
   onStroke(from: Pen, to: Pen): void
   onOwn(machines: number): void
 }) {
@@ -73,7 +73,7 @@ export function LoadFigure({
         {card && (
           <p className={styles.card} style={{ left: card.x, top: card.y }} data-wide={isWide}>
             <b>{shareText(1 - costs.use)} idle</b>
-            {isWide && `${numberText(costs.idle_h)} of ${numberText(costs.paid_h)} machine-hours`}
+            {isWide && `${formatChartNumber(costs.idle_h)} of ${formatChartNumber(costs.paid_h)} machine-hours`}
           </p>
         )}
         <span className={styles.hint} data-aside>
@@ -96,7 +96,7 @@ export function LoadFigure({
   )
 }
 
-function Axes({ load, plot: { width, height } }: { load: Load; plot: Size }) {
+function Axes({ load, plot: { width, height } }: { load: Load; plot: ElementSize }) {
   const { name, slots } = spanOf(load)
   const band = width / load.length
   const every = name === 'day' ? 4 : Math.ceil(36 / band)

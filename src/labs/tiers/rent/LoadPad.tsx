@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
-import { keyedReading } from '../../../ui/chart/probe.ts'
-import { pointIn } from '../../../ui/pointIn.ts'
+import { getReadingIndexForKey } from '../../../ui/chart/probe.ts'
+import { getPointerPosition } from '../../../ui/pointIn.ts'
 import { machinesText } from '../machinesText.ts'
 import styles from './LoadFigure.module.css'
 import { type Load, MOST_MACHINES, type Pen, spanOf } from './loads.ts'
@@ -9,7 +9,7 @@ const upTo = (most: number, value: number) => Math.max(0, Math.min(most, value))
 
 /** Converts the pointer's height to a number of machines. The element must have the same height as the plot. */
 export const machinesAt = (event: PointerEvent<HTMLElement>): number =>
-  upTo(MOST_MACHINES, Math.round(MOST_MACHINES * (1 - pointIn(event).y / event.currentTarget.offsetHeight)))
+  upTo(MOST_MACHINES, Math.round(MOST_MACHINES * (1 - getPointerPosition(event).y / event.currentTarget.offsetHeight)))
 
 /** An overlay on the bars that lets the user draw the load with a mouse, a finger or the keyboard. */
 export function LoadPad({
@@ -29,7 +29,7 @@ export function LoadPad({
   const machines = load[slot] ?? 0
   const point = (event: PointerEvent<HTMLElement>) => {
     if (!event.isPrimary) return
-    const along = pointIn(event).x / event.currentTarget.offsetWidth
+    const along = getPointerPosition(event).x / event.currentTarget.offsetWidth
     const pen = { slot: upTo(load.length - 1, Math.floor(along * load.length)), machines: machinesAt(event) }
     if (event.type === 'pointerdown' && event.button === 0) {
       event.currentTarget.setPointerCapture(event.pointerId)
@@ -43,8 +43,8 @@ export function LoadPad({
   const press = (event: KeyboardEvent) => {
     const isAlong = event.key === 'ArrowLeft' || event.key === 'ArrowRight'
     const to = isAlong
-      ? keyedReading(event.key, slot, load.length)
-      : keyedReading(event.key, machines, MOST_MACHINES + 1)
+      ? getReadingIndexForKey(event.key, slot, load.length)
+      : getReadingIndexForKey(event.key, machines, MOST_MACHINES + 1)
     if (to === undefined || event.ctrlKey || event.altKey || event.metaKey) return
     event.preventDefault()
     const pen = isAlong ? { slot: to, machines } : { slot, machines: to }

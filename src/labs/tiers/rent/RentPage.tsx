@@ -1,11 +1,11 @@
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/Button.tsx'
-import { Chart } from '../../../ui/chart/Chart.tsx'
-import { Segments } from '../../../ui/Segments.tsx'
-import { Sheet } from '../../../ui/sheet/Sheet.tsx'
-import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import { InteractiveChart } from '../../../ui/chart/Chart.tsx'
+import { SegmentedControl } from '../../../ui/Segments.tsx'
+import { CalculatorPage } from '../../../ui/sheet/Sheet.tsx'
+import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import type { PageProps } from '../../lab.ts'
 import { FIGURES, formatPlace, type Place, readAddress, readPlace } from './address.ts'
 import { breakEvenPicture } from './breakEven.ts'
@@ -24,8 +24,8 @@ const TITLES = {
 
 /** Utility computing (K1). Compares owning enough machines for the peak with renting machines as needed. */
 export function RentPage({ urlState, saveUrlState }: PageProps) {
-  const [place, change] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
-  useAddressFaults(urlState, readAddress)
+  const [place, change] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
+  useUrlErrorNotice(urlState, readAddress)
   const presenting = useView((view) => view.presenting)
   const set = (to: Partial<Place>) => change((old) => ({ ...old, ...to }))
   const choose = (name: LoadName) => set({ load: LOADS[name], owned: 'peak' })
@@ -39,9 +39,9 @@ export function RentPage({ urlState, saveUrlState }: PageProps) {
     layers:
       'A hypervisor divides one physical machine into virtual machines. A cloud provider can manage some or all of the layers for you.',
   }
-  const figure = (room: Size) => {
+  const figure = (room: ElementSize) => {
     if (show === 'layers') return <Layers />
-    if (show === 'even') return <Chart chart={breakEvenPicture(place, costs)} height={room.height} />
+    if (show === 'even') return <InteractiveChart chart={breakEvenPicture(place, costs)} height={room.height} />
     return (
       <LoadFigure
         key={span}
@@ -54,23 +54,25 @@ export function RentPage({ urlState, saveUrlState }: PageProps) {
     )
   }
   return (
-    <Sheet
+    <CalculatorPage
       title="Own or rent"
       sentence={sentences[show]}
       figure={figure}
       table={<RentTables load={load} owned={costs.owned} />}
       tools={
         <>
-          {presenting && <Segments label="Chart" options={FIGURES} value={show} onChange={(to) => set({ show: to })} />}
+          {presenting && (
+            <SegmentedControl label="Chart" options={FIGURES} value={show} onChange={(to) => set({ show: to })} />
+          )}
           {show !== 'layers' && (
             <>
-              <Segments
+              <SegmentedControl
                 label="Time span"
                 options={{ day: 'Day', year: 'Year' }}
                 value={span}
                 onChange={(to) => to !== span && choose(to === 'day' ? 'sale' : 'shop')}
               />
-              <Segments<string>
+              <SegmentedControl<string>
                 label="Load"
                 options={TITLES[span]}
                 value={nameOf(load) ?? ''}

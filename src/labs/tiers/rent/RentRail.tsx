@@ -1,6 +1,6 @@
-import { Chart } from '../../../ui/chart/Chart.tsx'
-import { Slider } from '../../../ui/Slider.tsx'
-import { Figures, Section } from '../../../ui/sheet/Sheet.tsx'
+import { InteractiveChart } from '../../../ui/chart/Chart.tsx'
+import { ParameterSlider } from '../../../ui/Slider.tsx'
+import { CalculatorSection, StatList } from '../../../ui/sheet/Sheet.tsx'
 import { DEAREST_ct } from './address.ts'
 import { Bills } from './Bills.tsx'
 import { breakEvenPicture } from './breakEven.ts'
@@ -13,8 +13,8 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
   const { owned, use, turnedAway } = costs
   return (
     <>
-      <Section title="Machines and example prices">
-        <Slider
+      <CalculatorSection title="Machines and example prices">
+        <ParameterSlider
           letter="n"
           description="Owned"
           min={0}
@@ -22,7 +22,7 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
           value={owned}
           onChange={(to) => onChange({ owned: to })}
         />
-        <Slider
+        <ParameterSlider
           letter="o"
           description="Own, per hour"
           max={DEAREST_ct}
@@ -30,7 +30,7 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
           text={moneyText(own_ct)}
           onChange={(to) => onChange({ own_ct: to })}
         />
-        <Slider
+        <ParameterSlider
           letter="r"
           description="Rent, per hour"
           max={DEAREST_ct}
@@ -38,22 +38,22 @@ export function RentRail({ plan, costs, onChange }: { plan: Plan; costs: Costs; 
           text={moneyText(rent_ct)}
           onChange={(to) => onChange({ rent_ct: to })}
         />
-      </Section>
-      <Section title={`Cost per ${spanOf(plan.load).name}`} showInPresenterMode>
+      </CalculatorSection>
+      <CalculatorSection title={`Cost per ${spanOf(plan.load).name}`} showInPresenterMode>
         <Bills costs={costs} />
-        <Figures
+        <StatList
           rows={[
             ['Idle time of owned machines', owned === 0 ? 'none' : shareText(1 - use)],
             ['Requests rejected', turnedAway === 0 ? 'none' : shareText(turnedAway), turnedAway > 0],
           ]}
         />
-      </Section>
-      <Section title={breakEvenText(costs)}>
+      </CalculatorSection>
+      <CalculatorSection title={breakEvenText(costs)}>
         <p>
           Break-even: o / r = {shareText(costs.breakEven)}. {usageText(costs)}
         </p>
-        <Chart chart={breakEvenPicture(plan, costs)} height={230} small />
-      </Section>
+        <InteractiveChart chart={breakEvenPicture(plan, costs)} height={230} small />
+      </CalculatorSection>
     </>
   )
 }

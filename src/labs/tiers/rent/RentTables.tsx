@@ -1,4 +1,4 @@
-import { TwinTable } from '../../../ui/TwinTable.tsx'
+import { DataTable } from '../../../ui/TwinTable.tsx'
 import { type Load, spanOf } from './loads.ts'
 import { providedText, SERVICES, yoursText } from './services.ts'
 
@@ -6,7 +6,7 @@ export function RentTables({ load, owned }: { load: Load; owned: number }) {
   const { slot, slots } = spanOf(load)
   return (
     <>
-      <TwinTable
+      <DataTable
         caption={`Machines needed per ${slot}, with ${owned} owned`}
         titles={['Time', 'Needed', 'Idle', 'Shortfall']}
       >
@@ -18,8 +18,8 @@ export function RentTables({ load, owned }: { load: Load; owned: number }) {
             <td>{Math.max(0, need - owned)}</td>
           </tr>
         ))}
-      </TwinTable>
-      <TwinTable caption="Who manages each layer?" titles={['Model', 'You', 'The provider']}>
+      </DataTable>
+      <DataTable caption="Who manages each layer?" titles={['Model', 'You', 'The provider']}>
         {SERVICES.map((service) => (
           <tr key={service.name}>
             <th scope="row">{service.name}</th>
@@ -27,7 +27,7 @@ export function RentTables({ load, owned }: { load: Load; owned: number }) {
             <td>{providedText(service)}</td>
           </tr>
         ))}
-      </TwinTable>
+      </DataTable>
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { namesOf, Query, wholeNumbers } from '../../../ui/sheet/query.ts'
+import { integersBetween, QueryParser, typedKeys } from '../../../ui/sheet/query.ts'
 import type { Plan } from './costs.ts'
 import { LOADS, type Load, MOST_MACHINES, nameOf, spanOf } from './loads.ts'
 
@@ -14,7 +14,7 @@ export const DEAREST_ct = 20
 
 /** Parses a preset's name, or 24 or 12 numbers separated by dots. */
 function readLoad(text: string): Load | undefined {
-  const name = namesOf(LOADS).find((one) => one === text)
+  const name = typedKeys(LOADS).find((one) => one === text)
   if (name !== undefined) return LOADS[name]
   if (!/^\d{1,3}(\.\d{1,3}){11,23}$/.test(text)) return undefined
   const load = text.split('.').map(Number)
@@ -22,14 +22,14 @@ function readLoad(text: string): Load | undefined {
 }
 
 export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
-  const query = new Query(rest)
-  const prices = wholeNumbers(1, DEAREST_ct)
+  const query = new QueryParser(rest)
+  const prices = integersBetween(1, DEAREST_ct)
   const place: Place = {
     load: query.read('load', readLoad) ?? START.load,
-    owned: query.oneOf<Plan['owned']>('owned', ['peak', ...wholeNumbers(0, MOST_MACHINES)]) ?? START.owned,
+    owned: query.oneOf<Plan['owned']>('owned', ['peak', ...integersBetween(0, MOST_MACHINES)]) ?? START.owned,
     own_ct: query.oneOf('own_ct', prices) ?? START.own_ct,
     rent_ct: query.oneOf('rent_ct', prices) ?? START.rent_ct,
-    show: query.oneOf('show', namesOf(FIGURES)) ?? START.show,
+    show: query.oneOf('show', typedKeys(FIGURES)) ?? START.show,
   }
   return { place, faults: query.faults }
 }

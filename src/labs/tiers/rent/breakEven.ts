@@ -1,12 +1,12 @@
-import type { Curve, Picture } from '../../../ui/chart/picture.ts'
-import { wholeNumbers } from '../../../ui/sheet/query.ts'
+import type { ChartCurve, ChartModel } from '../../../ui/chart/picture.ts'
+import { integersBetween } from '../../../ui/sheet/query.ts'
 import type { Costs, Plan } from './costs.ts'
 import { moneyText } from './words.ts'
 
 /** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */
-export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Costs): Picture {
-  const percents = wholeNumbers(0, 10).map((tenth) => tenth * 10)
-  const now: Curve = {
+export function breakEvenPicture({ own_ct, rent_ct }: Plan, { use, owned }: Costs): ChartModel {
+  const percents = integersBetween(0, 10).map((tenth) => tenth * 10)
+  const now: ChartCurve = {
     name: 'this load',
     points: [
       [use * 100, 0],

@@ -1,5 +1,5 @@
 import type { Point } from '../../../scene/geometry.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { type Load, MOST_MACHINES } from './loads.ts'
 
 /**
@@ -8,7 +8,13 @@ import { type Load, MOST_MACHINES } from './loads.ts'
  *
  * @param floor The number of machines up to which the plot contains other content.
  */
-export function idlePlace(load: Load, owned: number, floor: number, plot: Size, card: Size): Point | undefined {
+export function idlePlace(
+  load: Load,
+  owned: number,
+  floor: number,
+  plot: ElementSize,
+  card: ElementSize,
+): Point | undefined {
   const band = plot.width / load.length
   const unit = plot.height / MOST_MACHINES
   const covered = Math.ceil(card.width / band)

@@ -1,4 +1,4 @@
-import { roundedText } from '../../../ui/amounts.ts'
+import { formatTwoDigits } from '../../../ui/amounts.ts'
 import { machinesText } from '../machinesText.ts'
 import type { Costs } from './costs.ts'
 import { type Load, spanOf } from './loads.ts'
@@ -20,10 +20,10 @@ export function moneyText(ct: number): string {
 export function loadSentence(load: Load, { peak, mean, owned, turnedAway }: Costs): string {
   const { name, when, slots } = spanOf(load)
   if (peak === 0) return `The load is zero for the whole ${name}. Drag on the chart to draw a load.`
-  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${machinesText(peak)}*; the average is ${roundedText(mean)}.`
+  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${machinesText(peak)}*; the average is ${formatTwoDigits(mean)}.`
   if (owned < peak)
     return `${need} If you own ${owned} and rent none, ${shareText(turnedAway)} of the requests are rejected.`
-  const times = roundedText(owned / mean)
+  const times = formatTwoDigits(owned / mean)
   return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as many machine-hours as' : `${times} times as many machine-hours as`} you use.`
 }
 

@@ -1,5 +1,5 @@
 import { SLOW_REPLY_ms } from '../../../protocols/tiers/times.ts'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import styles from './Slowest.module.css'
 import { isSlowReply, type SampledRequest } from './sample.ts'
 
@@ -10,7 +10,7 @@ const [TOP, BOTTOM] = [28, 44]
 const MIN_LABELED_HEIGHT = 14
 
 /** One row per request: a dot for each reply, and a bar that ends at the slowest reply. */
-export function RequestRows({ requests, size }: { requests: readonly SampledRequest[]; size: Size }) {
+export function RequestRows({ requests, size }: { requests: readonly SampledRequest[]; size: ElementSize }) {
   const isNarrow = size.width < 620
   const right = size.width - 24
   const bottom = size.height - BOTTOM

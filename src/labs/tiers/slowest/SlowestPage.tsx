@@ -3,11 +3,11 @@ import { useDeferredValue, useMemo } from 'react'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { formatLink } from '../../../store/link.ts'
 import buttons from '../../../ui/Button.module.css'
-import { Slider } from '../../../ui/Slider.tsx'
-import { Sheet } from '../../../ui/sheet/Sheet.tsx'
-import { PlainTable } from '../../../ui/TwinTable.tsx'
-import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { ParameterSlider } from '../../../ui/Slider.tsx'
+import { CalculatorPage } from '../../../ui/sheet/Sheet.tsx'
+import { PlainDataTable } from '../../../ui/TwinTable.tsx'
+import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { FAN_OUTS, formatFanOut, readAddress, readFanOut } from './address.ts'
 import { headlineOf } from './headline.ts'
@@ -31,19 +31,19 @@ const pathOf = (scenario: Scenario) =>
 
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
 export function SlowestPage({ urlState, saveUrlState }: PageProps) {
-  const [chosenFanOut, setFanOut] = useAddressState(urlState, saveUrlState, readFanOut, formatFanOut)
-  useAddressFaults(urlState, readAddress)
+  const [chosenFanOut, setFanOut] = useUrlState(urlState, saveUrlState, readFanOut, formatFanOut)
+  useUrlErrorNotice(urlState, readAddress)
   // Deferred, so that simulating the sample does not block the slider.
   const fanOut = useDeferredValue(chosenFanOut)
   const requests = useMemo(() => sampleRequests(fanOut), [fanOut])
   const example = exampleOf(requests)
   return (
-    <Sheet
+    <CalculatorPage
       title="The slowest of k servers"
       sentence={headlineOf(fanOut)}
       figure={(size) => <RequestRows requests={requests} size={size} />}
       table={
-        <PlainTable
+        <PlainDataTable
           caption="Simulated requests"
           titles={['Request', 'Slow replies', 'Slowest reply (ms)']}
           rows={requests.map(({ number, replies_ms, slowest_ms }) => [
@@ -56,7 +56,7 @@ export function SlowestPage({ urlState, saveUrlState }: PageProps) {
       tools={
         <>
           <div className={styles.slider} data-key-object>
-            <Slider
+            <ParameterSlider
               letter="k"
               description="servers per request"
               min={0}

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { Chart } from '../../../ui/chart/Chart.tsx'
-import { Section } from '../../../ui/sheet/Sheet.tsx'
+import { InteractiveChart } from '../../../ui/chart/Chart.tsx'
+import { CalculatorSection } from '../../../ui/sheet/Sheet.tsx'
 import { chancePicture } from './chancePicture.ts'
 import { formatSlowChance } from './headline.ts'
 import styles from './Slowest.module.css'
@@ -11,7 +11,7 @@ export function SlowestSidebar({ fanOut, requests }: { fanOut: number; requests:
   const fastChance = 1 - SLOW_PROBABILITY
   return (
     <>
-      <Section title="Chance of a slow request" showInPresenterMode>
+      <CalculatorSection title="Chance of a slow request" showInPresenterMode>
         <output className={styles.value} data-value="chance">
           {formatSlowChance(fanOut)}
         </output>
@@ -20,17 +20,17 @@ export function SlowestSidebar({ fanOut, requests }: { fanOut: number; requests:
           slow with probability 1&nbsp;−&nbsp;{fastChance}
           <sup>{fanOut}</sup>.
         </p>
-      </Section>
-      <Section title="Slow requests in the figure">
+      </CalculatorSection>
+      <CalculatorSection title="Slow requests in the figure">
         <output className={styles.value} data-value="sample">
           {requests.filter(({ isSlow }) => isSlow).length} of {requests.length}
         </output>
         <p>The requests are a small random sample, so their share can differ from the exact chance.</p>
-      </Section>
-      <Section title="More servers make more requests slow">
-        <Chart chart={picture} height={190} small />
+      </CalculatorSection>
+      <CalculatorSection title="More servers make more requests slow">
+        <InteractiveChart chart={picture} height={190} small />
         <p>This effect of rare slow replies is called tail latency.</p>
-      </Section>
+      </CalculatorSection>
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { Query } from '../../../ui/sheet/query.ts'
+import { QueryParser } from '../../../ui/sheet/query.ts'
 
 export const FAN_OUTS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
 
@@ -6,7 +6,7 @@ export const FAN_OUTS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
 const DEFAULT_FAN_OUT = 100
 
 export function readAddress(rest: string): { readonly fanOut: number; readonly faults: readonly string[] } {
-  const query = new Query(rest)
+  const query = new QueryParser(rest)
   return { fanOut: query.oneOf('k', FAN_OUTS) ?? DEFAULT_FAN_OUT, faults: query.faults }
 }
 

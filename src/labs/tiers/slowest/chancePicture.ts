@@ -1,6 +1,6 @@
 import { slowRequestProbability } from '../../../experiments/tiers/crowd.ts'
 import { rangeFromOne } from '../../../protocols/tiers/names.ts'
-import type { Picture } from '../../../ui/chart/picture.ts'
+import type { ChartModel } from '../../../ui/chart/picture.ts'
 import { FAN_OUTS } from './address.ts'
 import { SLOW_PROBABILITY } from './sample.ts'
 
@@ -12,7 +12,7 @@ const pointAt = (fanOut: number): [number, number] => [
 ]
 
 /** Returns a chart of the chance of a slow request for every fan-out, with the chosen fan-out marked. */
-export function chancePicture(fanOut: number): Picture {
+export function chancePicture(fanOut: number): ChartModel {
   return {
     title: 'Chance of a slow request',
     x: { label: 'Servers per request (k)', scale: 'linear', from: 0, to: MAX_FAN_OUT },

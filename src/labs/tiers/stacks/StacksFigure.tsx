@@ -1,5 +1,5 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
-import { namesOf } from '../../../ui/sheet/query.ts'
+import { typedKeys } from '../../../ui/sheet/query.ts'
 import { LAYERS, PARTS, type Part, STACKS } from './parts.ts'
 import { cellsOf } from './plan.ts'
 import { type Place, type Relation, relationOf } from './relations.ts'
@@ -10,7 +10,7 @@ import { RELATIONS } from './words.ts'
 export function StacksFigure({ place, onChoose }: { place: Place; onChoose(part: Part): void }) {
   return (
     <div className={styles.stacks} data-flows>
-      {namesOf(STACKS).map((stack) => (
+      {typedKeys(STACKS).map((stack) => (
         <section key={stack} className={styles.stack} aria-label={STACKS[stack]} data-stack={stack}>
           <h2>
             {STACKS[stack]} {stack === 'bdas' && <small>Berkeley Data Analytics Stack</small>}

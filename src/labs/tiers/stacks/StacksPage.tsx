@@ -1,8 +1,8 @@
 import buttons from '../../../ui/Button.module.css'
 import { Button } from '../../../ui/Button.tsx'
-import { Section, Sheet } from '../../../ui/sheet/Sheet.tsx'
-import { useAddressFaults } from '../../../ui/useAddressFaults.ts'
-import { useAddressState } from '../../../ui/useAddressState.ts'
+import { CalculatorPage, CalculatorSection } from '../../../ui/sheet/Sheet.tsx'
+import { useUrlErrorNotice } from '../../../ui/useAddressFaults.ts'
+import { useUrlState } from '../../../ui/useAddressState.ts'
 import type { PageProps } from '../../lab.ts'
 import { formatPlace, readAddress, readPlace } from './address.ts'
 import { PARTS, type Part } from './parts.ts'
@@ -17,13 +17,13 @@ import { listText, needsText, sentenceOf } from './words.ts'
  * it.
  */
 export function StacksPage({ urlState, saveUrlState }: PageProps) {
-  const [place, change] = useAddressState(urlState, saveUrlState, readPlace, formatPlace)
-  useAddressFaults(urlState, readAddress)
+  const [place, change] = useUrlState(urlState, saveUrlState, readPlace, formatPlace)
+  useUrlErrorNotice(urlState, readAddress)
   const { part, without } = place
   const isGone = without.includes(part)
   const leaveOut = (parts: readonly Part[]) => change((old) => ({ ...old, without: parts }))
   return (
-    <Sheet
+    <CalculatorPage
       title="Software stacks"
       sentence={sentenceOf(place)}
       figure={() => <StacksFigure place={place} onChoose={(to) => change((old) => ({ ...old, part: to }))} />}
@@ -53,21 +53,21 @@ export function StacksPage({ urlState, saveUrlState }: PageProps) {
       }
       footer={
         <>
-          <Section title={`${part.name} depends on`}>
+          <CalculatorSection title={`${part.name} depends on`}>
             <p>{needsText(needsOf(part)) || 'No other component'}.</p>
-          </Section>
-          <Section title="Components that depend on it">
+          </CalculatorSection>
+          <CalculatorSection title="Components that depend on it">
             <p>{listText(PARTS.filter((one) => standsOn(one, part))) || 'None; applications use it directly'}.</p>
-          </Section>
-          <Section title="Equivalent components">
+          </CalculatorSection>
+          <CalculatorSection title="Equivalent components">
             <p>{listText(counterpartsOf(part)) || 'None in the other stack'}.</p>
-          </Section>
-          <Section title="Source">
+          </CalculatorSection>
+          <CalculatorSection title="Source">
             <p>
               The components and layers come from slides 41 to 46 (2017). The dependencies are simplified and apply only
               within these stacks: Spark, Storm and Impala can also run without Yarn or Mesos.
             </p>
-          </Section>
+          </CalculatorSection>
         </>
       }
     />

@@ -1,12 +1,12 @@
-import { namesOf } from '../../../ui/sheet/query.ts'
-import { TwinTable } from '../../../ui/TwinTable.tsx'
+import { typedKeys } from '../../../ui/sheet/query.ts'
+import { DataTable } from '../../../ui/TwinTable.tsx'
 import { PARTS, STACKS } from './parts.ts'
 import { counterpartsOf, needsOf, type Place, relationOf } from './relations.ts'
 import { listText, needsText, RELATIONS } from './words.ts'
 
 export function StacksTables({ place }: { place: Place }) {
-  return namesOf(STACKS).map((stack) => (
-    <TwinTable
+  return typedKeys(STACKS).map((stack) => (
+    <DataTable
       key={stack}
       caption={STACKS[stack]}
       titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
@@ -28,6 +28,6 @@ export function StacksTables({ place }: { place: Place }) {
           </tr>
         )
       })}
-    </TwinTable>
+    </DataTable>
   ))
 }

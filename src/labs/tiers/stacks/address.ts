@@ -1,4 +1,4 @@
-import { Query } from '../../../ui/sheet/query.ts'
+import { QueryParser } from '../../../ui/sheet/query.ts'
 import { PARTS, type Part, partOf } from './parts.ts'
 import type { Place } from './relations.ts'
 
@@ -9,7 +9,7 @@ function readParts(text: string): readonly Part[] | undefined {
 
 /** Parses URL state such as `part=spark&without=mesos.s3`. */
 export function readAddress(rest: string): { readonly place: Place; readonly faults: readonly string[] } {
-  const query = new Query(rest)
+  const query = new QueryParser(rest)
   const part = query.read('part', partOf) ?? (partOf('mr') as Part)
   return { place: { part, without: query.read('without', readParts) ?? [] }, faults: query.faults }
 }

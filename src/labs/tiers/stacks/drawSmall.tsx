@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Size } from '../../../ui/useSize.ts'
+import type { ElementSize } from '../../../ui/useSize.ts'
 import { readPlace } from './address.ts'
 import { PARTS } from './parts.ts'
 import { cellsOf } from './plan.ts'
@@ -17,7 +17,7 @@ const FILLS = {
   none: 'band-b',
 }
 
-export function drawSmall(rest: string, { width, height }: Size): ReactNode {
+export function drawSmall(rest: string, { width, height }: ElementSize): ReactNode {
   const place = readPlace(rest)
   return PARTS.map((part) => {
     const { row, column, high, wide, rows, columns } = cellsOf(part)

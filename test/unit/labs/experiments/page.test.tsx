@@ -11,7 +11,7 @@ import { useRuns } from '../../../../src/labs/experiments/runs.ts'
 import { Workbench } from '../../../../src/labs/experiments/Workbench.tsx'
 import { announcement, boundsText, faultText, named } from '../../../../src/labs/experiments/words.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
-import { describe as describePicture } from '../../../../src/ui/chart/picture.ts'
+import { describeChart } from '../../../../src/ui/chart/picture.ts'
 import { COIN_VALUES, coin, coinResult } from '../../../support/coin.ts'
 import { experimentPage as ui } from '../../locators/experiments.ts'
 
@@ -52,7 +52,7 @@ const finish = () =>
     kind: 'done',
   })
 const shownChart = () => picturesOf(coin, useRuns.getState().entries.at(-1), [])[0]
-const shownChartDescription = () => describePicture(shownChart())
+const shownChartDescription = () => describeChart(shownChart())
 const user = userEvent.setup()
 
 beforeEach(() => {

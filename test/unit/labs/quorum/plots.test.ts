@@ -6,7 +6,7 @@ import { validateCliParameters } from '../../../../src/experiments/values.ts'
 import { type PlotsAsked, plotCurves } from '../../../../src/labs/quorum/plots/curves.ts'
 import { legsOf, meanOf, measuredElsewhere } from '../../../../src/labs/quorum/plots/delays.ts'
 import { answeredPicture, freshPicture } from '../../../../src/labs/quorum/plots/pictures.ts'
-import { layOut } from '../../../../src/ui/chart/layout.ts'
+import { layOutChart } from '../../../../src/ui/chart/layout.ts'
 
 // There is no timeout, so a slow machine runs the same trials.
 vi.setConfig({ testTimeout: 0 })
@@ -90,7 +90,7 @@ test('the labels in the sidebar’s plots do not overlap', async () => {
   ]) {
     const curves = await drawn({ n: 5, ...sizes, legs: all(exponential(5)) })
     for (const picture of [answeredPicture(curves), freshPicture(curves)]) {
-      const { labels } = layOut(picture, { width: 185, height: 80, fontSize: 13, small: true, measure })
+      const { labels } = layOutChart(picture, { width: 185, height: 80, fontSize: 13, small: true, measure })
       for (const [i, a] of labels.entries())
         for (const b of labels.slice(i + 1)) {
           const [first, second] = a.x < b.x ? [a, b] : [b, a]

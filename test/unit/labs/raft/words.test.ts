@@ -5,7 +5,7 @@ import { breachWords } from '../../../../src/labs/raft/picture/breach.ts'
 import { raftProtocol } from '../../../../src/protocols/raft/protocol.ts'
 import { findFirstViolations } from '../../../../src/scene/breaches.ts'
 import { withEditDescription } from '../../../../src/store/editedWords.ts'
-import { eventWords } from '../../../../src/ui/timeline/words.ts'
+import { describeStepEvent } from '../../../../src/ui/timeline/words.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -56,8 +56,8 @@ test('the table of steps names a client’s request', () => {
   const { steps } = recorded(raftProtocol, publicScenario('raft-request'))
   const start = steps.find(({ node, input }) => node === 'S1' && input?.do === 'start')
   const request = steps.find(({ node, input }) => node === 'A' && input?.do === 'request')
-  expect(eventWords(request, raftProtocol)).toContain(request.input.asked.value)
-  expect([start, request].map((step) => eventWords(step, raftProtocol))).toMatchInlineSnapshot(`
+  expect(describeStepEvent(request, raftProtocol)).toContain(request.input.asked.value)
+  expect([start, request].map((step) => describeStepEvent(step, raftProtocol))).toMatchInlineSnapshot(`
     [
       "S1 starts",
       "A starts put x = 3",

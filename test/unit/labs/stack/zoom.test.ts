@@ -30,7 +30,7 @@ import { frameFocus } from '../../../../src/scene/focus.ts'
 import { BranchTree } from '../../../../src/store/branches.ts'
 import { formatLink, parseLink } from '../../../../src/store/link.ts'
 import type { OpenRun } from '../../../../src/store/opened.ts'
-import { eventWords } from '../../../../src/ui/timeline/words.ts'
+import { describeStepEvent } from '../../../../src/ui/timeline/words.ts'
 import { publicNames, publicScenario } from '../../../support/scenarios.ts'
 
 const runs = new Map<string, OpenRun>()
@@ -118,7 +118,7 @@ describe.each(LENSES)('inside $id', (lens) => {
         const shown = at(run, step.index)
         DRAW[lens.id as StackLayer](shown)
         const [words, line] = [sentenceToText(frameCaption(shown.frame, run.protocol, '')), runningLine(step)]
-        if (/undefined|NaN|\[object/.test(words + eventWords(step, run.protocol))) faults.push(words)
+        if (/undefined|NaN|\[object/.test(words + describeStepEvent(step, run.protocol))) faults.push(words)
         if (line !== undefined && findListingLine(run.listing, line) === undefined) faults.push(line)
       }
       expect([...new Set(faults)]).toEqual([])

@@ -3,7 +3,7 @@ import { formatPlace, readAddress, START, STOPS } from '../../../../src/labs/tie
 import { pictureOf } from '../../../../src/labs/tiers/deluge/chart.ts'
 import { firstYearShort, standingIn } from '../../../../src/labs/tiers/deluge/growth.ts'
 import { sentenceOf } from '../../../../src/labs/tiers/deluge/words.ts'
-import { describe } from '../../../../src/ui/chart/picture.ts'
+import { describeChart } from '../../../../src/ui/chart/picture.ts'
 
 test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5 hours on one disk, and under 2 minutes on 100 disks', () => {
   expect(standingIn({ ...START, data_tb: 1 }, 2010)).toMatchObject({
@@ -47,7 +47,7 @@ test('the chart formats years without separators, and sizes with their units', (
     [2010, 1e12],
     [2010, 100e12],
   ])
-  expect(describe(picture)).toMatchInlineSnapshot(
+  expect(describeChart(picture)).toMatchInlineSnapshot(
     `"Data size: Data size and disk capacity (log scale) versus Year (projected, not measured). data: from 500 GB at 2010 to 4.7 PB at 2030. 1 machine: from 1 TB at 2010 to 720 TB at 2030. 100 machines: from 100 TB at 2010 to 72 PB at 2030. 2020: vertical line at 2020."`,
   )
 })

@@ -1,27 +1,32 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { spread } from '../../../../src/ui/chart/labels.ts'
-import { layOut } from '../../../../src/ui/chart/layout.ts'
-import { LIGHT_TOKENS } from '../../../../src/ui/chart/palette.ts'
+import { spreadPositions } from '../../../../src/ui/chart/labels.ts'
+import { layOutChart } from '../../../../src/ui/chart/layout.ts'
+import { LIGHT_THEME_COLORS } from '../../../../src/ui/chart/palette.ts'
 import {
   type ChartAxis,
-  type Curve,
-  describe as describePicture,
-  isUpright,
-  numberText,
-  type Picture,
-  type Point,
-  sourceLines,
-  tickText,
+  type ChartCurve,
+  type ChartModel,
+  type ChartPoint,
+  describeChart,
+  formatChartNumber,
+  formatChartSources,
+  formatTickLabel,
+  isVerticalLine,
 } from '../../../../src/ui/chart/picture.ts'
-import type { Room } from '../../../../src/ui/chart/placed.ts'
-import { keyedReading, nearestReading, readingsOf, readingText } from '../../../../src/ui/chart/probe.ts'
-import { scaleOf } from '../../../../src/ui/chart/scales.ts'
+import type { ChartLayoutOptions } from '../../../../src/ui/chart/placed.ts'
+import {
+  findNearestReading,
+  formatChartReading,
+  getChartReadings,
+  getReadingIndexForKey,
+} from '../../../../src/ui/chart/probe.ts'
+import { createAxisScale } from '../../../../src/ui/chart/scales.ts'
 
 const LINEAR: ChartAxis = { label: 'share', scale: 'linear' }
 const LOG2: ChartAxis = { label: 'nodes', scale: 'log2' }
-const ROOM: Room = {
+const ROOM: ChartLayoutOptions = {
   width: 640,
   height: 380,
   fontSize: 13,
@@ -29,7 +34,7 @@ const ROOM: Room = {
   measure: (text) => text.length * 7,
 }
 
-const curve = (name: string, points: readonly Point[], more: Partial<Curve> = {}): Curve => ({
+const curve = (name: string, points: readonly ChartPoint[], more: Partial<ChartCurve> = {}): ChartCurve => ({
   name,
   points,
   shape: 'line',
@@ -37,14 +42,14 @@ const curve = (name: string, points: readonly Point[], more: Partial<Curve> = {}
   mark: 0,
   ...more,
 })
-const picture = (curves: readonly Curve[], x = LINEAR, y = LINEAR): Picture => ({
+const picture = (curves: readonly ChartCurve[], x = LINEAR, y = LINEAR): ChartModel => ({
   title: 'Paths',
   x,
   y,
   curves,
 })
 const texts = (axis: ChartAxis, values: readonly number[], count: number, ends = {}) =>
-  scaleOf(axis, values, [0, 600], count, ends).ticks.map(({ text }) => text)
+  createAxisScale(axis, values, [0, 600], count, ends).ticks.map(({ text }) => text)
 
 describe('an axis', () => {
   test('with base 2 has evenly spaced powers of 2, as many as fit', () => {
@@ -73,21 +78,21 @@ describe('an axis', () => {
   })
 
   test('starts at zero and ends at a round number, unless its range is given', () => {
-    const rounded = scaleOf(LINEAR, [0.2, 0.93], [0, 100], 5, { zero: true, round: true })
+    const rounded = createAxisScale(LINEAR, [0.2, 0.93], [0, 100], 5, { zero: true, round: true })
     expect([rounded.at(0), rounded.at(1)]).toEqual([0, 100])
-    const stated = scaleOf({ ...LINEAR, from: 0.5, to: 0.9 }, [0.6], [0, 100], 5, { zero: true, round: true })
+    const stated = createAxisScale({ ...LINEAR, from: 0.5, to: 0.9 }, [0.6], [0, 100], 5, { zero: true, round: true })
     expect([stated.at(0.5), stated.at(0.9)]).toEqual([0, 100])
   })
 
   test('with a logarithmic scale ignores a lower bound of zero', () => {
-    const scale = scaleOf({ ...LOG2, from: 0 }, [2, 8], [0, 100], 5, {})
+    const scale = createAxisScale({ ...LOG2, from: 0 }, [2, 8], [0, 100], 5, {})
     expect([scale.at(2), scale.at(8)]).toEqual([0, 100])
   })
 
   test('has a valid scale even with one value or none', () => {
     for (const axis of [LINEAR, LOG2]) {
       for (const values of [[], [4]]) {
-        const scale = scaleOf(axis, values, [0, 100], 5, { zero: true, round: true })
+        const scale = createAxisScale(axis, values, [0, 100], 5, { zero: true, round: true })
         expect(Number.isFinite(scale.at(4)), `${axis.scale} of ${values.length}`).toBe(true)
       }
     }
@@ -96,7 +101,7 @@ describe('an axis', () => {
 
 describe('numbers', () => {
   test('are rounded to four significant digits, but large counts keep every digit', () => {
-    expect([16_384, 131_072, 0.25163, 4.8064, 1.88e-6, 0, Number.NaN].map(numberText)).toEqual([
+    expect([16_384, 131_072, 0.25163, 4.8064, 1.88e-6, 0, Number.NaN].map(formatChartNumber)).toEqual([
       '16,384',
       '131,072',
       '0.2516',
@@ -108,7 +113,7 @@ describe('numbers', () => {
   })
 
   test('are abbreviated on an axis', () => {
-    expect([1024, 131_072, 1e6].map(tickText)).toEqual(['1,024', '131.1K', '1M'])
+    expect([1024, 131_072, 1e6].map(formatTickLabel)).toEqual(['1,024', '131.1K', '1M'])
   })
 })
 
@@ -132,14 +137,14 @@ describe('the layout', () => {
   )
 
   test('a vertical reference line does not stretch the y axis', () => {
-    expect(isUpright(theory)).toBe(true)
-    const { y, area } = layOut(picture([bars, theory]), ROOM)
+    expect(isVerticalLine(theory)).toBe(true)
+    const { y, area } = layOutChart(picture([bars, theory]), ROOM)
     expect(y.at(0.6)).toBeCloseTo(area.top)
     expect(y.ticks.at(-1)?.value).toBe(0.6)
   })
 
   test('the label of a vertical reference line has its own row below the y axis title', () => {
-    const { labels, titleY, area } = layOut(picture([bars, theory]), ROOM)
+    const { labels, titleY, area } = layOutChart(picture([bars, theory]), ROOM)
     const name = labels.find(({ curve }) => curve.name === theory.name)
     expect(name?.y).toBeLessThan(area.top)
     expect(titleY).toBeLessThan((name?.y ?? 0) - ROOM.fontSize / 2)
@@ -155,7 +160,7 @@ describe('the layout', () => {
       ],
       { shape: 'bars' },
     )
-    const { x, curves } = layOut(picture([bars, other]), ROOM)
+    const { x, curves } = layOutChart(picture([bars, other]), ROOM)
     const [first, second] = curves as [(typeof curves)[0], (typeof curves)[0]]
     expect(first.bar.offset + first.bar.width).toBeCloseTo(second.bar.offset)
     expect(first.bar.offset).toBeCloseTo(-(second.bar.offset + second.bar.width))
@@ -165,7 +170,7 @@ describe('the layout', () => {
 
   test('a bar at the end of a fixed axis range does not cover the labels of the other axis', () => {
     const x: ChartAxis = { label: 'hops', scale: 'linear', from: 0, to: 2 }
-    const { area, curves } = layOut(picture([bars], x), ROOM)
+    const { area, curves } = layOutChart(picture([bars], x), ROOM)
     const [{ points, bar }] = curves as [(typeof curves)[0]]
     const lefts = points.map((point) => point.x + bar.offset)
     expect(Math.min(...lefts)).toBeGreaterThanOrEqual(area.left)
@@ -174,12 +179,12 @@ describe('the layout', () => {
 
   test('an empty bar chart still has integer ticks', () => {
     const x: ChartAxis = { label: 'forwardings', scale: 'linear', from: 0 }
-    const { x: axis } = layOut(picture([curve('path length', [], { shape: 'bars' })], x), ROOM)
+    const { x: axis } = layOutChart(picture([curve('path length', [], { shape: 'bars' })], x), ROOM)
     expect(axis.ticks.map(({ text }) => text)).toEqual(['0', '1'])
   })
 
   test('points that a logarithmic axis cannot show are omitted', () => {
-    const { curves } = layOut(
+    const { curves } = layOutChart(
       picture(
         [
           curve('a', [
@@ -210,18 +215,18 @@ describe('the layout', () => {
         [2, 2],
       ]),
     ])
-    const wide = layOut(lines, ROOM)
+    const wide = layOutChart(lines, ROOM)
     expect(wide.labels.every(({ x }) => x > wide.area.right)).toBe(true)
     const [upper, lower] = wide.labels.map(({ y }) => y) as [number, number]
     expect(lower - upper).toBeGreaterThanOrEqual(ROOM.fontSize * 1.4)
-    const narrow = layOut(lines, { ...ROOM, width: 240 })
+    const narrow = layOutChart(lines, { ...ROOM, width: 240 })
     expect(narrow.labels.every(({ y }) => y < narrow.area.top)).toBe(true)
     expect(narrow.area.right - narrow.area.left).toBeGreaterThan(180)
   })
 
   test('a line with very many points keeps its peaks when it is downsampled', () => {
-    const points = Array.from({ length: 100_000 }, (_, i): Point => [i, i === 54_321 ? 9 : i % 2])
-    const { curves } = layOut(picture([curve('timeouts', points)]), ROOM)
+    const points = Array.from({ length: 100_000 }, (_, i): ChartPoint => [i, i === 54_321 ? 9 : i % 2])
+    const { curves } = layOutChart(picture([curve('timeouts', points)]), ROOM)
     expect(curves[0]?.points.length).toBeLessThan(2 * ROOM.width)
     expect(curves[0]?.points.some(({ point }) => point[1] === 9)).toBe(true)
   })
@@ -240,8 +245,8 @@ describe('the layout', () => {
     })
     fc.assert(
       fc.property(fc.array(anyCurve, { maxLength: 6 }), axis, axis, fc.boolean(), (curves, x, y, small) => {
-        const named = curves.map((one, mark): Curve => ({ ...one, name: `curve ${mark}`, mark }))
-        const { labels, curves: placed, ...axes } = layOut(picture(named, x, y), { ...ROOM, small })
+        const named = curves.map((one, mark): ChartCurve => ({ ...one, name: `curve ${mark}`, mark }))
+        const { labels, curves: placed, ...axes } = layOutChart(picture(named, x, y), { ...ROOM, small })
         const places = placed.flatMap(({ points }) => points)
         for (const { x: left, y: top } of [...places, ...labels]) {
           expect(left).toBeGreaterThanOrEqual(-1)
@@ -259,7 +264,7 @@ describe('the layout', () => {
     fc.assert(
       fc.property(places, (unsorted) => {
         const sorted = [...unsorted].sort((a, b) => a - b)
-        const result = spread(sorted, 18, 300)
+        const result = spreadPositions(sorted, 18, 300)
         expect(result).toHaveLength(sorted.length)
         for (let i = 1; i < result.length; i++) {
           expect((result[i] as number) - (result[i - 1] as number)).toBeGreaterThanOrEqual(18 - 1e-9)
@@ -295,22 +300,22 @@ describe('reading values from a chart', () => {
   ])
 
   test('there is a reading for every x value of every line, in ascending order', () => {
-    const readings = readingsOf(shown)
+    const readings = getChartReadings(shown)
     expect(readings.map(({ x }) => x)).toEqual([8, 64, 256])
-    expect(readingText(shown, readings[1] as (typeof readings)[0])).toBe(
+    expect(formatChartReading(shown, readings[1] as (typeof readings)[0])).toBe(
       'share 64: measured 2.9, published 2.8 (share)',
     )
   })
 
   test('the pointer selects the reading that is nearest on screen', () => {
-    const readings = readingsOf(shown)
+    const readings = getChartReadings(shown)
     const at = (x: number) => Math.log2(x) * 100
-    expect([0, 449, 451, 5000].map((place) => nearestReading(readings, place, at))).toEqual([0, 0, 1, 2])
-    expect(nearestReading([], 10, at)).toBe(-1)
+    expect([0, 449, 451, 5000].map((place) => findNearestReading(readings, place, at))).toEqual([0, 0, 1, 2])
+    expect(findNearestReading([], 10, at)).toBe(-1)
   })
 
   test('the keys move between readings and stop at the ends', () => {
-    const to = (key: string, from: number) => keyedReading(key, from, 40)
+    const to = (key: string, from: number) => getReadingIndexForKey(key, from, 40)
     expect([to('ArrowRight', 3), to('ArrowLeft', 0), to('PageUp', 3), to('End', 3), to('Home', 3)]).toEqual([
       4, 0, 7, 39, 0,
     ])
@@ -318,14 +323,14 @@ describe('reading values from a chart', () => {
   })
 
   test('the text description gives the start and end of each curve', () => {
-    expect(describePicture(shown)).toMatchInlineSnapshot(
+    expect(describeChart(shown)).toMatchInlineSnapshot(
       `"Paths: share versus share. measured: from 1.4 at 8 to 2.9 at 64. published: from 2.8 at 64 to 3.84 at 256. upright: vertical line at 9."`,
     )
   })
 
   test('the sources of dashed lines are listed per curve if they differ', () => {
     const of = (...sources: string[]) =>
-      sourceLines(picture(sources.map((source, i) => curve(`c${i}`, [], { source }))))
+      formatChartSources(picture(sources.map((source, i) => curve(`c${i}`, [], { source }))))
     expect(of('table II', 'table II')).toHaveLength(1)
     expect(of('table II', 'table II')).toMatchInlineSnapshot(`
       [
@@ -340,7 +345,7 @@ describe('the colors of an exported chart', () => {
   const css = readFileSync('src/app/styles/tokens.css', 'utf8')
   const light = css.slice(css.indexOf('[data-theme="light"]'), css.indexOf('[data-theme="dark"]'))
 
-  test.each(Object.entries(LIGHT_TOKENS))('--%s is %s in the light theme', (name, value) => {
+  test.each(Object.entries(LIGHT_THEME_COLORS))('--%s is %s in the light theme', (name, value) => {
     expect(new RegExp(`--${name}: (#[0-9a-f]+);`).exec(light)?.[1]).toBe(value)
   })
 })

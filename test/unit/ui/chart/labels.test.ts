@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { placeLabels } from '../../../../src/ui/chart/labels.ts'
+import { placeChartLabels } from '../../../../src/ui/chart/labels.ts'
 
 test('the label of a line that ends early does not cover the other lines', () => {
   const placed = [100, 200, 500].map((x, i) => ({
@@ -14,7 +14,7 @@ test('the label of a line that ends early does not cover the other lines', () =>
     points: [{ x, y: 100 * i }],
   }))
   const room = { width: 600, height: 400, fontSize: 12, measure: (text) => 6 * text.length }
-  const labels = placeLabels(
+  const labels = placeChartLabels(
     placed.map(({ curve }) => curve),
     room,
     0,

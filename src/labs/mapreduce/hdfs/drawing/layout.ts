@@ -1,5 +1,5 @@
 import type { PixelRect } from '../../../../scene/geometry.ts'
-import type { Size } from '../../../../ui/useSize.ts'
+import type { ElementSize } from '../../../../ui/useSize.ts'
 import { BEFORE_CODE } from '../../drawing/layout.ts'
 import type { RackPicture } from '../picture/picture.ts'
 
@@ -23,7 +23,7 @@ export interface RackPlace extends PixelRect {
  * them.
  */
 export interface HdfsLayout {
-  readonly size: Size
+  readonly size: ElementSize
   readonly zoom: number
   /** Whether the stage is short and needs tighter spacing. */
   readonly isShort: boolean
@@ -45,7 +45,7 @@ const ACTIONS = { phone: 56, other: 68 } as const
 const CARD = { width: 280, height: 92 } as const
 
 export function layOut(
-  size: Size,
+  size: ElementSize,
   zoom: number,
   racks: readonly Pick<RackPicture, 'name' | 'datanodes'>[],
   presenting = false,

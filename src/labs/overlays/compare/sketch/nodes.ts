@@ -1,10 +1,10 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatSvgPoint, type Point } from '../../../../scene/geometry.ts'
-import type { Size } from '../../../../ui/useSize.ts'
+import type { ElementSize } from '../../../../ui/useSize.ts'
 import { legsAt, reachedBy, type Trip } from '../race.ts'
 import type { Pill, Word } from './sketch.ts'
 
-export const NO_EXTENT: Size = { width: 0, height: 0 }
+export const NO_EXTENT: ElementSize = { width: 0, height: 0 }
 
 export const widthOf = (id: DhtId): number => 8.2 * String(id).length
 

@@ -1,6 +1,6 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { BezierCurve, Point } from '../../../../scene/geometry.ts'
-import type { Size } from '../../../../ui/useSize.ts'
+import type { ElementSize } from '../../../../ui/useSize.ts'
 import type { Leg, Trip } from '../race.ts'
 
 export interface Shape {
@@ -16,7 +16,7 @@ export interface Word {
 }
 
 /** The pill-shaped label of a node that the lookup has reached. */
-export interface Pill extends Size {
+export interface Pill extends ElementSize {
   readonly id: DhtId
   readonly at: Point
 }
@@ -36,4 +36,4 @@ export interface Sketch {
 }
 
 /** Lays out the diagram of one DHT. If `isNamed` is true, every node is labeled with its ID. */
-export type Sketcher = (trip: Trip, step: number, size: Size, isNamed: boolean) => Sketch
+export type Sketcher = (trip: Trip, step: number, size: ElementSize, isNamed: boolean) => Sketch
